@@ -31,8 +31,8 @@ const RULES = { by: callable, lookAhead: prefetchRule } satisfies Rules<OneAtATi
 const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or choose finer keys.'
 
 /**
- * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and its settlement is
- * confirmed. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
+ * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and the store has
+ * confirmed the settlement of a whole message. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
  *
  * It keeps the order in which deliveries reach it, in this process. So a stage before it needs `ordered: true`, or one lane. For an order
  * across processes and attempts, give the queue `perKey: { concurrency: 1 }`.

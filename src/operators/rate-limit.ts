@@ -4,7 +4,7 @@
 import type { Observable } from 'rxjs'
 import { InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
-import { callable, checkOptions, duration, integer, type Rules } from '../contract/options.js'
+import { callable, checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
 import { asFlow, DerivedFlow } from '../engine/flow/flow.js'
 import { Offers } from '../engine/rxjs/offers.js'
 import { RateWindow } from '../engine/work/rate-window.js'
@@ -16,6 +16,8 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
   readonly limit: number
   /** The length of the window, in milliseconds. */
   readonly perMs: number
+  /** Names this limit in the reports of `onReport`. */
+  readonly name?: string
   /**
    * Says what a delivery or a batch counts for, such as its tokens: a finite number of 0 or more. If it throws or returns anything else, the
    * delivery has failed, or each member of the batch. A value that costs more than `limit` gets a window to itself, and a longer pause
@@ -24,7 +26,12 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
   readonly cost?: (value: V) => number
 }
 
-const RULES = { limit: integer(1), perMs: duration(1), cost: callable } satisfies Rules<RateLimitOptions>
+const RULES = {
+  limit: integer(1),
+  perMs: duration(1),
+  cost: callable,
+  name: nameRule,
+} satisfies Rules<RateLimitOptions>
 
 const REMEDY = 'More lanes will not help. Raise its limit, or do more in each call.'
 
@@ -62,10 +69,10 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
   options: RateLimitOptions<V>,
 ): (source: Observable<V>) => Flow<V>
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
-  const { limit, perMs, cost } = checkOptions(options, 'rateLimit', RULES) ?? {}
+  const { limit, perMs, cost, name = 'rateLimit' } = checkOptions(options, 'rateLimit', RULES) ?? {}
   if (limit === undefined) throw new InvalidOptionError('rateLimit.limit', undefined, 'given')
   if (perMs === undefined) throw new InvalidOptionError('rateLimit.perMs', undefined, 'given')
-  const subject = { name: 'rateLimit', kind: 'limit', remedy: REMEDY } as const
+  const subject = { name, kind: 'limit', remedy: REMEDY } as const
   const rate = {
     subject,
     passes: new RateWindow(limit, perMs, 'even'),

@@ -156,6 +156,25 @@ describe('the bottleneck is', () => {
       expect(bottleneck.kind).toBe('round-trip')
     }))
 
+  it('a limit if the lanes work for half of the time, and wait after a RetryAfter for the rest', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 300)
+      let calls = 0
+      const call = () => (++calls % 7 === 0 ? Promise.reject(new RetryAfter(100, { inPlace: true })) : wait(20))
+      const { bottleneck } = await reportOf(pipe(queue.source(), mergeMap(call, 1)))
+      expect(bottleneck).toMatchObject({ kind: 'limit', remedy: expect.stringMatching(/^More lanes will not help/) })
+    }))
+
+  it('the round trip of the acks, also in a short drain whose queue is empty at the end', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 100, FAR)
+      const kinds: string[] = []
+      await drain(pipe(queue.source(), enrich(1, 15), save(2, 2)), {
+        onReport: ({ bottleneck }) => kinds.push(bottleneck.kind),
+      })
+      expect(kinds).toEqual(['round-trip'])
+    }))
+
   it('the body of a loop', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 100)

@@ -10,6 +10,7 @@ import {
   flatMapPayload,
   mapPayload,
   mergeMap,
+  oneAtATime,
   pipe,
   retryLater,
   run,
@@ -69,6 +70,16 @@ it('the wait of a part for its lane does not count towards maxLeaseMs', () =>
     const source = queue.source({ leaseMs: 100, maxLeaseMs: 1_000 })
     const summary = await drain(pipe(source, broadcast([mergeMap(picture, 12), mergeMap(sound, 1)])))
     expect([summary.acked, picture.done.length, sound.done.length, seen.warnings]).toEqual([6, 6, 6, []])
+  }))
+
+it('the last part of a message frees its key before the clean-up of that message', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const save = worker(10)
+    const split = flatMapPayload(() => [1], { cleanUp: () => wait(500) })
+    const working = drain(pipe(queue.source(), split, oneAtATime({ by: () => 'the same' }), mergeMap(save, 4)))
+    await wait(31)
+    expect([save.done.length, save.most, (await working).acked]).toEqual([3, 1, 3])
   }))
 
 describe('a circuit', () => {

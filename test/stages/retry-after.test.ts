@@ -178,6 +178,28 @@ it.each([
   }),
 )
 
+describe('a RetryAfter of the handler behind a paid stage', () => {
+  async function play(helpers, options) {
+    const { queue, seen } = await numbers(helpers, 30)
+    const [enrich, save] = [worker<number>(1), worker<number>(1)]
+    let calls = 0
+    const refuseSome = (all) => (++calls % 3 === 0 ? Promise.reject(new RetryAfter(100, options)) : save(all))
+    const stage = mapPayload((n, delivery) => enrich(delivery).then(() => n), { concurrency: 4, ordered: true })
+    await drain(pipe(queue.source(), stage, batch({ size: 5, withinMs: 5 }), mergeMap(refuseSome, 1)))
+    expect(save.done).toEqual(upTo(30))
+    return { repeats: enrich.done.length - 30, warnings: seen.warnings }
+  }
+
+  it('repeats that stage, and warns', () =>
+    marbles(async (helpers) => {
+      const { repeats, warnings } = await play(helpers, {})
+      expect([repeats > 0, warnings]).toEqual([true, ['MILLRACE_STALLED']])
+    }))
+
+  it('repeats nothing with inPlace', () =>
+    marbles(async (helpers) => expect(await play(helpers, { inPlace: true })).toEqual({ repeats: 0, warnings: [] })))
+})
+
 describe('the process warns when finished work goes back uncounted', () => {
   const atRow3 = (end) => mergeMap((row) => (row.payload === '0.3' ? end(row) : wait(1)), 1)
 
@@ -200,8 +222,8 @@ describe('the process warns when finished work goes back uncounted', () => {
       ],
     ],
     [
-      'a handler that finds the limit used up by its own stage',
-      () => [mapPayload(() => wait(1), { concurrency: 1 }), mergeMap(() => Promise.reject(new RetryAfter(50)), 1)],
+      'a handler that finds the limit used up by an earlier step',
+      () => [mapPayload(() => wait(1)), mergeMap(() => Promise.reject(new RetryAfter(50)), 1)],
     ],
   ])('after %s', (_, operatorsOf) =>
     marbles(async (helpers) => {

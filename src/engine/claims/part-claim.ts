@@ -4,6 +4,7 @@
 import type { Settlement } from '../../contract/delivery.js'
 import type { LeaseLostError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
+import { type Deferred, deferred } from '../async/deferred.js'
 import { ACK, type Command } from './commands.js'
 import { HeldClaim } from './held-claim.js'
 
@@ -26,6 +27,7 @@ export interface Siblings {
 
 export class PartClaim extends HeldClaim {
   readonly #siblings: Siblings
+  #done: Deferred<void> | undefined
 
   constructor(
     readonly parent: HeldClaim,
@@ -75,6 +77,11 @@ export class PartClaim extends HeldClaim {
     this.parent.endWork()
   }
 
+  override whenDone(): Promise<void> {
+    this.#done ??= deferred()
+    return Promise.race([this.#done.promise, this.whenOver()])
+  }
+
   ackWith(result: unknown): Promise<Settlement> {
     if (this.canSettle) this.#siblings.onResult(this, result)
     return this.settle(ACK)
@@ -120,6 +127,7 @@ export class PartClaim extends HeldClaim {
   /** Only the last part waits for the store. Otherwise the parts of one message would fill all lanes, and wait for each other. */
   async #report(verdict: Verdict | undefined): Promise<Settlement> {
     const parentEnding = this.#siblings.onSettled(this, verdict)
+    if (!verdict) this.#done?.resolve()
     if (parentEnding !== undefined) await parentEnding
     this.end(this.parent.endedAs ?? verdict?.as ?? 'acked')
     return this.endedAs === 'lost' ? 'stale' : 'settled'

@@ -6,27 +6,30 @@ import type { Command } from './commands.js'
 import type { HeldClaim } from './held-claim.js'
 import type { Lease } from './lease.js'
 
-/** A whole message loses little when it goes back, so it may do that a few times in silence. */
+/** An async filter costs little, so a message may repeat it a few times in silence. */
 const QUIET_RETURNS = 10
 
-export function warnIfRepeating(held: HeldClaim & { readonly lease: Lease }, command: Command): void {
+const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
+
+type Returning = HeldClaim & { readonly lease: Lease }
+
+export function warnIfRepeating(held: Returning, command: Command): void {
   const isUncounted = command.kind === 'release' || (command.kind === 'requeue' && !command.countAttempt)
   if (!isUncounted || held.isStopping || held.abortReason) return
-  const lostWork = describeLostWork(held)
+  const isCooldown = command.kind === 'release' ? command.restMs !== undefined : command.isWait === true
+  const lostWork = describeLostWork(held, isCooldown)
   if (!lostWork) return
   const message = `message ${describeName(held.claim.id)} goes back uncounted, and may repeat for ever. ${lostWork}`
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }
 
-function describeLostWork({
-  claim,
-  lease,
-  callsPassed,
-  mayGoBack,
-}: HeldClaim & { readonly lease: Lease }): string | undefined {
+function describeLostWork(held: Returning, isCooldown: boolean): string | undefined {
+  const { claim, lease } = held
   if (lease.partsDone > 0)
     return `Its ${lease.partsDone} finished parts will run again. To keep them, store the parts as messages with toQueue.`
+  if (isCooldown && held.stagesPassed > 0)
+    return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
   const returns = claim.deliveryCount - claim.attempt
-  if (callsPassed === 0 || mayGoBack || returns < QUIET_RETURNS) return undefined
-  return `Its earlier steps have run ${returns + 1} times. If two steps call one service, make them one step.`
+  if (held.callsPassed === 0 || held.mayGoBack || returns < QUIET_RETURNS) return undefined
+  return `Its earlier steps have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

@@ -11,6 +11,10 @@ import type { Reading } from './meter.js'
 
 /** With this load, a step cannot go much faster. */
 const SATURATED = 0.9
+/** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
+const NEARLY_SATURATED = 0.8
+/** A share of the time that a remedy should not ignore. */
+const NOTABLE = 0.2
 /** A source that finds nothing for less than this share of the time has a backlog. */
 const STARVED = 0.1
 
@@ -21,11 +25,14 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   const others = readings.filter(({ step }) => step.kind !== 'source')
   const busiest = highest(others, loadOf)
   if (busiest && loadOf(busiest) >= SATURATED) return slowStep(busiest)
-  if (sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)) return starved(sources)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
   const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
-  if (slowest && loadOf(slowest) + storeShareOf(slowest) >= 0.5)
-    return loadOf(slowest) >= storeShareOf(slowest) ? slowStep(slowest) : slowStore(slowest.step, storeShareOf(slowest))
+  const isStarved = sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)
+  if (slowest && loadOf(slowest) + storeShareOf(slowest) >= (isStarved ? NEARLY_SATURATED : 0.5)) {
+    const storeShare = storeShareOf(slowest)
+    return loadOf(slowest) >= storeShare ? slowStep(slowest, storeShare) : slowStore(slowest.step, storeShare)
+  }
+  if (isStarved) return starved(sources)
   const claiming = highest(sources, ({ step }) => step.working)?.step
   return claiming && claiming.working >= 0.5 ? slowStore(claiming, claiming.working) : SLOW_READER
 }
@@ -44,7 +51,7 @@ function highest(readings: readonly Reading[], scoreOf: (reading: Reading) => nu
   return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
 }
 
-function slowStep({ step, meter }: Reading): Bottleneck {
+function slowStep({ step, meter }: Reading, storeShare = 0): Bottleneck {
   const name = describeName(step.name)
   if (step.kind === 'limit') {
     const sentence = `${name} holds messages back ${percent(step.limited)} of the time.`
@@ -52,7 +59,7 @@ function slowStep({ step, meter }: Reading): Bottleneck {
   }
   if (step.lanes === 0)
     return { kind: 'limit', step, sentence: `${name} is paused.`, remedy: 'Raise its concurrency above 0.' }
-  if (step.limited > step.working) {
+  if (step.limited >= NOTABLE) {
     const sentence = `${name} waits for a rateLimit or after a RetryAfter ${percent(step.limited)} of the time.`
     return {
       kind: 'limit',
@@ -62,7 +69,9 @@ function slowStep({ step, meter }: Reading): Bottleneck {
     }
   }
   const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`
-  return { kind: 'step', step, sentence, remedy: 'Give it more lanes, or make its calls quicker.' }
+  const prefetch =
+    storeShare >= NOTABLE ? ` A prefetch would save the ${percent(storeShare)} that it waits for the store.` : ''
+  return { kind: 'step', step, sentence, remedy: `Give it more lanes, or make its calls quicker.${prefetch}` }
 }
 
 function slowStore(step: StepReport, share: number): Bottleneck {

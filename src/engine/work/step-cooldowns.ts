@@ -1,11 +1,12 @@
 /**
- * The cooldowns of one stage, handler or filter, after a part has thrown a `RetryAfter`.
+ * The cooldowns of one stage, handler or filter, after a `RetryAfter` of a part, or one with `inPlace`.
  *
  * A whole message goes back to its queue, which then cools down. A part cannot: the finished parts of its message would be repeated, and
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import { type Clock, waitAtMost } from '../../contract/clock.js'
+import type { RetryAfter } from '../../contract/errors.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
@@ -20,16 +21,17 @@ export class StepCooldowns {
   readonly #ends = new Map<string, number>()
   readonly #waitedMs = new WeakMap<HeldClaim, number>()
 
-  /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, a part goes back too. */
+  /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, they go back. */
   tryBegin(deliveries: Deliveries, error: unknown): boolean {
     const cooldownMs = cooldownMsOf(error)
     if (cooldownMs === undefined) return false
-    const part = deliveries.find(({ held }) => held.wouldRepeatParts)?.held
-    if (!part) return false
+    const { inPlace = false } = error as RetryAfter
+    const waiter = deliveries.find(({ held }) => inPlace || held.wouldRepeatParts)?.held
+    if (!waiter) return false
     const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs)
-    const waitedMs = (this.#waitedMs.get(part) ?? 0) + ms
-    if (waitedMs >= part.options.maxLeaseMs) return false
-    this.#waitedMs.set(part, waitedMs)
+    const waitedMs = (this.#waitedMs.get(waiter) ?? 0) + ms
+    if (waitedMs >= waiter.options.maxLeaseMs) return false
+    this.#waitedMs.set(waiter, waitedMs)
     for (const { held } of deliveries) {
       const name = nameOf(held.queue.name, cooldownKeyOf(held))
       this.#ends.set(name, Math.max(this.#ends.get(name) ?? 0, held.queue.clock.now() + ms))

@@ -133,7 +133,7 @@ export class Keyed<T> implements Feeder {
     const place = { held, onFirst }
     lines.set(key, line)
     line.push(place)
-    void held.whenOver().then(() => this.#leaveLine(key, line, place))
+    void held.whenDone().then(() => this.#leaveLine(key, line, place))
     if (line.length === 1) return this.#passOn(delivery)
     this.#waiting.add(held)
     if (!held.parent && !canAffordCrash(held)) this.#atRisk.add(held)

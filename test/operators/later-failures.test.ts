@@ -66,8 +66,8 @@ it.each([
   }),
 )
 
-it('a handler runs in place again when a resume has ended the cooldown of an earlier RetryAfter', () =>
-  marbles(async ({ testQueue }) => {
+it('a handler runs at once, and again in place, when a resume has ended the cooldown of an earlier RetryAfter', () =>
+  marbles(async ({ testQueue, scheduler }) => {
     const queue = testQueue('a', undefined, { latencies: { claim: 's-r' } })
     const errors = [new RetryAfter(1_000), new Error('down')]
     const deliveryCounts: number[] = []
@@ -81,4 +81,5 @@ it('a handler runs in place again when a resume has ended the cooldown of an ear
     await queue.resume()
     await draining
     expect(deliveryCounts).toEqual([1, 2, 2])
+    expect(scheduler.now()).toBeLessThan(100)
   }))

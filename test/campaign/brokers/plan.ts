@@ -4,15 +4,15 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { natsClusterRig } from '../../broker/rigs/nats.js'
 import { rabbit4Rig } from '../../broker/rigs/rabbit.js'
 import { motoRig } from '../../broker/rigs/sqs.js'
-import { drawPipeline } from '../../workload/pipelines/draw.js'
+import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
 import { allStepsOf, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Random } from '../../workload/random.js'
 
 /** A rig chooses the kind of a queue by the first word of its name. */
 export const BROKERS = {
-  rabbitmq: { rig: rabbit4Rig, kinds: ['classic', 'quorum'] },
-  nats: { rig: natsClusterRig, kinds: ['stream'] },
-  sqs: { rig: motoRig, kinds: ['fifo', 'standard'] },
+  rabbitmq: { rig: rabbit4Rig, kinds: ['classic', 'quorum'], keepsOrder: true },
+  nats: { rig: natsClusterRig, kinds: ['stream'], keepsOrder: false },
+  sqs: { rig: motoRig, kinds: ['fifo', 'standard'], keepsOrder: false },
 }
 
 export type BrokerName = keyof typeof BROKERS
@@ -36,7 +36,7 @@ const POLICIES: Step[] = [
 ]
 
 export function drawPlan(broker: BrokerName, seed: number, random: Random, refusedPath: string): Plan {
-  const { inputs, ...rest } = drawFitPipeline(random)
+  const { inputs, ...rest } = drawFitPipeline(random, seed % 4 !== 0)
   const { kinds } = BROKERS[broker]
   return {
     broker,
@@ -52,12 +52,24 @@ export function drawPlan(broker: BrokerName, seed: number, random: Random, refus
  * A campaign has few rounds, so each pipeline has several steps. Behind slow calls, messages wait for their lanes for seconds. With
  * parts as well, a round would take too long.
  */
-function drawFitPipeline(random: Random): Pipeline {
-  const maxMs = random.pick([30, 300, 3_000])
-  const pipeline = drawPipeline(random, { maxMs, fails: random.chance(0.6), poison: random.chance(0.6), hangs: false })
-  const steps = allStepsOf(pipeline)
-  const isTooSlow = maxMs > 1_000 && steps.some(({ kind }) => kind === 'split')
-  return isTooSlow || steps.length < 3 ? drawFitPipeline(random) : pipeline
+function drawFitPipeline(random: Random, mustInterrupt: boolean): Pipeline {
+  for (;;) {
+    const maxMs = random.pick([30, 300, 3_000])
+    const failures = { fails: random.chance(0.6), poison: random.chance(0.6), hangs: false }
+    const pipeline = drawPipeline(random, { maxMs, ...failures, pauses: true })
+    const steps = allStepsOf(pipeline)
+    const isTooSlow = maxMs > 1_000 && steps.some(({ kind }) => kind === 'split')
+    if (!isTooSlow && steps.length >= 3 && (!mustInterrupt || interruptsStage(steps))) return pipeline
+  }
+}
+
+/** Whether pauses and an open circuit both meet the messages of a stage. */
+function interruptsStage(steps: readonly Step[]): boolean {
+  return (
+    steps.some((step) => step.kind === 'split' || (step.kind === 'map' && step.options)) &&
+    steps.some((step) => step.kind === 'handler' && step.canPause && step.work.fails) &&
+    steps.some((step) => step.kind === 'policy' && step.code === CIRCUIT)
+  )
 }
 
 export function openRefused({ refusedPath }: Plan): Queue<Uint8Array> {

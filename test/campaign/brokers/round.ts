@@ -20,7 +20,7 @@ import { Host } from '../host.js'
 import { keepIfBroken, notesIn, type Round } from '../record.js'
 import { strike } from '../strike.js'
 import { BROKERS, type BrokerName, drawPlan, LEASE_MS, openRefused, type Plan } from './plan.js'
-import { type DeadLetters, type Entry, Ledger, type Note } from './rules.js'
+import { type DeadLetters, type Entry, idIn, Ledger, type Note } from './rules.js'
 
 /** It runs from its sources, because a bundle would not find the clients of the brokers. */
 const PROGRAM = fileURLToPath(new URL('worker.ts', import.meta.url))
@@ -65,7 +65,7 @@ class BrokerRound {
     if (left !== 0) this.#note({ type: 'broken', rule: 'each message leaves the broker', detail: `${left} are left` })
     await Promise.all([...this.#queues.values()].map((queue) => queue.close()))
     const [history, refused] = [this.#history(), await this.#refused()]
-    const { sent, undisturbedRuns, healthyDeadLetters, violations } = new Ledger(history, plan.pipeline, refused)
+    const { sent, undisturbedRuns, healthyDeadLetters, violations } = new Ledger(history, plan, refused)
     const lines = () => [
       JSON.stringify(plan.queues),
       sourceOf(plan.pipeline),
@@ -77,7 +77,9 @@ class BrokerRound {
         messages: sent.length,
         'dead letters': refused.size,
         'healthy dead letters': healthyDeadLetters.length,
-        'undisturbed first runs': undisturbedRuns.length,
+        'undisturbed runs': undisturbedRuns.length,
+        'releases by the engine': history.filter(({ type }) => type === 'released').length,
+        'open circuits': history.filter(({ type }) => type === 'circuit-opened').length,
       },
       faults: history.flatMap((entry) => (entry.type === 'fault' ? [entry.kind] : [])),
       violations,
@@ -135,7 +137,7 @@ class BrokerRound {
       const quietMs = Date.now() - Math.max(beganAt, history.findLast((entry) => 'items' in entry)?.at ?? 0)
       if (quietMs > MAX_QUIET_MS) return
       if (quietMs < QUIET_MS || (await this.#left()) !== 0) continue
-      if (new Ledger(history, this.plan.pipeline, await this.#refused()).open.length === 0) return
+      if (new Ledger(history, this.plan, await this.#refused()).open.length === 0) return
     }
   }
 
@@ -152,8 +154,7 @@ class BrokerRound {
     await using refused = openRefused(this.plan)
     const letters = new Map<string, { at: number; attempt: number }>()
     for await (const { payload, enqueuedAt, headers } of refused.peek()) {
-      const id = new TextDecoder().decode(payload).replaceAll('"', '')
-      letters.set(id, { at: enqueuedAt, attempt: Number(headers?.['millrace-attempts']) })
+      letters.set(idIn(payload), { at: enqueuedAt, attempt: Number(headers?.['millrace-attempts']) })
     }
     return letters
   }

@@ -1,7 +1,7 @@
 /** One process of a round on a broker. At SIGUSR2 it stops its pipeline and starts it again. It exits by itself after `end`. */
 import { openSync, writeSync } from 'node:fs'
 import type { MillraceWarning, QueueSource } from 'millrace'
-import { brokerSource } from 'millrace/broker'
+import { type Broker, brokerSource } from 'millrace/broker'
 import type { RigQueue } from '../../broker/rigs/rig.js'
 import { pause } from '../../support/real-time.js'
 import { App, isOwnStop } from '../../workload/pipelines/app.js'
@@ -9,7 +9,7 @@ import { compile } from '../../workload/pipelines/source.js'
 import { Random } from '../../workload/random.js'
 import type { ProcessOrders } from '../host.js'
 import { BROKERS, LEASE_MS, MAX_DELIVERIES, openRefused, type Plan } from './plan.js'
-import type { Note } from './rules.js'
+import { idIn, type Note } from './rules.js'
 
 interface Orders extends ProcessOrders {
   readonly plan: Plan
@@ -39,10 +39,12 @@ process.on('message', () => {
 
 const queues = new Map<string, RigQueue>()
 for (const [input, queue] of Object.entries(plan.queues)) queues.set(input, await open(queue))
+const adapters = new Map([...queues].map(([input, { broker }]) => [input, withNotes(broker, input)]))
 const refused = openRefused(plan)
 const main = compile(plan.pipeline)
 const app = new App({ random, refused, source: openSource, note })
 process.send?.('ready')
+const pausing = pauseNowAndThen(random.split())
 
 while (!hasEnded) {
   shutdown = new AbortController()
@@ -54,6 +56,7 @@ while (!hasEnded) {
   sources = []
   note({ type: 'ended' })
 }
+await pausing
 await Promise.all([refused, ...queues.values()].map((queue) => queue.close()))
 process.off('disconnect', exitAsOrphan)
 process.disconnect()
@@ -63,10 +66,31 @@ function open(queue: string): Promise<RigQueue> {
   return BROKERS[plan.broker].rig.open(port, queue, LEASE_MS).catch(() => pause(300).then(() => open(queue)))
 }
 
+/** A pause is no fault, so pauses come in peace too. */
+async function pauseNowAndThen(own: Random): Promise<void> {
+  while (!hasEnded) {
+    await pause(own.below(2_000))
+    app.setPaused(true)
+    await pause(own.span(1_000))
+    app.setPaused(false)
+  }
+}
+
+function withNotes(broker: Broker, input: string): Broker {
+  async function receive(...call: Parameters<Broker['receive']>) {
+    const messages = await broker.receive(...call)
+    for (const { bytes, deliveryCount } of messages)
+      if (deliveryCount === 1) note({ type: 'arrived', input, id: idIn(bytes) })
+    return messages
+  }
+  return { ...broker, receive }
+}
+
 function openSource(input: string, options: object | undefined): QueueSource<string> {
   const bounds = { drainMs: random.pick([0, 0, 1_000]), graceMs: random.pick([0, 2_000]) }
   const settings = { leaseMs: LEASE_MS, maxDeliveries: MAX_DELIVERIES, onWarning, ...bounds, ...options }
-  const source = brokerSource<string>(input, (queues.get(input) as RigQueue).broker, settings)
+  const source = brokerSource<string>(input, adapters.get(input) as Broker, settings)
+  source.events.subscribe(({ type }) => (type === 'released' || type === 'circuit-opened') && note({ type }))
   sources.push(source)
   return source
 }

@@ -39,6 +39,10 @@ if (seed === undefined) {
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)
   const counts = Object.entries(total.counts).map(([name, count]) => `${count} ${name}`)
   console.log(`${total.seeds} seeds, ${hours} simulated hours, ${counts.join(', ')}`)
+  for (const [shape, { count, ratio, seed }] of Object.entries(total.slowest).sort())
+    console.log(
+      `${shape}: the slowest of ${count} chains reached ${ratio.toFixed(2)} of its limit, with --seed ${seed}`,
+    )
   const broken = Object.entries(total.broken)
   const flags = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
   const examples = (all: number[]) => `${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`

@@ -9,6 +9,7 @@ import { runProducer } from '../workload/producer.js'
 import { Random } from '../workload/random.js'
 import { runFinisher, runWorker } from '../workload/workers.js'
 import { type FaultKind, Link, type Network, simulatedStore } from './network.js'
+import type { Pace } from './pipelines/progress-rules.js'
 import type { Host, Scenario } from './scenario.js'
 import { Process, world } from './world.js'
 
@@ -24,6 +25,7 @@ export interface Played {
   readonly violations: readonly Violation[]
   /** How much has happened, such as the number of faults. */
   readonly counts: Readonly<Record<string, number>>
+  readonly pace?: Pace | undefined
   /** The scenario and its record, for a reader. */
   lines(): string[]
 }

@@ -2,8 +2,10 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
+import { PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
-import { PIPELINE_SCENARIOS, type PipelineScenario } from './pipelines/scenario.js'
+import type { Pace } from './pipelines/progress-rules.js'
+import type { PipelineScenario } from './pipelines/scenario.js'
 import { Play, type Played } from './play.js'
 import { ProgramPlay } from './programs/play.js'
 import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
@@ -33,6 +35,8 @@ export interface Searched {
   simulatedMs: number
   /** The seeds that break each rule. */
   readonly broken: Record<string, number[]>
+  /** For each shape of chain: how many were played, and the one that stayed furthest below its limit. */
+  readonly slowest: Record<string, { count: number; ratio: number; seed: number }>
 }
 
 export interface Replayed {
@@ -55,18 +59,24 @@ function play(scenario: AnyScenario): Promise<Played> {
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {} }
   for (let seed = from; seed < from + seeds; seed++) {
     const scenario = scenarioOf(seed)
-    const { violations, counts } = await play(scenario)
+    const { violations, counts, pace } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
     for (const rule of new Set(violations.map(({ rule }) => rule)))
       total.broken[rule] = [...(total.broken[rule] ?? []), seed]
+    if (pace) addPace(total, pace, seed)
     if (untilBroken && untilBroken in total.broken) break
   }
   return total
+}
+
+function addPace({ slowest }: Searched, { shape, ratio }: Pace, seed: number): void {
+  const before = slowest[shape] ?? { count: 0, ratio, seed }
+  slowest[shape] = { ...(ratio < before.ratio ? { ratio, seed } : before), count: before.count + 1 }
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */

@@ -2,16 +2,19 @@
 import { Fate, idOf } from '../../workload/pipelines/model.js'
 import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Entry, Journal } from './journal.js'
-import type { PipelineScenario } from './scenario.js'
+import type { Incident, PipelineScenario } from './scenario.js'
 
 /** Yields a sentence for each place at which the rule is broken. */
 export type Rule = (facts: Facts) => Iterable<string>
+
+const HARMLESS: readonly string[] = ['stop', 'pause', 'queue pause'] satisfies Incident['kind'][]
 
 export interface Claim {
   /** Such as `a7#12`: the message and the fence. */
   readonly name: string
   readonly fate: Fate
   readonly granted: Entry<'granted'>
+  releasing?: Entry<'releasing'>
   settled?: Entry<'settled'>
   /** The calls that have finished before the settlement, each as `step payload`. */
   readonly finished: string[]
@@ -19,6 +22,10 @@ export interface Claim {
   lastCall?: Entry & { step: string }
   /** A call for this claim has thrown or hung. */
   isAtFault: boolean
+  /** A filter has asked for a requeue. */
+  isSentBack: boolean
+  /** The steps that have thrown a `RetryAfter` for this claim. */
+  readonly overQuota: Set<string>
 }
 
 export interface Life {
@@ -27,7 +34,7 @@ export interface Life {
   readonly claims: readonly Claim[]
   readonly stopping: Entry | undefined
   readonly ended: Entry | undefined
-  /** No fault but a stop has met the worker. */
+  /** No fault but a stop or a pause has met the worker. */
   readonly isSound: boolean
 }
 
@@ -57,8 +64,17 @@ export class Facts {
     for (const entry of this.journal.entries) {
       if (entry.type === 'granted') {
         const [name, fate] = [`${entry.id}#${entry.fence}`, new Fate(this.scenario.pipeline, entry.id)]
-        byName.set(name, { name, fate, granted: entry, finished: [], isAtFault: false })
+        byName.set(name, {
+          name,
+          fate,
+          granted: entry,
+          finished: [],
+          isAtFault: false,
+          isSentBack: false,
+          overQuota: new Set(),
+        })
       } else if (entry.type === 'settled') (byName.get(`${entry.id}#${entry.fence}`) as Claim).settled = entry
+      else if (entry.type === 'releasing') (byName.get(`${entry.id}#${entry.fence}`) as Claim).releasing ??= entry
       else if ('items' in entry)
         for (const { payload, fence } of entry.items) addCall(byName.get(`${idOf(payload)}#${fence}`), entry, payload)
     }
@@ -73,9 +89,17 @@ export class Facts {
       claims: this.claims.filter(({ granted }) => granted.process === name),
       stopping: entries.find(({ type }) => type === 'stopping'),
       ended: entries.find(({ type }) => type === 'ended'),
-      isSound: !this.journal.all('fault').some(({ kind, target }) => target === name && kind !== 'stop'),
+      isSound: !this.journal.all('fault').some(({ kind, target }) => target === name && !HARMLESS.includes(kind)),
     }
   }
+}
+
+export function warningOf({ entries }: Life, code: string): Entry | undefined {
+  return entries.find((entry) => entry.type === 'warned' && entry.code === code)
+}
+
+export function warnsOfRepeats({ message }: Entry<'warned'>): boolean {
+  return message.includes('may repeat for ever')
 }
 
 function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payload: string): void {
@@ -85,4 +109,6 @@ function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payl
   claim.lastCall = entry
   if (type === 'finished') claim.finished.push(`${step} ${payload}`)
   claim.isAtFault ||= type === 'failed' || type === 'hung'
+  claim.isSentBack ||= type === 'sent back'
+  if (type === 'over quota') claim.overQuota.add(step)
 }

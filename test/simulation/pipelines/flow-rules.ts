@@ -1,7 +1,7 @@
 /** What must hold for the messages of each pipeline. */
 import { capacityOf, missing } from '../../workload/pipelines/model.js'
 import { isFork, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
-import type { Claim, Life, Rule } from './facts.js'
+import { type Claim, type Life, type Rule, warnsOfRepeats } from './facts.js'
 
 /** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
 const SHARE_TOLERANCE = 0.06
@@ -19,14 +19,17 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
     }
   },
 
-  *'an attempt makes each call once'({ claims }) {
-    for (const { name, fate, finished } of claims) {
+  *'an attempt makes each call once'({ claims, scenario }) {
+    // A broker source keeps a message that a queue would get back, and begins it again under the same claim.
+    for (const { name, fate, finished } of scenario.isBroker ? [] : claims) {
       const extra = missing(finished, fate.calls)
       if (extra.length > 0) yield `${name} also had ${extra.join(', ')}`
     }
   },
 
-  *'only a message at fault loses an attempt'({ workers }) {
+  *'only a message at fault loses an attempt'({ workers, scenario }) {
+    // A broker counts each delivery, and has a rule of its own.
+    if (scenario.isBroker) return
     for (const { name, fate, settled, isAtFault } of workers.flatMap((each) => (each.isSound ? each.claims : []))) {
       if (settled?.as === 'failure' && !isAtFault) yield `${name} failed at ${settled.at}`
       if (settled?.as === 'dead-letter' && !isAtFault && !fate.isDoomed) yield `${name} died at ${settled.at}`
@@ -40,10 +43,12 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
   },
 
   *'a flow claims no more than its capacity'({ workers, scenario, hasHung }) {
+    // A broker source also keeps the messages that a queue would get back.
+    if (scenario.isBroker) return
     const capacity = capacityOf(scenario.pipeline)
-    // Only the lane of a handler waits until the store has its settlement. A filter and a loop go on at once.
-    const endOf = ({ settled, lastCall }: Claim) =>
-      lastCall && !lastCall.step.startsWith('handler') ? lastCall : settled
+    // Only the lane of a handler waits until the store has its settlement. A filter, a loop and a pause go on at once.
+    const endOf = ({ settled, releasing, lastCall }: Claim) =>
+      lastCall?.step.startsWith('handler') ? settled : (lastCall ?? releasing ?? settled)
     const spanOf = (claim: Claim): Span[] =>
       claim.settled ? [[claim.granted.index, endOf(claim)?.index as number]] : []
     for (const { name, claims } of workers.filter(({ isSound }) => isSound && !hasHung)) {
@@ -89,7 +94,8 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
   },
 
   *'no warning blames a sound pipeline'({ journal, isCalm }) {
-    for (const { code, message } of isCalm ? journal.all('warned') : []) if (REPROACHES.includes(code)) yield message
+    for (const warning of isCalm ? journal.all('warned') : [])
+      if (REPROACHES.includes(warning.code) && !warnsOfRepeats(warning)) yield warning.message
   },
 }
 

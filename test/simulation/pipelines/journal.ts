@@ -1,6 +1,6 @@
 /** All that the functions of a pipeline and the store have seen. The rules read nothing else. */
 import type { Backend } from 'millrace'
-import type { ClaimReply, ClaimRequest, SettleCommand, SettleResult } from 'millrace/driver'
+import type { ClaimReply, ClaimRequest, NewMessage, SettleCommand, SettleResult } from 'millrace/driver'
 import { witnessed } from '../../workload/history.js'
 import type { AppNote } from '../../workload/pipelines/app.js'
 import { world } from '../world.js'
@@ -9,6 +9,7 @@ export type Note =
   | AppNote
   // A worker. It has `ended` when its program returns, and is `gone` when each stop must be over.
   | { type: 'claiming'; queue: string; token: string }
+  | { type: 'releasing'; id: string; fence: number }
   | { type: 'warned'; code: string; message: string }
   | { type: 'ended' | 'gone' }
   // The store.
@@ -22,6 +23,7 @@ export type Note =
     }
   // The world.
   | { type: 'fault'; kind: string; target: string; ms: number }
+  | { type: 'circling' }
   | { type: 'broken'; rule: string; detail: string }
 
 export type Entry<Type extends Note['type'] = Note['type']> = Note & {
@@ -36,6 +38,8 @@ export class Journal {
   readonly entries: Entry[] = []
   /** The fence of each claim, by its token. */
   readonly #fences = new Map<string, number>()
+  /** A process has stored a copy of these dead letters. On a broker, it then acks them. */
+  readonly #moved = new Set<string>()
 
   constructor(readonly onNote: (entry: Entry) => void) {}
 
@@ -49,10 +53,12 @@ export class Journal {
     return this.entries.filter((entry): entry is Entry<Type> => types.includes(entry.type as Type))
   }
 
-  /** Notes each claim as it leaves a process. */
+  /** Notes each claim and each release as it leaves a process. */
   watchLink(process: string, link: Backend): Backend {
     return witnessed(link, (note) => {
-      if (note.type !== 'sent' || note.verb !== 'claim') return
+      if (note.type !== 'sent') return
+      if (note.verb === 'settle') this.#noteReleases(process, note.args.flat() as SettleCommand[])
+      if (note.verb !== 'claim') return
       this.note(process, {
         type: 'claiming',
         queue: note.queue,
@@ -63,14 +69,17 @@ export class Journal {
 
   /** Notes the claims and settlements of a process that take effect in the store. A repeated call takes no effect. */
   watchStore(process: string, store: Backend): Backend {
-    const sent = new Map<number, { verb: string; args: unknown[] }>()
+    const sent = new Map<number, { queue: string; verb: string; args: unknown[] }>()
     return witnessed(store, (note) => {
       if (note.type === 'sent') sent.set(note.call, note)
       if (note.type !== 'answered') return
-      const { verb, args } = sent.get(note.call) ?? {}
+      const { queue, verb, args = [] } = sent.get(note.call) ?? {}
+      if (verb === 'enqueue' && queue === 'refused')
+        for (const { bytes } of args[0] as NewMessage[])
+          this.#moved.add(`${process} ${JSON.parse(Buffer.from(bytes).toString())}`)
       if (verb === 'claim') this.#noteGrants(process, note.reply as ClaimReply)
       if (verb === 'settle')
-        this.#noteSettlements(process, args?.flat() as SettleCommand[], note.reply as SettleResult[])
+        this.#noteSettlements(process, args.flat() as SettleCommand[], note.reply as SettleResult[])
     })
   }
 
@@ -80,6 +89,13 @@ export class Journal {
       const text = Object.entries({ ...rest, ...(items && { items }) }).map(([name, value]) => `${name}=${value}`)
       return [String(at).padStart(6), process.padEnd(8), type.padEnd(8), ...text].join(' ')
     })
+  }
+
+  #noteReleases(process: string, commands: SettleCommand[]): void {
+    for (const { kind, id, token } of commands) {
+      const fence = this.#fences.get(`${id} ${token}`)
+      if (kind === 'release' && fence) this.note(process, { type: 'releasing', id, fence })
+    }
   }
 
   #noteGrants(process: string, { claims }: ClaimReply): void {
@@ -96,12 +112,13 @@ export class Journal {
       const fence = this.#fences.get(key)
       if (state === 'stale' || !fence) continue
       this.#fences.set(key, 0)
+      const isMove = command.kind === 'ack' && this.#moved.has(`${process} ${command.id}`)
       const as = command.kind === 'requeue' && command.countAttempt ? 'failure' : command.kind
       this.note(process, {
         type: 'settled',
         id: command.id,
         fence,
-        as,
+        as: isMove ? 'dead-letter' : as,
         isLast: state !== 'ready' && state !== 'delayed',
       })
     }

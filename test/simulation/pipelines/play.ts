@@ -1,12 +1,15 @@
 /**
  * Plays one generated pipeline of `../../workload/pipelines`, and checks its effects:
  *
- *   scenario.ts    adds the messages and the incidents to the pipeline
- *   play.ts        starts the workers, and lets the incidents happen
- *   worker.ts      one process that runs the pipeline until its stop
- *   journal.ts     the notes of the workers and of the store
- *   facts.ts       sorts these notes for the rules
- *   flow-rules.ts  what must hold for each message, and stop-rules.ts for each stop
+ *   scenario.ts        adds the messages and the incidents to the pipeline, and draw-scenario.ts draws them
+ *   store.ts           the queue or the broker that has the messages
+ *   chain.ts           computes how fast a simple pipeline can be, and draw-chain.ts draws one
+ *   play.ts            starts the workers, and lets the incidents happen
+ *   worker.ts          one process that runs the pipeline until its stop
+ *   journal.ts         the notes of the workers and of the store
+ *   facts.ts           sorts these notes for the rules
+ *   flow-rules.ts      what must hold for each message, and stop-rules.ts for each stop
+ *   progress-rules.ts  how fast the messages must move, and when work may repeat
  *
  * planted-faults.ts lists the faults that test these rules.
  */
@@ -21,26 +24,35 @@ import { Process, world } from '../world.js'
 import { Facts } from './facts.js'
 import { FLOW_RULES } from './flow-rules.js'
 import { type Entry, Journal } from './journal.js'
+import { PROGRESS_RULES, paceOf } from './progress-rules.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 import { STOP_RULES } from './stop-rules.js'
-import { SETTINGS, Worker } from './worker.js'
+import { settingsOf } from './store.js'
+import { Worker } from './worker.js'
 
-const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES })
+const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES, ...PROGRESS_RULES })
 const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed'])
 
 /** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
 const MAX_QUIET_MS = 80_000
 /** A play with more events or notes goes round in circles. */
 const MAX_STEPS = 30_000
+/** So does a play in which one call finishes more often. */
+const MAX_REPEATS = 60
 
 export class PipelinePlay {
   readonly #journal = new Journal((entry) => this.#onNote(entry))
   readonly #store = simulatedStore() as MemoryBackend
   readonly #workers: Worker[] = []
+  /** As the producer has opened them. */
+  readonly #queues: Queue<string>[] = []
   readonly #incidents: Incident[]
   readonly #main: Main
   /** How many messages of each queue a settlement has ended. */
   readonly #ended = new Map<string, number>()
+  /** How often each call has finished. */
+  readonly #repeats = new Map<string, number>()
+  #mostRepeats = 0
   #beats = 0
   #busyAt = 0
   #isDone = false
@@ -57,18 +69,22 @@ export class PipelinePlay {
     const onError = (error: Error): void => this.#break('no error is unhandled', `${error?.stack}`)
     world.after(0, world.outside, () => void this.#conduct())
     process.on('unhandledRejection', onError).on('uncaughtException', onError)
-    await world.play(
-      () => this.#isOver || this.#quietMs > MAX_QUIET_MS || Math.max(world.steps, journal.entries.length) > MAX_STEPS,
-    )
+    await world.play(() => this.#isOver || this.#quietMs > MAX_QUIET_MS || this.#isCircling)
     process.off('unhandledRejection', onError).off('uncaughtException', onError)
-    if (!this.#isOver)
-      this.#break('no deadlock', this.#isDone ? 'a worker does not end' : 'the work goes round in circles')
+    if (!this.#isOver && this.#isDone) this.#break('no deadlock', 'a worker does not end')
+    if (!this.#isDone) journal.note('outside', { type: 'circling' })
     const { pipeline, ...rest } = this.scenario
     const facts = new Facts(journal, this.scenario)
     const broken = RULES.flatMap(([rule, check]) => [...check(facts)].slice(0, 3).map((detail) => ({ rule, detail })))
     return {
       violations: [...journal.all('broken').map(({ rule, detail }) => ({ rule, detail })), ...broken],
-      counts: { claims: facts.claims.length, calls: journal.all('began').length, faults: journal.all('fault').length },
+      counts: {
+        claims: facts.claims.length,
+        calls: journal.all('began').length,
+        faults: journal.all('fault').length,
+        'endless plays': journal.all('circling').length,
+      },
+      pace: paceOf(facts),
       lines: () => [JSON.stringify(rest), sourceOf(pipeline), ...journal.lines()],
     }
   }
@@ -89,12 +105,18 @@ export class PipelinePlay {
   }
 
   async #produce(name: string): Promise<void> {
-    const { messages, gapMs, seed } = this.scenario
-    const queue = new Queue<string>(name, { backend: this.#journal.watchStore('outside', this.#store), ...SETTINGS })
-    const entries = Array.from({ length: messages }, (_, index) => ({ id: name + index, payload: name + index }))
+    const { messages, gapMs, seed, keys } = this.scenario
+    const backend = this.#journal.watchStore('outside', this.#store)
+    const queue = new Queue<string>(name, { backend, ...settingsOf(this.scenario) })
+    this.#queues.push(queue)
+    const entries = Array.from({ length: messages }, (_, index) => ({
+      id: name + index,
+      payload: name + index,
+      key: keys ? `key${index % keys}` : undefined,
+    }))
     if (gapMs === undefined) return void (await queue.enqueueAll(entries))
     const random = new Random(seed + name.charCodeAt(0))
-    for (const { id } of entries) await sleep(random.span(gapMs)).then(() => queue.enqueue(id, { id }))
+    for (const { id, key } of entries) await sleep(random.span(gapMs)).then(() => queue.enqueue(id, { id, key }))
   }
 
   async #until(condition: () => boolean): Promise<void> {
@@ -103,6 +125,10 @@ export class PipelinePlay {
 
   get #quietMs(): number {
     return world.elapsedMs - this.#busyAt
+  }
+
+  get #isCircling(): boolean {
+    return this.#mostRepeats > MAX_REPEATS || Math.max(world.steps, this.#journal.entries.length) > MAX_STEPS
   }
 
   /** A look at the store would wake the workers, and hide a deadlock. So the store is asked only when all hope is gone. */
@@ -123,6 +149,7 @@ export class PipelinePlay {
     if (type === 'granted' || type === 'settled' || type === 'finished') this.#busyAt = world.elapsedMs
     if (entry.type === 'settled' && entry.isLast)
       this.#ended.set(entry.id.charAt(0), (this.#ended.get(entry.id.charAt(0)) ?? 0) + 1)
+    if (entry.type === 'finished') for (const { payload } of entry.items) this.#countRepeat(`${entry.step} ${payload}`)
     const worker = BEATS.has(type) && this.#workers.find(({ name, isWanted }) => isWanted && name === process)
     if (!worker) return
     this.#beats += 1
@@ -132,12 +159,26 @@ export class PipelinePlay {
     world.after(incident.delayMs ?? 0, world.outside, () => this.#strike(incident, worker))
   }
 
+  #countRepeat(call: string): void {
+    const repeats = (this.#repeats.get(call) ?? 0) + 1
+    this.#repeats.set(call, repeats)
+    this.#mostRepeats = Math.max(this.#mostRepeats, repeats)
+  }
+
   #strike({ kind, ms = 0 }: Incident, worker: Worker): void {
     if (this.#isDone || !worker.isWanted) return
     this.#journal.note('outside', { type: 'fault', kind, target: worker.name, ms })
     if (kind === 'stop') worker.stop()
+    else if (kind === 'pause') worker.pause(ms)
+    else if (kind === 'queue pause') void this.#pauseQueues(ms)
     else worker.link.strike(kind, ms)
     if (kind === 'stop' || kind === 'kill') this.#startWorker(ms)
+  }
+
+  async #pauseQueues(ms: number): Promise<void> {
+    await Promise.all(this.#queues.map((queue) => queue.pause()))
+    await sleep(ms)
+    await Promise.all(this.#queues.map((queue) => queue.resume()))
   }
 
   #startWorker(inMs: number): void {

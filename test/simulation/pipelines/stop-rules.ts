@@ -1,7 +1,7 @@
 /** What must hold for each stop, and for the work behind a handler. */
 import { missing } from '../../workload/pipelines/model.js'
 import { type Handler, handlersIn, isFork, type Pipeline, type Steps } from '../../workload/pipelines/pipeline.js'
-import type { Claim, Life, Rule } from './facts.js'
+import { type Claim, type Life, type Rule, warningOf } from './facts.js'
 import type { Entry } from './journal.js'
 import { stopBoundMs } from './worker.js'
 
@@ -70,10 +70,6 @@ export const STOP_RULES: Readonly<Record<string, Rule>> = {
       if (firsts.length === 0 && Number.isFinite(warnedAt)) yield `${worker.name} has warned without a cause`
     }
   },
-}
-
-function warningOf({ entries }: Life, code: string): Entry | undefined {
-  return entries.find((entry) => entry.type === 'warned' && entry.code === code)
 }
 
 /** A step that saves results, and the handlers whose results it gets. */

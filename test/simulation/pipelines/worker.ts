@@ -7,8 +7,7 @@ import type { Link } from '../network.js'
 import { world } from '../world.js'
 import type { Journal, Note } from './journal.js'
 import type { PipelineScenario } from './scenario.js'
-
-export const SETTINGS = { maxDeliveries: 5 }
+import { asBroker, fenceOf, settingsOf } from './store.js'
 
 /** No stop takes longer than this, by the page on guarantees. */
 export function stopBoundMs({ source }: PipelineScenario): number {
@@ -18,6 +17,7 @@ export function stopBoundMs({ source }: PipelineScenario): number {
 export class Worker {
   readonly #shutdown = new AbortController()
   readonly #sources: QueueSource<string>[] = []
+  #app: App | undefined
   #hasEnded = false
   #isGone = false
 
@@ -52,6 +52,12 @@ export class Worker {
     })
   }
 
+  /** Takes the lanes from each handler that can pause. */
+  pause(ms: number): void {
+    world.after(0, this.link.process, () => this.#app?.setPaused(true))
+    world.after(ms, this.link.process, () => this.#app?.setPaused(false))
+  }
+
   /** Also stops a worker to which no value will come any more. */
   stopForGood(): void {
     this.stop()
@@ -64,8 +70,9 @@ export class Worker {
 
   async work(main: Main): Promise<void> {
     const { signal } = this.#shutdown
+    this.#app = this.#makeApp()
     if (!signal.aborted)
-      await main(this.#app(), signal).catch((error) => {
+      await main(this.#app, signal).catch((error) => {
         if (!isOwnStop(error, signal)) this.#break('a flow fails only by its stop', `${error?.stack ?? error}`)
       })
     this.#hasEnded = true
@@ -78,19 +85,22 @@ export class Worker {
     this.#isGone = true
   }
 
-  #app(): App {
+  #makeApp(): App {
+    const { scenario } = this
     const backend = this.journal.watchLink(this.name, this.link)
     const onWarning = ({ code, message }: MillraceWarning): void => this.#note({ type: 'warned', code, message })
-    const open = (name: string): Queue<string> => new Queue(name, { backend, onWarning, ...SETTINGS })
     return new App({
       random: this.link.process.random.split(),
-      refused: open('refused'),
+      refused: new Queue<string>('refused', { backend, onWarning }),
       source: (name, options) => {
-        const source = open(name).source({ ...this.scenario.source, ...options })
+        const queue = new Queue<string>(name, { backend, onWarning, ...settingsOf(scenario) })
+        const all = { ...scenario.source, ...options }
+        const source = scenario.isBroker ? asBroker(queue, { ...all, onWarning }) : queue.source(all)
         this.#sources.push(source)
         return source
       },
       note: (note) => this.#note(note),
+      fenceOf,
     })
   }
 

@@ -10,6 +10,8 @@ export interface Mood {
   readonly hangs: boolean
   readonly quotas?: boolean
   readonly pauses?: boolean
+  /** Stages may have a `prefetch` too. */
+  readonly prefetches?: boolean
 }
 
 const MAX_DEPTH = 2
@@ -92,7 +94,11 @@ class Drawing {
     const working = { name: this.#name(kind), work: this.#work() }
     if (kind === 'filter')
       return { kind, ...working, otherwise: random.pick(['ack', 'ack', 'requeue', 'dead-letter'] as const) }
-    const lanes = { concurrency: 1 + random.span(7), ordered: this.#maybe(0.4, true) }
+    const lanes = {
+      concurrency: 1 + random.span(7),
+      ordered: this.#maybe(0.4, true),
+      prefetch: this.mood.prefetches ? this.#maybe(0.6, 1 + random.below(4)) : undefined,
+    }
     if (kind === 'map')
       return { kind, ...working, options: this.#maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() }) }
     const maxParts = 1 + random.span(depth === 0 ? 8 : 3)

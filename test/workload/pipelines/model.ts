@@ -13,6 +13,7 @@ import {
   type Split,
   type Step,
   type Steps,
+  stepsIn,
   type Work,
 } from './pipeline.js'
 
@@ -95,7 +96,9 @@ export class Fate {
 const STREAM_BUFFERS = 2 * (16 + 1)
 
 /** The most messages that one consumer of the pipeline may hold: the capacities of its steps add up. */
-export function capacityOf(pipeline: Pipeline): number {
+export function capacityOf(drawn: Pipeline): number {
+  const isBehindStage = drawn.inputs.some((input) => hasStage(input.steps))
+  const pipeline = { ...drawn, steps: withNextBatches(drawn.steps, isBehindStage) }
   const { inputs, merge, steps, way } = pipeline
   const sources = inputs.length
   const ofBody = way === 'subscriber' ? sources : way === 'loop' || way === 'forEach' ? 1 : STREAM_BUFFERS
@@ -106,6 +109,19 @@ export function capacityOf(pipeline: Pipeline): number {
   )
   const ofInputs = inputs.reduce((more, input) => more + rejoined(input.steps, sum), 0)
   return sum + ofInputs + rejoined(steps, ofBody)
+}
+
+/** Behind a stage or a `broadcast`, the next batch of each lane fills meanwhile. It takes as much room as one more lane. */
+function withNextBatches(steps: Steps, isBehindStage: boolean): Steps {
+  return steps.map((step, index) => {
+    const isBehind = isBehindStage || step.kind === 'broadcast' || hasStage(steps.slice(0, index))
+    if (isFork(step)) return { ...step, branches: step.branches.map((branch) => withNextBatches(branch, isBehind)) }
+    return step.kind === 'handler' && step.batch && isBehind ? { ...step, lanes: 2 * step.lanes } : step
+  })
+}
+
+function hasStage(steps: Steps): boolean {
+  return stepsIn(steps).some(({ kind }) => kind === 'map' || kind === 'split' || kind === 'broadcast')
 }
 
 /** Each branch without a handler requests as many messages as the next step with lanes. `atEnd` is the demand behind the steps. */
@@ -127,8 +143,8 @@ function rejoined(steps: Steps, atEnd: number): number {
 function roomIn(step: Step, sources: number): number {
   if (step.kind === 'broadcast') return step.branches.length - 1
   if (step.kind === 'rxjs') return sources
-  if (step.kind === 'map') return step.options?.concurrency ?? 0
-  if (step.kind === 'split') return step.options?.concurrency ?? 1
+  if (step.kind === 'map' || step.kind === 'split')
+    return (step.options?.concurrency ?? (step.kind === 'map' ? 0 : 1)) + (step.options?.prefetch ?? 0)
   if (step.kind !== 'handler') return 0
   const waiting = step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
   return (step.lanes + waiting) * (step.batch?.size ?? 1)

@@ -114,7 +114,7 @@ export function isFork(step: Step): step is Fork {
 }
 
 /** The steps, and those of their branches. */
-function stepsIn(steps: Steps): Step[] {
+export function stepsIn(steps: Steps): Step[] {
   return steps.flatMap((step) => (isFork(step) ? [step, ...step.branches.flatMap(stepsIn)] : [step]))
 }
 

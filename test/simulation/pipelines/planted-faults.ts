@@ -37,7 +37,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/consumer/tail.ts',
     changes: { "this.#origin?.reporter.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
-    from: 201,
+    from: 219,
   },
   'silent-second-handler': {
     family,
@@ -58,7 +58,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/claims/repeats.ts',
     changes: { 'if (!lostWork) return': 'return' },
     rule: 'each message ends, or a warning says why not',
-    from: 201,
+    from: 351,
   },
   'part-does-not-wait': {
     family,

@@ -27,7 +27,7 @@ export function compiledSources(): Plugin {
       // A test adds a query to load a module once more, which only Vitest can do.
       if (isWatching || !/^millrace\b|\/src\/(?!page\/)/.test(id) || COMPILED.test(id) || id.includes('?')) return
       const path = (await this.resolve(id, importer, options))?.id
-      if (!path?.startsWith(SOURCES)) return
+      if (!path?.startsWith(SOURCES) || path.endsWith('.json')) return
       compiling ??= compile()
       return join(await compiling, path.slice(SOURCES.length).replace(/\.ts$/, '.js'))
     },

@@ -56,7 +56,7 @@ export async function expectSameWithAnyLost(fresh: () => Promise<Life>, sequence
 }
 
 /** Which replies to lose, and how many after each. */
-export function lossesIn(whole: Account, lost: number): number[] {
+function lossesIn(whole: Account, lost: number): number[] {
   return Array.from({ length: whole.calls - lost + 1 }, (_, index) => index + 1)
 }
 

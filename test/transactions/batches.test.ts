@@ -93,7 +93,7 @@ it('a transaction that is repeated after a rollback needs few statements again',
     await tx.query('COMMIT')
   })
   expect(acked).toBe(SIZE)
-  expect(sent.length).toBeLessThanOrEqual(7)
+  expect(sent.length).toBeLessThan(FEW)
 })
 
 it.each([0, 1])('member %d is stale alone', async (stale) => {

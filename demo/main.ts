@@ -84,9 +84,7 @@ function read(path: string, { signal }: Delivery<string>): Promise<Buffer> {
 }
 
 async function compress(raw: Buffer): Promise<typeof size> {
-  // At the higher quality one large file would take many seconds.
-  const quality = raw.length < 8_000 ? 10 : 7
-  const packed = await promisify(brotliCompress)(raw, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } })
+  const packed = await promisify(brotliCompress)(raw, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } })
   return { raw: raw.length, packed: packed.length }
 }
 

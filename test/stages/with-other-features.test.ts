@@ -1,7 +1,7 @@
 /** Stages together with requests, workflows, middleware, traces, brokers and crashes. */
 
 import { SpanStatusCode } from '@opentelemetry/api'
-import { delay } from 'abort-controller-x'
+import { abortable } from 'abort-controller-x'
 import {
   batch,
   broadcast,
@@ -222,7 +222,7 @@ it('counts no attempt for a member of a batch whose handler the stop of another 
   marbles(async (helpers) => {
     const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 1)]
     const sources = merge([a.queue.source(), b.queue.source({ drainMs: 1 })])
-    const save = mergeMap(([first]) => delay(first.signal, 10), 1)
+    const save = mergeMap(([first]) => abortable(first.signal, wait(10)), 1)
     const summary = await run(pipe(sources, batch({ size: 2, withinMs: 1 }), save), { signal: stopAt(5), ...quiet })
     expect(summary).toMatchObject({ released: 2, requeued: 0 })
   }))

@@ -124,6 +124,37 @@ describe('while a part waits out a RetryAfter', () => {
       await working
     }))
 
+  it('the waits end in their order, and no later part overtakes them', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const calls: string[] = []
+      // The second refusal moves the end of the cooldown, while row 2 waits and before row 3 comes.
+      const refusals = new Map([
+        ['0.0', 1],
+        ['0.1', 50],
+      ])
+      const call = async ({ payload }) => {
+        calls.push(payload)
+        const ms = refusals.get(payload)
+        if (refusals.delete(payload)) await wait(ms).then(() => Promise.reject(new RetryAfter(100)))
+      }
+      const paced = mapPayload((row) => wait({ '0.2': 10, '0.3': 60 }[row] ?? 0).then(() => row), { concurrency: 4 })
+      await drain(pipe(queue.source(), rows(4), paced, mergeMap(call, 4)))
+      expect(calls).toEqual(['0.0', '0.1', '0.0', '0.2', '0.1', '0.3'])
+    }))
+
+  it('the time limit of a handler that has thrown at once ends no process', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const errors = [new RetryAfter(60_000)]
+      const call = () => {
+        if (errors.length > 0) throw errors.pop()
+      }
+      expect(await drain(pipe(queue.source(), rows(1), mergeMap(call, 1, { timeoutMs: 100 })))).toMatchObject({
+        acked: 1,
+      })
+    }))
+
   it('drainMs lets it end', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
@@ -177,6 +208,40 @@ it.each([
     expect([acked, api.paid.length]).toEqual([9, 9])
   }),
 )
+
+it('a filter is not called again for a part that has gone back meanwhile', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    let calls = 0
+    const refuse = filter(() => ++calls && wait(10).then(() => Promise.reject(new RetryAfter(1_000))), {
+      otherwise: 'ack',
+    })
+    await run(pipe(queue.source(), rows(1), refuse, mergeMap(worker(1), 1)), { signal: stopAt(5) })
+    await wait(100)
+    expect(calls).toBe(1)
+  }))
+
+describe('a whole message that waits in place', () => {
+  const once =
+    (errors = [new RetryAfter(500, { inPlace: true })]) =>
+    async () =>
+      errors.length === 0 || Promise.reject(errors.pop())
+
+  it('in a filter is acked by autoAck all the same', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const source = queue.source({ autoAck: true, until: 'empty' })
+      for await (const { settled } of pipe(source, filter(once(), { otherwise: 'ack' }))) expect(settled).toBe(true)
+      expect(queue.inspect().stats.ackedTotal).toBe(1)
+    }))
+
+  it('goes back at once at a stop, if no stage has begun it', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const working = run(pipe(queue.source(), mergeMap(once(), 1)), { signal: stopAt(5), drainMs: 1_000 })
+      expect(await Promise.race([working, wait(10)])).toMatchObject({ released: 1 })
+    }))
+})
 
 describe('a RetryAfter of the handler behind a paid stage', () => {
   async function play(helpers, options) {

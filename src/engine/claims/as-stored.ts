@@ -38,7 +38,7 @@ export async function asStored<U>(
 
 async function decodeAnew({ claim, parent }: HeldClaim, codec: AsyncCodec<unknown>): Promise<Original> {
   const value = await decodeBy(codec, claim.bytes)
-  const original = { value, size: sizeOf(value) }
+  const original = { value, size: countFields(value) }
   if (parent) originalsOfSplit.set(claim, original)
   return original
 }
@@ -46,13 +46,13 @@ async function decodeAnew({ claim, parent }: HeldClaim, codec: AsyncCodec<unknow
 /** A payload may be too deep for the comparison. It then counts as changed, and is encoded anew. */
 function isEqual(payload: unknown, { value, size }: Original): boolean {
   try {
-    return sizeOf(payload) === size && isDeepStrictEqual(payload, value)
+    return countFields(payload) === size && isDeepStrictEqual(payload, value)
   } catch {
     return false
   }
 }
 
-function sizeOf(value: unknown): number {
+function countFields(value: unknown): number {
   if (Array.isArray(value)) return value.length
   return typeof value === 'object' && value !== null ? Object.keys(value).length : 0
 }

@@ -43,7 +43,7 @@ export class Until {
     const { drain, triesOnce } = this.ending
     if (!triesOnce) {
       if (!this.isWatching) return false
-      // A broker does not say if that message has held others back, such as those of its FIFO group.
+      // A message that this consumer held during the claim may have held its FIFO group back, and a broker does not say so.
       if (this.#wasBusy && this.context.queue.backend.features.longPolls) return true
       // A paused queue grants nothing, but may hold messages, and so does one at a limit.
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited

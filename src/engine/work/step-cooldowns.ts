@@ -5,8 +5,9 @@
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
  */
 import { cooldownMsOf } from '../../contract/checks.js'
-import { type Clock, waitAtMost } from '../../contract/clock.js'
+import type { Clock, Timer } from '../../contract/clock.js'
 import type { RetryAfter } from '../../contract/errors.js'
+import { type Deferred, deferred } from '../async/deferred.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
@@ -15,11 +16,16 @@ type Deliveries = readonly DeliveryHandle<unknown>[]
 
 /** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
 const MIN_COOLDOWN_MS = 10
+const NEVER = Number.POSITIVE_INFINITY
 
 export class StepCooldowns {
   /** When each cooldown ends, by queue and key. */
   readonly #ends = new Map<string, number>()
   readonly #waitedMs = new WeakMap<HeldClaim, number>()
+  /** In the order in which the waits began. One timer serves them all. */
+  readonly #waiting = new Map<Deferred<void>, Deliveries>()
+  #timer: Timer | undefined
+  #wakesAt = NEVER
 
   /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, they go back. */
   tryBegin(deliveries: Deliveries, error: unknown): boolean {
@@ -41,27 +47,67 @@ export class StepCooldowns {
 
   /**
    * Returns a promise if a cooldown holds the deliveries back. They are parked meanwhile, so a stop or the failure of another part
-   * releases them, and ends the wait.
+   * releases them, and ends the wait. The waits end in the order in which they began.
    */
   waitFor(deliveries: Deliveries): Promise<void> | undefined {
     const clock = this.#ends.size > 0 ? deliveries[0]?.held.queue.clock : undefined
-    return clock && this.#leftMs(deliveries, clock.now()) > 0 ? this.#wait(deliveries, clock) : undefined
+    if (!clock) return undefined
+    const now = clock.now()
+    const end = Math.max(now, this.#endFor(deliveries))
+    // If earlier waits are due and their timer has not fired yet, these deliveries must not overtake them.
+    if (end > now || this.#wakesAt <= now) return this.#wait(deliveries, clock, end)
+    this.#forgetEnded(now)
+    return undefined
   }
 
-  async #wait(deliveries: Deliveries, clock: Clock): Promise<void> {
-    for (const { held } of deliveries) held.park()
-    const allOver = Promise.all(deliveries.map(({ held }) => held.whenOver()))
-    for (let ms = this.#leftMs(deliveries, clock.now()); ms > 0; ms = this.#leftMs(deliveries, clock.now()))
-      await waitAtMost(clock, ms, allOver)
+  async #wait(deliveries: Deliveries, clock: Clock, end: number): Promise<void> {
+    const woken = deferred()
+    const unseen = deliveries.filter(({ held }) => !held.isSeen)
+    for (const { held } of deliveries) if (held.isSeen) held.park()
+    for (const { held } of unseen) held.beginWait(() => true)
+    this.#waiting.set(woken, deliveries)
+    this.#wakeAt(end, clock)
+    void Promise.all(deliveries.map(({ held }) => held.whenOver())).then(() => this.#wake(woken))
+    await woken.promise
+    for (const { held } of unseen) held.endWait()
   }
 
-  #leftMs(deliveries: Deliveries, now: number): number {
-    for (const [name, end] of this.#ends) if (end <= now) this.#ends.delete(name)
-    let end = now
+  #wakeAt(at: number, clock: Clock): void {
+    if (at >= this.#wakesAt) return
+    this.#wakesAt = at
+    this.#timer?.stop()
+    this.#timer = clock.after(Math.max(0, at - clock.now()), () => this.#wakeDue(clock))
+  }
+
+  #wakeDue(clock: Clock): void {
+    const now = clock.now()
+    this.#wakesAt = NEVER
+    for (const [woken, deliveries] of this.#waiting) {
+      const end = this.#endFor(deliveries)
+      if (end <= now) this.#wake(woken)
+      else this.#wakeAt(end, clock)
+    }
+    this.#forgetEnded(now)
+  }
+
+  #wake(woken: Deferred<void>): void {
+    woken.resolve()
+    if (!this.#waiting.delete(woken) || this.#waiting.size > 0) return
+    this.#timer?.stop()
+    this.#wakesAt = NEVER
+  }
+
+  /** When the last cooldown ends that holds one of the deliveries back. */
+  #endFor(deliveries: Deliveries): number {
+    let end = -NEVER
     for (const { held } of deliveries.filter(({ held }) => held.isHeld))
       for (const key of [undefined, held.claim.key])
-        end = Math.max(end, this.#ends.get(nameOf(held.queue.name, key)) ?? now)
-    return end - now
+        end = Math.max(end, this.#ends.get(nameOf(held.queue.name, key)) ?? end)
+    return end
+  }
+
+  #forgetEnded(now: number): void {
+    for (const [name, end] of this.#ends) if (end <= now) this.#ends.delete(name)
   }
 }
 

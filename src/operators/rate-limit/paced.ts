@@ -162,7 +162,9 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
       this.#lastCost = cost
       this.#pass(this.#withToll(value, sound, cost), claims, cost)
     } catch (error) {
-      const failed = mapDeliveries(value, (each) => each.with(each.payload, { failure: { error }, ...each.passage }))
+      const failed = mapDeliveries(value, (each) =>
+        each.passage.failure ? each : each.with(each.payload, { failure: { error } }),
+      )
       this.#results.push(failed)
     }
   }

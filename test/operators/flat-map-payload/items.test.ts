@@ -113,6 +113,29 @@ describe.each(Object.entries(STALLING))('%s that stalls is closed', (_, make) =>
     }))
 })
 
+it('a generator that comes only after a stop still runs its finally', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const log: string[] = []
+    async function* rowsOf() {
+      try {
+        yield 1
+      } finally {
+        log.push('closed')
+      }
+    }
+    const split = flatMapPayload(() => wait(100).then(rowsOf))
+    await run(
+      pipe(
+        queue.source(),
+        split,
+        mergeMap(() => log.push('saved'), 1),
+      ),
+      { signal: stopAt(50) },
+    )
+    expect(log).toEqual(['closed'])
+  }))
+
 describe('timeoutMs of a split', () => {
   it('holds for each item, and not for the wait for room', () =>
     marbles(async (helpers) => {

@@ -67,7 +67,7 @@ it('a stack names the functions of the source, and points at short lines', async
   const lines = frames.map(([, file, line]) => readFileSync(file, 'utf8').split('\n')[Number(line) - 1])
 
   expect(stacks).toMatch(/at Queue\.enqueue \(.*\/queue\.js:/)
-  expect(stacks).toMatch(/at (async )?Work\.run \(.*\/engine\.js:/)
+  expect(stacks).toMatch(/at (async )?HandlerWork\.call \(.*\/engine\.js:/)
   expect(lines.filter((line) => line.length > 240)).toEqual([])
 })
 

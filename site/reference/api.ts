@@ -55,6 +55,7 @@ const OPAQUE = [
   'IfNoJson',
   'Input',
   'NatsMessage',
+  'PayloadOf',
   'PipeToFlow',
   'ResultIsNoJson',
   'Resumed',

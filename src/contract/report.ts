@@ -1,5 +1,5 @@
 /**
- * What a running pipeline reports to `onReport`: how busy its steps are, and what limits it.
+ * The report that `onReport` gets. It says how busy each step is, and names the limit of the pipeline.
  */
 
 export interface FlowReport {
@@ -33,7 +33,7 @@ export interface StepReport {
   readonly limited: number
 }
 
-/** What keeps a pipeline from going faster. */
+/** The cause that keeps a pipeline from going faster. */
 export interface Bottleneck {
   /**
    * - `'step'`: the function of a stage or a handler, or the code that reads the flow.

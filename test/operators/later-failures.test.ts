@@ -1,4 +1,4 @@
-/** What an operator must keep or forget from one failure to the next. */
+/** An operator must keep some state from one failure to the next, and forget the rest. */
 import {
   circuitBreaker,
   type Delivery,

@@ -1,4 +1,4 @@
-/** What a run must keep or forget when it is retried, restarted or replaced. */
+/** A run must keep some state, and forget the rest, when it is retried, restarted or replaced. */
 import type { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { inVirtualTime, untilStep, wait } from './world.js'

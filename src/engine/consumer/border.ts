@@ -1,5 +1,5 @@
 /**
- * What a part of a flow knows of the operators of RxJS that follow it. The files in `../rxjs` work at that border.
+ * A part of a flow keeps these facts about the operators of RxJS that follow it. The files in `../rxjs` work at that border.
  */
 import type { Tail } from './tail.js'
 

@@ -4,7 +4,7 @@
 import type { Clock } from '../../contract/clock.js'
 import type { StepReport } from '../../contract/report.js'
 
-/** What a lane does. `'settling'`: the store has not confirmed its settlement yet. A lane in none of these states waits for input. */
+/** The state of a lane. `'settling'`: the store has not confirmed the settlement yet. A lane in none of these states waits for input. */
 export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
 
 type Counts = Record<LaneState | 'lanes', number>

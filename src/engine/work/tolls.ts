@@ -10,7 +10,7 @@ import { type RateWindow, Turn } from './rate-window.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 
-/** What one delivery or batch owes to one limit. */
+/** The cost that one delivery or batch owes to one limit. */
 export class Toll {
   /** A step pays this toll, so later steps do not. */
   isTaken = false

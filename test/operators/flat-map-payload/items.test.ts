@@ -1,4 +1,4 @@
-/** What a split does with the arrays and streams that it gets, and how it cleans up. */
+/** A split reads the arrays and streams that it gets, and cleans up after them. */
 import { EventEmitter, on } from 'node:events'
 import { PassThrough } from 'node:stream'
 import { drain, flatMapPayload, mergeMap, pipe, retryInPlace, run } from 'millrace'

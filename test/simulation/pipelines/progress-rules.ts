@@ -1,4 +1,4 @@
-/** What must hold so that a pipeline flows: it is as fast as its slowest step, and repeats no work without a cause. */
+/** The rules of flow: a pipeline is as fast as its slowest step, and repeats no work without a cause. */
 import { missing } from '../../workload/pipelines/model.js'
 import type { Steps } from '../../workload/pipelines/pipeline.js'
 import { limitOf, shapeOf } from './chain.js'

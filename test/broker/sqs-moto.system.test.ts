@@ -11,15 +11,13 @@ else {
   const { port } = await keepsPromises(motoRig, ['fifo'], MOTO_STOPS)
   passesSqsCases(port)
   runsPage('docs/manual/sqs.md', async ({ name, code }) => {
-    const queues = [await openSqs(port, name), await openSqs(port, `${name}-replies`)]
-    for (const { close } of queues) onTestFinished(close)
-    if (code.includes('SIGTERM')) await queues[0].send(['{"sku":"tea"}'])
+    const queue = await openSqs(port, name)
+    onTestFinished(queue.close)
+    if (code.includes('SIGTERM')) await queue.send(['{"sku":"tea"}'])
     // The SDK takes its host from the URL of the queue. With all of these, it asks no address but the emulator's.
     const endpoint = `http://127.0.0.1:${port}`
-    const [QUEUE_URL, REPLY_URL] = queues.map(({ url }) => endpoint + new URL(url).pathname)
     return {
-      QUEUE_URL,
-      REPLY_URL,
+      QUEUE_URL: endpoint + new URL(queue.url).pathname,
       AWS_ENDPOINT_URL: endpoint,
       AWS_ACCESS_KEY_ID: 'test',
       AWS_SECRET_ACCESS_KEY: 'test',

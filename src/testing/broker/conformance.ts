@@ -30,7 +30,7 @@ export interface BrokerConformanceOptions extends TestRunner {
   readonly open: (leaseMs: number, port?: number) => BrokerFixture | Promise<BrokerFixture>
   /** The lease of the tests that wait for one. They take about two leases. Default 2,000. Raise it on a slow machine. */
   readonly leaseMs?: number
-  /** Where the broker listens. Adds tests behind a proxy, with a slow link and a hung request. Each takes about 5 s. */
+  /** Where the broker listens. Adds tests through a proxy, with a slow link and a hung request. Each takes about 5 s. */
   readonly server?: BrokerAddress
   /** Adds a test of bodies that are no JSON, and of odd ids, keys and headers. The fixture needs `sendOdd`. Default false. */
   readonly oddMessages?: boolean

@@ -39,7 +39,7 @@ export interface Bottleneck {
    * - `'step'`: the function of a stage or a handler, or the code that reads the flow.
    * - `'round-trip'`: lanes wait for the store.
    * - `'limit'`: a rate, a `RetryAfter`, a pause, an open circuit, or a limit of the queue.
-   * - `'no-messages'`: the pipeline keeps up with its queues.
+   * - `'no-messages'`: the pipeline keeps up with its queues, or its sources have stopped.
    * - `'process'`: the event loop of this process has no time left.
    */
   readonly kind: 'step' | 'round-trip' | 'limit' | 'no-messages' | 'process'

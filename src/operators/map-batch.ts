@@ -31,13 +31,7 @@ export function mapBatch<T, R>(
   options: MapBatchOptions,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>> {
   callable(map, 'mapBatch.map')
-  const {
-    name,
-    concurrency,
-    ordered = false,
-    timeoutMs,
-    prefetch = 0,
-  } = checkOptions(options, 'mapBatch', stageRules) ?? {}
+  const { name, concurrency, ordered, timeoutMs, prefetch = 0 } = checkOptions(options, 'mapBatch', stageRules) ?? {}
   if (concurrency === undefined) throw new InvalidOptionError('mapBatch.concurrency', undefined, 'given')
   const work = async (members: Delivery<T>[]): Promise<readonly unknown[]> => {
     const payloads = members.map(({ payload }) => payload)

@@ -34,8 +34,8 @@ const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or ch
  * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and the store has
  * confirmed the settlement of a whole message. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
  *
- * It keeps the order in which deliveries reach it, in this process. So a stage before it needs `ordered: true`, or one lane. For an order
- * across processes and attempts, give the queue `perKey: { concurrency: 1 }`.
+ * It keeps the order in which deliveries reach it, in this process. So the stages before it are `ordered` by default, back to the last
+ * `route`, `broadcast` or `mapParts`. For an order across processes and attempts, give the queue `perKey: { concurrency: 1 }`.
  *
  * **A failure.** `retryInPlace` keeps the turn. A message that goes back for a later attempt, or becomes a dead letter, loses its turn, and
  * the next of its key goes on. To wait for that attempt could block the key for ever, because another process may get it.

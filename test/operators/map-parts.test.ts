@@ -45,7 +45,12 @@ describe('mapParts goes on with the whole message and', () => {
     ['the members of a last batch', (all) => pipe(all, batch({ size: 2, withinMs: 60_000 })), [0, 1, 2], [0, 1, 2]],
     [
       'the results behind an operator of RxJS',
-      (all) => all.pipe(rx.tap(), tenfold(), rx.tap()),
+      (all) =>
+        all.pipe(
+          rx.tap(() => {}),
+          tenfold(),
+          rx.tap(() => {}),
+        ),
       [0, 10, 20],
       [0, 1, 2],
     ],

@@ -5,6 +5,7 @@ import {
   drain,
   flatMapPayload,
   InvalidOptionError,
+  mapBatch,
   mapPayload,
   mergeMap,
   oneAtATime,
@@ -28,6 +29,15 @@ const byKey = (payloads: number[], keys: number) => payloads.toSorted((one, othe
 /** Later payloads often take less time, so they would overtake. */
 const uneven = (payload: number) => wait(1 + ((payload * 7) % 11)).then(() => payload)
 
+it('lets a stage before it pass messages on as they finish, if that stage says so', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const save = worker<number>(1)
+    const stage = mapPayload(uneven, { concurrency: 3, ordered: false })
+    await drain(pipe(queue.source(), stage, modulo(1), mergeMap(save, 3)))
+    expect(save.done).toEqual([0, 2, 1])
+  }))
+
 describe('each key keeps its order, and the keys run side by side', () => {
   it.each([
     ['in a handler', {}, (save) => [modulo(4), mergeMap(save, 8)]],
@@ -38,10 +48,18 @@ describe('each key keeps its order, and the keys run side by side', () => {
       (save) => [modulo(4), mergeMap(save, 8, { prefetch: 9 })],
     ],
     ['before a stage', {}, (save) => [modulo(4), mapPayload(uneven, { concurrency: 8 }), mergeMap(save, 8)]],
+    ['behind a stage', {}, (save) => [mapPayload(uneven, { concurrency: 8 }), modulo(4), mergeMap(save, 8)]],
     [
-      'behind a stage',
+      'behind a split, a batch and an operator of RxJS',
       {},
-      (save) => [mapPayload(uneven, { concurrency: 8, ordered: true }), modulo(4), mergeMap(save, 8)],
+      (save) => [
+        flatMapPayload((n: number) => [uneven(n)], { concurrency: 8 }),
+        batch({ size: 2, withinMs: 1 }),
+        mapBatch((all: number[]) => all.map(uneven), { concurrency: 4 }),
+        rx.tap(() => {}),
+        modulo(4),
+        mergeMap(save, 8),
+      ],
     ],
     ['before batches', {}, (save) => [modulo(4), batch({ size: 2, withinMs: 5 }), mergeMap(save, 4)]],
     ['before a rate limit', {}, (save) => [modulo(4), rateLimit({ limit: 1, perMs: 2 }), mergeMap(save, 8)]],

@@ -225,7 +225,7 @@ describe('a stop', () => {
       'a batch',
       () => [flatMapPayload(() => upTo(9)), batch({ size: 2, withinMs: 1 }), perMinute(), mergeMap(worker(1), 2)],
     ],
-    ['an operator of RxJS', () => [rx.tap(), perMinute(), perMinute(), mergeMap(worker(1), 4)]],
+    ['an operator of RxJS', () => [rx.tap(() => {}), perMinute(), perMinute(), mergeMap(worker(1), 4)]],
     ['a failed call', () => [perMinute(), retryInPlace({ times: 1, baseMs: 0 }), mergeMap(fails, 1)]],
   ])('does not wait for the pause behind %s', (_, stepsOf) =>
     marbles(async (helpers) => {
@@ -265,6 +265,19 @@ describe('a message that waits for its turn', () => {
       expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
       await queue.resume()
       expect(await running).toMatchObject({ acked: 2, released: 1 })
+    }))
+
+  it('gives up its turn when the flow ends, although autoAck has acked it', () =>
+    marbles(async (helpers) => {
+      const [first, second] = [await numbers(helpers, 2), await numbers(helpers, 1)]
+      const [api, limit] = [meter(), perSecond(1)]
+      const acked = pipe(
+        first.queue.source({ autoAck: true, credit: 2 }),
+        rx.tap(() => {}),
+      )
+      await drain(pipe(acked, limit, mergeMap(api.call, 2)), { killSignal: stopAt(100) })
+      await drain(pipe(second.queue.source(), limit, mergeMap(api.call, 1)))
+      expect(api.times()).toEqual([0, 1_000])
     }))
 
   it('does not begin while the handler pauses', () =>

@@ -93,7 +93,14 @@ describe('the bottleneck is', () => {
     ['the handler of full batches', 700, {}, () => [enrich(5, 8), hundreds(), save(500, 1)], 'step', 'save'],
     ['a slow branch', 300, {}, () => [branches()], 'step', 'save'],
     ['a stage inside mapParts', 100, {}, () => [mapParts(() => upTo(5), enrich(20, 2)), save(1, 1)], 'step', 'enrich'],
-    ['a stage before an operator of RxJS', 300, {}, () => [enrich(50, 2), rx.tap(), save(1, 1)], 'step', 'enrich'],
+    [
+      'a stage before an operator of RxJS',
+      300,
+      {},
+      () => [enrich(50, 2), rx.tap(() => {}), save(1, 1)],
+      'step',
+      'enrich',
+    ],
     ['a handler that takes longer than the round trip', 300, FAR, () => [save(60, 4)], 'step', 'save'],
     ['the round trip of a quick handler', 600, FAR, () => [save(1, 2)], 'round-trip', 'save'],
     [
@@ -212,6 +219,18 @@ it('makes its last report when a stop begins, and so blames no step for the idle
       [1_000, 'save'],
       [500, 'save'],
     ])
+  }))
+
+it('blames no step while a stopped source drains', () =>
+  marbles(async (helpers) => {
+    const source = (await numbers(helpers, 100)).queue.source()
+    let calls = 0
+    const handler = mergeMap(() => wait(++calls === 1 ? 3_500 : 100), 4)
+    const sentences: string[] = []
+    const onReport = ({ bottleneck }) => sentences.push(bottleneck.sentence)
+    void wait(1_500).then(() => source.stop({ drainMs: 5_000 }))
+    await run(pipe(source, handler), { reportEveryMs: 1_000, onReport })
+    expect(sentences).toEqual([expect.stringMatching(/slowest step/), ...Array(3).fill('The sources have stopped.')])
   }))
 
 it('escapes a name in the picture, and refuses bad arguments', () =>

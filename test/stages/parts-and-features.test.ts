@@ -27,7 +27,7 @@ describe('during drainMs, a message that a stage has begun goes on through', () 
   it.each([
     ['a split', () => [rows(3)], 3],
     ['two splits', () => [rows(3), rows(2)], 6],
-    ['an operator of RxJS', () => [rx.tap(), rows(3), rx.tap()], 3],
+    ['an operator of RxJS', () => [rx.tap(() => {}), rows(3), rx.tap(() => {})], 3],
     ['a stage with a prefetch', () => [flatMapPayload(() => upTo(3), { prefetch: 5 })], 3],
   ])('%s', (_, operatorsOf, saved) =>
     marbles(async (helpers) => {

@@ -152,6 +152,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     if (this.#stopping) this.#stopping.shorten(options)
     else {
       this.downstream.drain?.leave(waiter)
+      this.downstream.meter?.onStop()
       this.#calls.claimant.setSupply('exhausted')
       this.#stopping = new Stopping(this.#context, this.#calls, options)
       void this.#stopping.run(cancelled, () => this.#close(cancelled))

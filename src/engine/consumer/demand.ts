@@ -11,6 +11,8 @@ export interface Demand {
   readonly throttles: readonly ClaimThrottle[]
   /** How many messages the next stage or handler takes side by side, in no order. `undefined` if neither follows. */
   readonly lanes: number | undefined
+  /** An operator counts on the order of the messages, so a stage keeps that order by default. */
+  readonly wantsOrder?: boolean | undefined
   /** The next stage or handler. `undefined` if a router comes first. */
   readonly step: StepLanes | undefined
   /** The name of the next stage or router. */

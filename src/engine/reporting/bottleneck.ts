@@ -22,6 +22,7 @@ const STARVED = 0.1
 export function findBottleneck(readings: readonly Reading[], busyShare: number): Bottleneck {
   if (busyShare >= SATURATED) return busyProcess(busyShare)
   const sources = readings.filter(({ step }) => step.kind === 'source')
+  if (sources.length > 0 && sources.every(({ stopped }) => stopped >= NOTABLE)) return STOPPED
   const others = readings.filter(({ step }) => step.kind !== 'source')
   const busiest = highest(others, loadOf)
   if (busiest && loadOf(busiest) >= SATURATED) return slowStep(busiest)
@@ -106,6 +107,12 @@ function busyProcess(share: number): Bottleneck {
     sentence,
     remedy: 'More lanes will not help. Start more processes, or move work to threads.',
   }
+}
+
+const STOPPED: Bottleneck = {
+  kind: 'no-messages',
+  sentence: 'The sources have stopped.',
+  remedy: 'The last messages are still at work, so change nothing.',
 }
 
 const SLOW_READER: Bottleneck = {

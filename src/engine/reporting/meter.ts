@@ -22,12 +22,15 @@ export interface Reading {
   readonly settling: number
   /** How full its batches were, from 0 to 1. A lane that works on half a batch could do twice as much. */
   readonly fill: number
+  /** For a source: the share of the time since its stop. */
+  readonly stopped: number
 }
 
 export class Meter {
   /** For a source: the stage or the handler whose lanes request its messages. */
   feeds: Meter | undefined
   #hasEnded = false
+  #stoppedAt = Number.POSITIVE_INFINITY
   readonly #clock: Clock
   /** How many lanes are in each state now. */
   readonly #lanes: Counts = noCounts()
@@ -49,6 +52,11 @@ export class Meter {
 
   get hasEnded(): boolean {
     return this.#hasEnded
+  }
+
+  /** The source claims no more. */
+  onStop(): void {
+    this.#stoppedAt = this.#clock.now()
   }
 
   /** The next report is the last with this step. */
@@ -103,7 +111,7 @@ export class Meter {
     this.#finished = 0
     this.#batches = { count: 0, fill: 0 }
     const step = { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }
-    return { meter: this, step, settling, fill }
+    return { meter: this, step, settling, fill, stopped: Math.max(0, this.#spentUntil - this.#stoppedAt) / ms }
   }
 
   #addUp(): void {

@@ -52,7 +52,8 @@ export class Keyed<T> implements Feeder {
   constructor(plan: KeyPlan<T>, flow: BaseFlow<unknown>, scope: Scope) {
     this.#plan = plan
     this.#waiting = new WaitingClaims(flow.clock)
-    this.#upstream = new Upstream(scope, { stage: 'oneAtATime', lanes: 1, step: scope.demand.step }, () => {
+    const demand = { stage: 'oneAtATime', lanes: 1, step: scope.demand.step, wantsOrder: true }
+    this.#upstream = new Upstream(scope, demand, () => {
       this.#waiting.releaseIfStopping()
       this.onChange()
     })

@@ -50,8 +50,8 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
   readonly #alarm: Alarm
   readonly #meter: Meter | undefined
   readonly #isDraining: boolean
-  /** The turns of the values that wait. */
-  readonly #turns = new Set<Turn>()
+  /** For each value that waits, the function that gives up its turn. */
+  readonly #turns = new Set<() => void>()
   readonly #waiting: WaitingClaims
   #waitingCost = 0
   #requests = 0
@@ -89,6 +89,7 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
     this.#waiting.release()
     await returning
     this.#results.end()
+    for (const leave of this.#turns) leave()
     this.#update()
   }
 
@@ -177,13 +178,13 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
     }
     if (turn.tryPay()) return passOn()
     const leave = (): void => {
-      if (!this.#turns.delete(turn)) return
+      if (!this.#turns.delete(leave)) return
       turn.leave()
       this.#waitingCost = this.#turns.size === 0 ? 0 : this.#waitingCost - cost
       for (const held of claims) this.#waiting.delete(held)
       this.#update()
     }
-    this.#turns.add(turn)
+    this.#turns.add(leave)
     this.#waitingCost += cost
     for (const held of claims) this.#waiting.add(held)
     turn.wait(() => {

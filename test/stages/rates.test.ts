@@ -38,6 +38,24 @@ describe('a batch behind a stage', () => {
     }))
 })
 
+describe('a batch behind the rate of a queue', () => {
+  const rate = { limit: 5, perMs: 100 }
+
+  it.each([
+    ['gathers only for withinMs, because its members would else start faster than the rate allows', 5, [], 5],
+    ['gets larger with a longer withinMs', 450, [], 25],
+    ['fills while its lane is busy if a stage starts the messages', 5, [enrich()], 28],
+  ])('%s', (_, withinMs, stages, largest) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 200, { rate })
+      const sizes: number[] = []
+      const save = mergeMap((all: unknown[]) => wait(1_000).then(() => sizes.push(all.length)), 1)
+      await run(pipe(queue.source(), ...stages, batch({ size: 28, withinMs }), save), { signal: stopAt(4_000) })
+      expect(Math.max(...sizes)).toBe(largest)
+    }),
+  )
+})
+
 describe('the prefetch of a stage', () => {
   it.each([
     ['a split', (options) => flatMapPayload((n: number) => [n], options)],

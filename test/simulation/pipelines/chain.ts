@@ -53,13 +53,18 @@ export function shapeOf(chain: Chain): string {
   return 'plain'
 }
 
-function stationsOf({ pipeline }: Chain): Station[] {
+function stationsOf({ pipeline, settings }: Chain): Station[] {
   let parts = 1
+  const first = pipeline.steps.find((step) => 'work' in step)
   return pipeline.steps.flatMap((step) => {
     if (!('work' in step)) return []
     const { ms = 0, isSteady } = step.work
-    const places = step.kind === 'handler' ? step.lanes * (step.batch?.size ?? 1) : (step.options?.concurrency ?? 1)
-    const station = { ms: isSteady ? ms : ms / 2, width: places / parts }
+    const batch = step.kind === 'handler' ? step.batch : undefined
+    const rate = step === first ? settings?.rate : undefined
+    // The members of a batch that filled while its lane was busy would start faster than the rate allows.
+    const allowed = batch && rate ? rate.limit * (1 + Math.floor(batch.withinMs / rate.perMs)) : NO_LIMIT
+    const lanes = step.kind === 'handler' ? step.lanes : (step.options?.concurrency ?? 1)
+    const station = { ms: isSteady ? ms : ms / 2, width: (lanes * Math.min(batch?.size ?? 1, allowed)) / parts }
     if (step.kind === 'split') parts *= step.maxParts
     return [station]
   })

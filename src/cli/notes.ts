@@ -35,7 +35,15 @@ digits. An import stops at a bad line or a full queue, and prints the
 lines from being stored twice.`,
   copy: `Stop all processes of the service first. The copy never changes the source, and
 compares both stores at its end. After a kill or an error, run the same command
-again. The exit code 0 says that the target is complete.`,
+again. The exit code 0 says that the target is complete.
+
+No limit of a queue refuses or drops a copied message. The retention of dead
+letters applies again after the comparison. The message of a killed worker
+loses an attempt, as it would on the source. With ageing, Redis may swap two
+messages of different priorities that have the same position.
+
+To tell whether two URLs name one store, the copy may make an empty queue in
+the target, look for it in the source, and remove it.`,
   purge: 'Messages that arrive while you read the question are deleted too.',
   configure: `The value none removes a limit. If your code passes the same setting to
 new Queue(), the next process that starts overwrites your change. A workflow

@@ -206,7 +206,7 @@ export type StoredOutcome =
  * Where a message is, and why. `lastError` says why its last attempt failed. `attempt` is the attempt that is under way
  * or comes next, and `cursor` is the last stored value of `delivery.advance()`. Instants are epoch milliseconds.
  *
- * - `'ready'`: it waits for a consumer, behind `ahead` other messages. In a queue with `perKey`, these are of the same key.
+ * - `'ready'`: it waits for a consumer, after `ahead` other messages. In a queue with `perKey`, these are of the same key.
  *   PostgreSQL counts up to 10,000, and sets `hasMoreAhead` if there are more.
  * - `'paused'`: the same, but its queue or its key is paused.
  * - `'limited'`: the same, but `limit` holds it back: until the instant `until`, or until a claimed message is settled.

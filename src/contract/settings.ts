@@ -80,6 +80,7 @@ export interface Limits {
  * How long a queue keeps the outcomes of its messages, and its dead letters. Meanwhile their ids are duplicates.
  *
  * A dead letter past `deadMs` or `maxDead` is deleted for good, as by `deadLetters.purge`, and counts in `trimmedTotal` of `stats()`.
+ * A waiting worker deletes the old ones too, on PostgreSQL within a minute.
  */
 export interface Retention {
   /** How long an outcome is kept, in milliseconds. */

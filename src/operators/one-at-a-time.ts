@@ -18,7 +18,7 @@ export interface OneAtATimeOptions<T = unknown> {
    */
   readonly by?: (delivery: Delivery<T>) => string | number | undefined
   /**
-   * How many more messages or parts it takes than the lanes behind it request, to find other keys behind a busy one. When they all wait,
+   * How many more messages or parts it takes than the lanes behind it request, to find other keys after a busy one. When they all wait,
    * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.
    *
    * A crash costs each waiting message an attempt. So it stops looking ahead while a message waits that has few attempts left.
@@ -41,7 +41,7 @@ const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or ch
  * the next of its key goes on. To wait for that attempt could block the key for ever, because another process may get it.
  *
  * **A release.** When a message goes back to its old position, at a pause, a `RetryAfter` or an open circuit, say, the messages that wait
- * behind it go back too, and so keep their order. Parts and the results of `mapParts` stay, because finished parts would be repeated.
+ * for it go back too, and so keep their order. Parts and the results of `mapParts` stay, because finished parts would be repeated.
  *
  * **A stop** gives the waiting messages back at once. For `drainMs`, those that a stage has begun go on in their order.
  * The source cannot have `autoAck`.

@@ -34,7 +34,7 @@ export interface UpgradePlan {
 
 /** The result of an upgrade. */
 export interface Upgraded extends UpgradePlan {
-  /** How many old messages have `~old` behind their id now, because another message of their queue had taken the id. */
+  /** How many old messages have `~old` after their id now, because another message of their queue had taken the id. */
   readonly renamed: number
 }
 
@@ -71,6 +71,14 @@ export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> 
  * Rejects with `BackendError`, before it changes anything, if a queue or a message has a name that is reserved today. Rejects
  * with `BackendUnavailableError` if the store stays out of reach, and with the signal's reason when that aborts.
  * An upgrade that ends early, also by a kill, loses nothing. Its queue is refused until another upgrade has finished it.
+ *
+ * @remarks
+ * A claimed message that was cancelled ends as cancelled, and one that `take()` had claimed counts as dropped. The outcomes of
+ * messages with reserved names are not kept. On Redis, the counts of a second upgrade leave out the messages that the first has converted.
+ *
+ * A queue with messages of both 0.1.0 and 0.2.0 keeps the settings of 0.2.0. On Redis, two of its messages may have the same id. If
+ * both wait with the same payload, key and headers, only one stays. Otherwise the old one gets `~old` after its id. On etcd, the
+ * upgrade brings back the newer messages that an old worker has dropped.
  *
  * @example
  * const backend = redisBackend('redis://127.0.0.1:6379')

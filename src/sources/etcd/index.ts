@@ -15,7 +15,7 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  *
  * `target` is one of these:
  * - a URL: `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`, or `etcds://` for TLS; or only hosts, with commas between them.
- *   The prefix is all text behind the first slash, and is not percent-decoded. `ca`, `cert` and `key` are parameters that name files.
+ *   The prefix is all text after the first slash, and is not percent-decoded. `ca`, `cert` and `key` are parameters that name files.
  * - the options of an etcd3 client (`hosts`, `credentials`, `auth`), and optionally a `prefix` for all keys
  * - an etcd3 client or a namespace of one. The backend copies its address, TLS and user, and neither uses nor closes it.
  *

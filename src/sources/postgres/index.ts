@@ -62,6 +62,14 @@ const schemaName: Rule = (value, field) => {
  * The backend's own connections have the `application_name` `millrace`. If your pool has no listener for `'error'`, the backend adds
  * one, because Node would otherwise end the process when the server restarts.
  *
+ * Enqueues that a process sends together wait for the lock of their queue if they have more than 20 messages or 64 KiB, or if the
+ * inbox has 50 entries. `stats()` and `outcome()` wait for it only if they must store the end of a delay or a lease, or a commit of
+ * yours. Both first wait for the earlier acks of their own process.
+ *
+ * These take several round trips: an enqueue into a full queue, the end of a lease or a `ttlMs`, a pause, a purge, and a requeue of
+ * dead letters. A long transaction slows `stats()` and listings in a queue with priorities, `ageing` or `perKey`. It slows claims
+ * if the queue mixes priorities, and also has `ageing` or `perKey`.
+ *
  * @example
  * const backend = postgresBackend('postgres://localhost/shop')
  * await using orders = new Queue<Order>('orders', { backend })

@@ -18,6 +18,7 @@ import { findingsPage } from './reference/findings.js'
 import { httpPages } from './reference/http.js'
 import { limitsPage } from './reference/limits.js'
 import { metricsPage } from './reference/metrics.js'
+import { warningsPage } from './reference/warnings.js'
 import { readWritten } from './written.js'
 
 const PAGES = join(ROOT, 'site/pages')
@@ -34,6 +35,7 @@ const reference = [
   commandPage(),
   ...httpPages(),
   limitsPage(),
+  warningsPage(),
   await findingsPage(),
   await metricsPage(),
 ]

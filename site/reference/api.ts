@@ -61,6 +61,7 @@ const OPAQUE = [
   'Resumed',
   'Tried',
   'ValueOfBranch',
+  'WarningCode',
   'WorkflowTarget',
 ]
 

@@ -6,8 +6,10 @@
  * A busy receiver asks for all free lanes, and does not wait. An idle one waits for one message, and leaves the lanes to other
  * sources meanwhile. If a message on the shelf becomes due first, the receive goes on, and puts its own message there.
  */
+
 import { type Clock, sleep, waitAtMost } from '../contract/clock.js'
-import type { BackendOwner, ClaimRequest } from '../contract/driver.js'
+import type { ClaimRequest } from '../contract/driver.js'
+import type { Warn } from '../contract/warning-codes.js'
 import { checkMessages } from './answers.js'
 import { Arrival } from './arrival.js'
 import type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'
@@ -43,7 +45,7 @@ export class Receiver {
     readonly broker: Broker,
     readonly shelf: Shelf,
     readonly clock: Clock,
-    readonly owner: BackendOwner,
+    readonly warn: Warn,
   ) {
     this.#ofAdapter = consumersOf.get(broker) ?? new Set()
     consumersOf.set(broker, this.#ofAdapter)
@@ -129,7 +131,7 @@ export class Receiver {
   }
 
   #pause(obstacle: string): Promise<void> {
-    this.owner.warn?.('MILLRACE_BLOCKED', `the source gets no new messages, because ${obstacle}.`)
+    this.warn('MILLRACE_BLOCKED', `the source gets no new messages, because ${obstacle}.`)
     return sleep(this.clock, POLL_MS)
   }
 }

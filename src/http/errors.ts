@@ -72,7 +72,10 @@ export function reportError(error: unknown, request?: Head, warnings?: Warnings)
   const code = codeOf(error)
   const status = (STATUSES as Record<string, number>)[code.slice(PREFIX.length)]
   if (status) return { status, body: { code, message: describeSafely((error as Error).message, request) } }
-  const warning = { code: 'MILLRACE_HTTP', message: `an HTTP request failed: ${describeSafely(error, request)}` }
+  const warning = {
+    code: 'MILLRACE_HTTP',
+    message: `an HTTP request failed: ${describeSafely(error, request)}`,
+  } as const
   if (warnings) warnings.warn({ type: 'backend-warning', ...warning })
   else process.emitWarning(warning.message, { type: 'MillraceWarning', code: warning.code })
   return { status: 500, body: { code, message: 'the server has failed, and its log says why' } }

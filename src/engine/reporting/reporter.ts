@@ -2,13 +2,7 @@
  * Counts how the messages of one consumer end, and sends its events and warnings.
  */
 import type { LeaseLostError } from '../../contract/errors.js'
-import {
-  type Failure,
-  NOTHING_RELEASED,
-  type SettledAs,
-  type SourceEvent,
-  type Summary,
-} from '../../contract/events.js'
+import { type Failure, NOTHING_RELEASED, type OwnEvent, type SettledAs, type Summary } from '../../contract/events.js'
 import { callObserver, type EventSink } from './events.js'
 import type { Warnings } from './warnings.js'
 
@@ -51,7 +45,7 @@ export class Reporter {
   }
 
   /** Emits an event, and warns if it shows a problem. */
-  emit(event: SourceEvent): void {
+  emit(event: OwnEvent): void {
     if (!this.events.emit(event)) this.warnings.warn(event)
   }
 

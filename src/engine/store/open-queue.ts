@@ -14,9 +14,10 @@ import type { AsyncCodec } from '../../contract/codec.js'
 import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend, BackendOwner, Losses, SharedSettings } from '../../contract/driver.js'
 import { ClosedError, describeValue } from '../../contract/errors.js'
-import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
+import { NOTHING_RELEASED, type OwnEvent, type Released } from '../../contract/events.js'
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
+import type { WarningCode } from '../../contract/warning-codes.js'
 import { openDriver, type WholeDriver } from '../../contract/whole-driver.js'
 import { cancelled } from '../async/signals.js'
 import { addUp } from '../reporting/reporter.js'
@@ -116,7 +117,8 @@ export class OpenQueue<T> implements Closable {
       },
       warn(code, message) {
         const queue = reference.deref()
-        if (queue) queue.#emit({ type: 'backend-warning', code, message })
+        // A driver of another author has codes of its own.
+        if (queue) queue.#emit({ type: 'backend-warning', code: code as WarningCode, message })
         return queue !== undefined
       },
       onProgress() {
@@ -283,7 +285,7 @@ export class OpenQueue<T> implements Closable {
     this.hints.idleMs = stored.ephemeral?.idleMs
   }
 
-  #emit(event: SourceEvent): void {
+  #emit(event: OwnEvent): void {
     const isHeard = [...this.hints.members].map(({ events }) => events?.emit(event))
     if (!isHeard.includes(true)) this.warnings.warn(event)
   }

@@ -4,7 +4,7 @@
 
 import { type AsyncCodec, bytes, json } from '../../contract/codec.js'
 import { SettingsConflictError } from '../../contract/errors.js'
-import type { SourceEvent } from '../../contract/events.js'
+import type { OwnEvent } from '../../contract/events.js'
 import { withInherited } from '../../contract/options.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
 import {
@@ -55,7 +55,7 @@ export function checkEphemeral<T>(queue: string, { ephemeral }: QueueOptions<T>,
 }
 
 /** Lists the options of this process that differ from the stored settings. */
-export function differences<T>(options: QueueOptions<T>, stored: SharedSettings): SourceEvent[] {
+export function differences<T>(options: QueueOptions<T>, stored: SharedSettings): OwnEvent[] {
   const before = new Map(fieldsOf(stored))
   return fieldsOf(settingsOf(options, stored))
     .map(([field, to]) => ({ type: 'setting-changed' as const, field, from: before.get(field) ?? null, to }))

@@ -19,6 +19,7 @@ import { ClosedError, describeValue, LimitError } from '../../contract/errors.js
 import { isTopic } from '../../contract/names.js'
 import { printable } from '../../contract/safe-text.js'
 import type { StoreSpace } from '../../contract/space.js'
+import type { WarningCode } from '../../contract/warning-codes.js'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string
@@ -74,7 +75,7 @@ export abstract class BaseBackend implements Backend {
    * Warns once in the life of the backend. The oldest open queue object takes the warning, or the process if none is open.
    * With `queue`, only an object of that queue takes it.
    */
-  warn(code: string, message: string, queue?: string): void {
+  warn(code: WarningCode, message: string, queue?: string): void {
     const text = queue === undefined ? message : `queue ${describeValue(queue)}: ${message}`
     if (this.#warned.has(text)) return
     this.#warned.add(text)

@@ -4,12 +4,14 @@
  * The platform's `URL` cannot do this. It takes no list of hosts, its errors carry the password, and it reads a password
  * with a `/` or a `#` as a host and a path. No error here shows any part of the URL.
  */
+
 import { readFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
 import type { ServerAddress } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { HIDDEN } from '../../contract/safe-text.js'
+import type { Warn } from '../../contract/warning-codes.js'
 
 export interface Host {
   /** A name or an address. An IPv6 address has no brackets. */
@@ -167,10 +169,7 @@ export function withHome(path: string): string {
 }
 
 /** Warns of an odd target a moment later, so that the `onWarning` of the first queue gets the warning. */
-export function warnOfTarget<B extends { warn(code: string, message: string): void }>(
-  backend: B,
-  warnings: readonly string[],
-): B {
+export function warnOfTarget<B extends { readonly warn: Warn }>(backend: B, warnings: readonly string[]): B {
   for (const warning of warnings) queueMicrotask(() => backend.warn('MILLRACE_TARGET', warning))
   return backend
 }

@@ -1,6 +1,7 @@
 /**
  * Opens the database of a backend at first use, with the settings that keep messages through a crash.
  */
+import type { Warn } from '../../contract/warning-codes.js'
 import {
   installedSqlite,
   openDatabase,
@@ -61,7 +62,7 @@ export class Connection {
   constructor(
     readonly target: Target,
     readonly durability: Durability,
-    readonly warn: (code: string, message: string) => void,
+    readonly warn: Warn,
   ) {}
 
   /** `undefined` while the database is closed, or is in memory. */

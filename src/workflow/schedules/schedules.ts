@@ -12,6 +12,7 @@
  *   target.ts         the messages, and the calls to their queue
  *   options.ts        the options, and their rules
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { Observable } from 'rxjs'
 import { inBackground } from '../../contract/background.js'
@@ -31,6 +32,7 @@ import {
 } from '../../contract/options.js'
 import type { Enqueued, ForwardTarget, QueueOptions } from '../../contract/queue.js'
 import { closeOptions, middleware, sinkOptions } from '../../contract/rules.js'
+import type { WarningCode } from '../../contract/warning-codes.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { EventStream } from '../../engine/reporting/events.js'
 import { passEnqueue, withHeaders } from '../../engine/store/enqueue-hooks.js'
@@ -290,7 +292,7 @@ export class Schedules implements AsyncDisposable {
     return schedule
   }
 
-  #warn(code: `MILLRACE_${string}`, name: string, problem: string): void {
+  #warn(code: WarningCode, name: string, problem: string): void {
     const message = `schedule ${describeValue(name)} ${problem}`
     this.#store.records.queue.warnings.warn({ type: 'backend-warning', code, message }, problem)
   }

@@ -118,6 +118,8 @@ class TypeReader {
   }
 
   #add(path: string, type: Type, direction: Direction, { isOptional = false, own }: Place = {}): void {
+    // `'a' | (string & {})` takes any string. Its literals are only suggestions for an editor.
+    if (type.isUnionType() && type.getTypes().some(isAnyString)) return this.#set(path, direction, 'string', isOptional)
     const isSplit = type.isUnionType() && this.#exportedAs(type, own) === undefined
     const members = (isSplit ? type.getTypes() : [type]).filter(
       ({ flags }) => !(isOptional && flags & TypeFlags.Undefined),
@@ -288,4 +290,8 @@ function nodeOf(declaration: NodeHandle | undefined) {
   return (declaration?.resolve() ?? {}) as Partial<
     Record<'questionToken' | 'initializer' | 'dotDotDotToken' | 'defaultType', object>
   >
+}
+
+function isAnyString(type: Type): boolean {
+  return type.isIntersectionType() && type.getTypes().some(({ flags }) => flags & TypeFlags.String)
 }

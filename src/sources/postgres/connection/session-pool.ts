@@ -4,8 +4,10 @@
  * In an outage only one call tries to connect, and the others fail with it. That spares the server. It also leaves gaps between the
  * tries, in which a program whose callers have given up can end.
  */
+
 import type { Client, Pool, PoolClient } from 'pg'
 import { ClosedError } from '../../../contract/errors.js'
+import type { Warn } from '../../../contract/warning-codes.js'
 import { asConnectError, ignore } from './errors.js'
 import { endStalledSessions, isInTransaction } from './leftovers.js'
 import { Session, type SessionContext } from './session.js'
@@ -34,7 +36,7 @@ export class SessionPool {
 
   constructor(
     readonly context: SessionContext,
-    readonly warn: (code: string, message: string) => void,
+    readonly warn: Warn,
   ) {}
 
   /** Ends the connection after an error. After a failover, the next connection then finds the new primary. */

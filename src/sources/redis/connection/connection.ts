@@ -14,15 +14,17 @@
  *   target.ts          creates the clients
  *   client-options.ts  the options that replace those of the caller
  */
+
 import { promisify } from 'node:util'
 import { abortable } from 'abort-controller-x'
 import { inBackground } from '../../../contract/background.js'
 import { sleep } from '../../../contract/clock.js'
 import { ClosedError, UnsupportedError } from '../../../contract/errors.js'
+import type { Warn } from '../../../contract/warning-codes.js'
 import { type Argument, hangUp, type RedisClient } from '../client.js'
 import { asBackendError, isReplyError } from '../errors.js'
 import type { Timeouts } from './client-options.js'
-import { checkServer, type Warn } from './server-check.js'
+import { checkServer } from './server-check.js'
 import { SilenceWatch } from './silence.js'
 import type { Target } from './target.js'
 

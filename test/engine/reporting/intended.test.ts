@@ -16,7 +16,7 @@ import {
 import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { type Run, Schedules, Workflow } from 'millrace/workflow'
+import { NonRetryableError, type Run, Schedules, Workflow } from 'millrace/workflow'
 import { concatMap, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { frames } from '../../marbles/handlers.js'
@@ -109,10 +109,10 @@ const OWN_WAYS: Record<string, Scene> = {
     await filled({ backend, onWarning, maxDeliveries: 3 })
   },
   MILLRACE_STEP_KEPT(onWarning, isIntended) {
-    const pay = vi.fn().mockImplementationOnce(fail)
+    const pay = vi.fn().mockRejectedValueOnce(new NonRetryableError('no funds'))
     const checkout = async (run: Run) => {
       try {
-        await run.do('pay', pay, { maxAttempts: 1 })
+        await run.do('pay', pay)
       } finally {
         await run.do('record', () => 1, isIntended ? { afterRetry: 'keep' } : {})
       }
@@ -145,7 +145,9 @@ const GENERAL_WAY: Record<string, (onWarning: OnWarning) => Promise<unknown>> = 
     ),
   MILLRACE_CRON_DIALECT: async (onWarning) => {
     const backend = memoryBackend()
-    await new Schedules('timers', { backend, onWarning }).set('s', new Queue('q', { backend }), null, { cron: '0 0 12 ? * 1' })
+    await new Schedules('timers', { backend, onWarning }).set('s', new Queue('q', { backend }), null, {
+      cron: '0 0 12 ? * 1',
+    })
   },
   async MILLRACE_NO_LOGS(onWarning) {
     const messages = [{ id: 'a', receipt: 1, bytes: Buffer.from('1') }]

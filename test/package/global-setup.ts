@@ -5,7 +5,7 @@
  *   pack.ts                 packs the tarball
  *   run.ts                  runs a program
  *   project.ts              a stranger's project
- *   git.system.test.ts      the install from a git URL
+ *   git.release.test.ts     the install from a git URL
  *   tarball.system.test.ts  the install from the tarball, on each Node
  *   types.system.test.ts    the published types, under each setting of the compiler
  *   editor.system.test.ts   what an editor shows of the published types

@@ -5,7 +5,6 @@
  *   pack.ts                 packs the tarball
  *   run.ts                  runs a program
  *   project.ts              a stranger's project
- *   git.release.test.ts     the install from a git URL
  *   tarball.system.test.ts  the install from the tarball, on each Node
  *   types.system.test.ts    the published types, under each setting of the compiler
  *   editor.system.test.ts   what an editor shows of the published types
@@ -17,6 +16,7 @@
  *
  * Only `npm run test:release` runs these:
  *
+ *   git.release.test.ts     the install from a git URL
  *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
  *   orms/                   the manual's transactions, in the real ORMs

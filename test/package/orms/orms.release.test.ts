@@ -51,10 +51,10 @@ beforeAll(async () => {
   await project.run('env', ...offline, node, 'node_modules/.bin/prisma', 'generate')
 })
 
-it.each(Object.keys(RECIPES))('%s commits and rolls back an enqueue and an ack with its rows', async (file) => {
+it.each(Object.keys(RECIPES))('%s commits and rolls back an enqueue and three acks with its rows', async (file) => {
   await server.query(`CREATE DATABASE "${file}"`)
   const stats = await project.run('env', `DATABASE_URL=${new URL(file, server.url)}`, node, 'use.js', file)
-  expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 1, ackedTotal: 1, ready: 0, claimed: 0 })
+  expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 3, ackedTotal: 3, ready: 0, claimed: 0 })
 })
 
 it('the first example of the page on PostgreSQL stores its message', async () => {

@@ -11,7 +11,16 @@ await pool.query('CREATE TABLE orders (sku text PRIMARY KEY); CREATE TABLE parce
 await placeOrder(sku)
 await assert.rejects(placeOrder(sku))
 
-const delivery = await shipments.receive()
+// The acks of a batch share a second statement. So the recipe acks three messages at once, as if they were one.
+await shipments.enqueueAll([{ payload: { sku } }, { payload: { sku } }])
+const batch = [await shipments.receive(), await shipments.receive(), await shipments.receive()]
+const delivery = {
+  payload: batch[0].payload,
+  async ackWithin(transaction) {
+    const answers = await Promise.all(batch.map((member) => member.ackWithin(transaction)))
+    return answers.find((answer) => answer !== 'settled') ?? 'settled'
+  },
+}
 await pool.query('INSERT INTO parcels VALUES ($1)', [sku])
 await assert.rejects(ship(delivery))
 await pool.query('DELETE FROM parcels')

@@ -1,4 +1,4 @@
-/** What a part is to each feature that reads a claim. */
+/** Each feature that reads a claim, with a part in place of a message. */
 import {
   batch,
   broadcast,

@@ -1,4 +1,4 @@
-/** What the wait for a message costs, and what ends it. `npm run bench -- waking` measures how soon. */
+/** The cost of the wait for a message, and the events that end it. `npm run bench -- waking` measures how soon. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
 import { expect, it, onTestFinished, vi } from 'vitest'

@@ -1,5 +1,5 @@
 /** A pipeline runs at the rate of its slowest step. */
-import { batch, drain, flatMapPayload, handle, mapPayload, merge, mergeMap, pipe, run } from 'millrace'
+import { batch, drain, flatMapPayload, handle, mapPayload, merge, mergeMap, oneAtATime, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -132,6 +132,21 @@ describe('a batch whose members hold the next messages back', () => {
       }),
     )
   })
+
+  it.each([
+    ['alone', []],
+    ['behind a stage', [enrich()]],
+  ])('in oneAtATime goes although the queue is empty, %s', (_, stages) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 55)
+      const sizes: number[] = []
+      const save = mergeMap((all: unknown[]) => wait(10).then(() => sizes.push(all.length)), 1)
+      const byKey = oneAtATime<number>({ by: ({ payload }) => payload % 5 })
+      const flow = pipe(queue.source(), ...stages, byKey, batch({ size: 100, withinMs: 5_000 }), save)
+      await run(flow, { signal: stopAt(1_000) })
+      expect(sizes).toEqual(upTo(10).map(() => 5))
+    }),
+  )
 
   it('is not one that a rate holds back', () =>
     marbles(async (helpers) => {

@@ -7,6 +7,7 @@
  * Like a router, it has a throttle before it and a handover behind it. It is no stage, so the waiting messages count as not begun.
  */
 import { isolate } from '../../contract/background.js'
+import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 import type { Reader } from '../../engine/async/reader.js'
@@ -19,6 +20,9 @@ import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { type Feeder, Handover } from '../../engine/stages/handover.js'
 import { Upstream } from '../../engine/stages/upstream.js'
 import { WaitingClaims } from '../waiting-claims.js'
+
+/** If no delivery has gone on for so long while others wait, a batch goes as it is. They probably wait for its members. */
+const QUIET_MS = 20
 
 interface Place {
   readonly held: HeldClaim
@@ -46,11 +50,16 @@ export class Keyed<T> implements Feeder {
   readonly #atRisk = new Set<HeldClaim>()
   /** The claims that follow a released one, until the store has them. No later message may overtake them. */
   readonly #goingBack = new Set<HeldClaim>()
+  readonly #clock: Clock
+  readonly #alarm: Alarm
+  #passedAt = Number.NEGATIVE_INFINITY
   #requests = 0
   #state: 'open' | 'source-ended' | 'ended' = 'open'
 
   constructor(plan: KeyPlan<T>, flow: BaseFlow<unknown>, scope: Scope) {
     this.#plan = plan
+    this.#clock = flow.clock
+    this.#alarm = new Alarm(flow.clock, () => this.onChange())
     this.#waiting = new WaitingClaims(flow.clock)
     const demand = { stage: 'oneAtATime', lanes: 1, step: scope.demand.step, wantsOrder: true }
     this.#upstream = new Upstream(scope, demand, () => {
@@ -69,7 +78,7 @@ export class Keyed<T> implements Feeder {
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
     const isFull = room > 0 && wanted <= 0 && this.#requests === 0
     this.#meter?.enter(isFull ? 'limited' : undefined)
-    if (isFull || this.#upstream.isExhausted) this.handover.onExhausted()
+    if (this.#isQuiet() || isFull || this.#upstream.isExhausted) this.handover.onExhausted()
     if (this.#state !== 'source-ended' || this.#requests + this.#waiting.size > 0) return
     this.#state = 'ended'
     this.handover.complete()
@@ -83,6 +92,18 @@ export class Keyed<T> implements Feeder {
     this.#waiting.release()
     this.handover.abort(end)
     await returning
+  }
+
+  /** Sets the alarm if time will change the answer. */
+  #isQuiet(): boolean {
+    if (this.#waiting.size === 0) {
+      this.#alarm.stop()
+      return false
+    }
+    const quietAt = this.#passedAt + QUIET_MS
+    if (quietAt <= this.#clock.now()) return true
+    this.#alarm.setTo(quietAt)
+    return false
   }
 
   async #request(): Promise<void> {
@@ -164,6 +185,7 @@ export class Keyed<T> implements Feeder {
 
   #passOn(delivery: DeliveryHandle<unknown>): void {
     this.#meter?.onFinished(1)
+    this.#passedAt = this.#clock.now()
     void this.handover.put(delivery)
   }
 

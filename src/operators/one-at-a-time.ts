@@ -67,7 +67,7 @@ export function oneAtATime<T>(
   options: OneAtATimeOptions<T> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
   const { by = ({ key }: Delivery<T>) => key, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
-  const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY } as const
+  const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY, waitsForLaterSteps: true } as const
   const plan: KeyPlan<T> = { subject, by, lookAhead, lines: new Map() }
   return (source) => {
     const flow = beforeHandler('oneAtATime', source)

@@ -135,6 +135,14 @@ describe('the bottleneck is', () => {
     ],
     ['one busy key', 300, {}, () => [oneAtATime({ by: () => 'a' }), save(20, 4)], 'limit', 'oneAtATime'],
     ['a handler of many keys', 300, {}, () => [oneAtATime({ by: ({ id }) => id }), save(50, 4)], 'step', 'save'],
+    [
+      'a busy handler, although its prefetch waits for keys',
+      300,
+      {},
+      () => [oneAtATime({ by: ({ payload }) => payload % 7, lookAhead: 7 }), save(50, 2, { prefetch: 16 })],
+      'step',
+      'save',
+    ],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],
   ])('%s', (_, count, options, operatorsOf, kind, name) =>

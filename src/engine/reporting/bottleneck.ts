@@ -24,8 +24,9 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   const sources = readings.filter(({ step }) => step.kind === 'source')
   if (sources.length > 0 && sources.every(({ stopped }) => stopped >= NOTABLE)) return STOPPED
   const others = readings.filter(({ step }) => step.kind !== 'source')
-  const busiest = highest(others, loadOf)
-  if (busiest && loadOf(busiest) >= SATURATED) return slowStep(busiest)
+  const saturated = others.filter((reading) => loadOf(reading) >= SATURATED)
+  const busiest = highest(saturated, (reading) => (reading.meter.subject.waitsForLaterSteps ? 0 : loadOf(reading)))
+  if (busiest) return slowStep(busiest)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
   const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
   const isStarved = sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)

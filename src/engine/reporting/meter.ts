@@ -12,6 +12,8 @@ type Counts = Record<LaneState | 'lanes', number>
 export interface Subject extends Pick<StepReport, 'name' | 'kind'> {
   /** For a limit: what the user can do about it. */
   readonly remedy?: string
+  /** The limit holds messages back until others have ended. So a slow step makes it look busy too. */
+  readonly waitsForLaterSteps?: boolean
 }
 
 /** The figures of a step since its last reading. */

@@ -2,12 +2,42 @@
  * Removes the parts of errors that may quote a payload, for `hidePayloads`.
  *
  * The store keeps an error as plain text, which a worker of any release may have written. Causes and failed steps put one error
- * into another. So this goes by words: those of `DecodeError` and `SchemaError`, and the names of the other errors that quote a value.
+ * into another. So this goes by words: those of `DecodeError` and `SchemaError`, and the names of all other errors that
+ * are not known to be harmless. A new class is thus hidden until it is listed here.
  */
+import * as errors from '../contract/errors.js'
 
-/** A `RequestFailedError` repeats an error without its name. A bundler may number a class, and `groupOf` makes a `#` of that. */
-const QUOTE =
-  /(cannot be decoded|does not fit the schema|(?:Payload|InvalidOption|RequestFailed|Syntax)Error[\d#]*): .*/s
+/** These errors name only queues, ids, keys, settings and limits, or say what the store has answered. */
+const HARMLESS: ReadonlySet<string> = new Set([
+  'BackendError',
+  'BackendUnavailableError',
+  'CancelledError',
+  'ClosedError',
+  'HandlerTimeoutError',
+  'LeaseLostError',
+  'LimitError',
+  'MessageCancelledError',
+  'MiddlewareError',
+  'NotEmptyError',
+  'QueueFullError',
+  'RequestTimeoutError',
+  'SettingsConflictError',
+  'SettlementUnknownError',
+  'StoreVersionError',
+  'TokenExpiredError',
+  'UnsettledError',
+  'UnsupportedError',
+] satisfies (keyof typeof errors)[])
+
+/** The text of these errors shows up to these words. */
+const BY_WORDS = { DecodeError: 'cannot be decoded', SchemaError: 'does not fit the schema' }
+
+const BY_NAME = [...Object.keys(errors), 'SyntaxError'].filter(
+  (name) => name.endsWith('Error') && !HARMLESS.has(name) && !(name in BY_WORDS),
+)
+
+/** A bundler may number a class, and `groupOf` makes a `#` of that. */
+const QUOTE = new RegExp(`(${Object.values(BY_WORDS).join('|')}|(?:${BY_NAME.join('|')})[\\d#]*): .*`, 's')
 
 /** Users choose the names inside these fields. So a name such as `key` says nothing about its value there. */
 const NAMED_BY_USERS = new Set(['undoReasons', 'headers'])

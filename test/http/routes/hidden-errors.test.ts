@@ -1,7 +1,25 @@
 /** With `hidePayloads`, the errors that Millrace writes must not show a payload. */
-import { bytes, consume, Queue } from 'millrace'
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import {
+  batch,
+  bytes,
+  consume,
+  type Delivery,
+  drain,
+  flatMapPayload,
+  mapBatch,
+  mergeMap,
+  type Operator,
+  pipe,
+  Queue,
+  rateLimit,
+  route,
+} from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
+import { withoutQuotes } from '../../../src/http/hidden-quotes.js'
 import { workOn } from '../../diagnosis/shop.js'
 import { queueOn } from '../../support/queues.js'
 import { bury, operatorOf, storeOf } from './operator.js'
@@ -20,6 +38,27 @@ const HANDLERS: Record<string, (backend: Store, payload: string) => unknown> = {
   'an option is wrong': (backend, payload) => new Queue('next', { backend }).enqueue(1, { priority: payload }),
   'JSON cannot hold a value': (backend, payload) => new Queue('next', { backend }).enqueue({ [payload]: Number.NaN }),
   'the payload has no JSON in it': (_, payload) => JSON.parse(payload),
+}
+
+const acks = mergeMap(() => {}, 1)
+
+/** Each operator refuses what a function has made of the payload. */
+const OPERATORS: Record<string, Operator<Delivery<never>, unknown>> = {
+  route: route(({ payload }) => payload, { known: acks }),
+  flatMapPayload: (source) =>
+    pipe(
+      source,
+      flatMapPayload((payload) => payload),
+      acks,
+    ),
+  mapBatch: (source) =>
+    pipe(
+      source,
+      batch({ size: 1, withinMs: 0 }),
+      mapBatch(([payload]) => payload, { concurrency: 1 }),
+      acks,
+    ),
+  rateLimit: (source) => pipe(source, rateLimit({ limit: 1, perMs: 1, cost: ({ payload }) => payload }), acks),
 }
 
 async function expectHidden(backend: Store, paths: readonly string[]) {
@@ -68,6 +107,14 @@ it.each(Object.entries(HANDLERS))('hides the quote when %s', async (_, handle) =
   await expectHiddenLetter(backend)
 })
 
+it.each(Object.entries(OPERATORS))('hides the quote in an error of %s', async (_, operator) => {
+  const backend = storeOf('memory')
+  const queue = queueOn(backend, { maxDeliveries: 1 }, 'q')
+  await queue.enqueue(SECRET, { id: 'a' })
+  await drain(operator(queue.source()), { onFailure() {} })
+  await expectHiddenLetter(backend)
+})
+
 it('hides the quote in the last error of a message that waits', async () => {
   const backend = storeOf('memory')
   const queue = queueOn(backend, {}, 'q')
@@ -110,4 +157,32 @@ it("shows a handler's own error, and an id whatever it says", async () => {
   expect(
     (await operatorOf(backend, { hidePayloads: true }).ask('/queues/q/messages?state=dead')).messages,
   ).toMatchObject([{ id: 'PayloadError: 0', errors: ['Error: no customer Ann'] }])
+})
+
+/** The layers whose errors a worker may store. */
+const LAYERS = ['broker', 'contract', 'engine', 'operators', 'queue', 'sinks', 'workflow']
+/** A name, an id or a key, which the dashboard shows anyway. */
+const IS_NAME = /^(\w+\.)*(name|id|key|run|step|queue|workflow|source|unreached)$/
+/** These files quote settings, which no payload can reach. */
+const OF_SETTINGS = /schedules|reporting.warnings|error-base/
+
+it('hides each error in the source that quotes more than a name', () => {
+  const root = join(import.meta.dirname, '../../../src')
+  const files = LAYERS.flatMap((layer) =>
+    readdirSync(join(root, layer), { recursive: true, encoding: 'utf8' }).map((file) => join(layer, file)),
+  )
+  const quotes = files
+    .filter((file) => file.endsWith('.ts') && !OF_SETTINGS.test(file))
+    .flatMap((file) => {
+      const text = readFileSync(join(root, file), 'utf8')
+      // A `BatchError` only wraps another error.
+      const errors = [...text.matchAll(/(?:new|class) (?!Batch)(\w*Error)\b/g)]
+      return [...text.matchAll(/describeValue\(([^)]*)\)/g)].map(({ 1: value = '', index }) => {
+        const nearest = errors.toSorted((one, other) => Math.abs(one.index - index) - Math.abs(other.index - index))[0]
+        return { file, value, error: nearest?.[1] }
+      })
+    })
+  const shown = quotes.filter(({ error }) => withoutQuotes(`${error}: ${SECRET}`).includes(SECRET))
+  expect(quotes).toContainEqual({ file: join('operators', 'route.ts'), value: 'name', error: 'PipelineError' })
+  expect(shown.filter(({ value, error }) => !IS_NAME.test(value) && error !== 'SettingsConflictError')).toEqual([])
 })

@@ -1,6 +1,8 @@
 /** One delivery of the broker, from its arrival to its settlement there. The engine may claim it several times meanwhile. */
+
 import type { Clock } from '../contract/clock.js'
 import type { Claim } from '../contract/driver.js'
+import { MillraceError } from '../contract/errors.js'
 import { fieldsOf } from './answers.js'
 import type { Broker, BrokerMessage } from './broker.js'
 
@@ -56,13 +58,20 @@ export class Arrival {
   }
 
   trueDelayMs(delayMs: number): number {
-    return this.broker.trueDelayMs?.(this.message.receipt, wholeMs(delayMs)) ?? delayMs
+    if (typeof this.broker.trueDelayMs !== 'function') return delayMs
+    return this.broker.trueDelayMs(this.message.receipt, wholeMs(delayMs)) ?? delayMs
   }
 
   async release(delayMs: number, { isFailure = false } = {}): Promise<unknown> {
     const { broker, message } = this
     if (this.#extending !== undefined) await this.#afterExtension()
-    return broker[isFailure && broker.retry ? 'retry' : 'release']?.(message.receipt, wholeMs(delayMs))
+    try {
+      if (isFailure && typeof broker.retry === 'function') return await broker.retry(message.receipt, wholeMs(delayMs))
+    } catch (error) {
+      // An adapter for 0.5.0 may have a helper of that name, which cannot use a receipt. In an outage, `release` fails too.
+      if (error instanceof MillraceError) throw error
+    }
+    return broker.release(message.receipt, wholeMs(delayMs))
   }
 
   async deadLetter(reason: string): Promise<unknown> {

@@ -63,7 +63,10 @@ export interface Broker<Receipt = unknown> {
   ack(receipt: Receipt): unknown
   /** Ends the claim. The broker delivers the message again after `delayMs`. */
   release(receipt: Receipt, delayMs: number): unknown
-  /** As `release`, after a failed attempt. For a broker that counts only failures towards its limit. Default: `release`. */
+  /**
+   * As `release`, after a failed attempt. For a broker that counts only failures towards its limit. The source calls `release` instead
+   * if this function is absent, or throws an error that is not one of Millrace.
+   */
   retry?(receipt: Receipt, delayMs: number): unknown
   /** Lets the lease end in `leaseMs` from now. */
   extend(receipt: Receipt, leaseMs: number): unknown

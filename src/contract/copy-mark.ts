@@ -5,10 +5,18 @@ import type { Backend, QueueDriver } from './driver.js'
 
 export const COPY_MARK = '@unfinished-copy'
 
-/** Changes nothing in the store. Never rejects: other reads show an outage, and a user may lack the right to read the mark. */
+/**
+ * Changes nothing in the store. Never rejects: other reads show an outage, a user may lack the right to read the mark, and a wrapper
+ * of the backend may refuse its name.
+ */
 export async function hasUnfinishedCopy(backend: Backend): Promise<boolean> {
-  const driver: QueueDriver = backend.open(COPY_MARK, { close: () => driver.close() })
-  const mark = await driver.exportQueue?.().catch(() => undefined)
-  await driver.close()
-  return mark?.paused === true
+  let driver: QueueDriver | undefined
+  try {
+    driver = backend.open(COPY_MARK, { close: async () => driver?.close() })
+    return (await driver.exportQueue?.())?.paused === true
+  } catch {
+    return false
+  } finally {
+    await driver?.close().catch(() => {})
+  }
 }

@@ -10,7 +10,7 @@ import type { Load } from '../load.js'
 import type { AmqpChannel, AmqpMessage } from './client.js'
 
 /** From RabbitMQ 4.3 on, only a `'retry'` counts towards the delivery limit of a quorum queue. */
-export type Requeue = 'release' | 'retry'
+type Requeue = 'release' | 'retry'
 type Settlement = Requeue | 'ack' | 'dead-letter'
 
 export class RabbitChannel {

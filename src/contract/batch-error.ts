@@ -2,6 +2,8 @@ import type { Delivery } from './delivery.js'
 import { keepNames, MillraceError, matchByCode } from './error-base.js'
 import { InvalidOptionError } from './errors.js'
 
+const MISPLACED = 'BatchError finds no list named failed. The call is new BatchError(error, { failed })'
+
 /**
  * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again
  * with parts of the batch to find that out.
@@ -21,9 +23,12 @@ export class BatchError extends MillraceError {
   /** Private, so that a logger does not print the payloads. */
   readonly #failed: readonly Delivery<unknown>[] | undefined
 
-  constructor(cause: unknown, { failed }: { readonly failed?: readonly Delivery<unknown>[] } = {}) {
-    if (failed !== undefined && !(Array.isArray(failed) && failed.every((each) => typeof each?.fail === 'function')))
+  constructor(cause: unknown, options: { readonly failed?: readonly Delivery<unknown>[] } = {}) {
+    const { failed } = options
+    if (failed !== undefined && !areDeliveries(failed))
       throw new InvalidOptionError('BatchError.failed', failed, 'an array of deliveries')
+    if (failed === undefined && hasMisplacedList(cause, options))
+      throw new InvalidOptionError('BatchError.failed', undefined, '', MISPLACED)
     super(`${failed?.length ?? 'all'} of the messages of a batch have failed`, { cause })
     this.#failed = failed
   }
@@ -44,4 +49,16 @@ export function isBatchError(error: unknown): error is BatchError {
     // A handler can throw a proxy that refuses `instanceof`.
     return false
   }
+}
+
+function areDeliveries(list: unknown): list is readonly unknown[] {
+  return Array.isArray(list) && list.every((each) => typeof each?.fail === 'function')
+}
+
+/** A list that stands in the wrong place would count as "all have failed", and good messages would become dead letters. */
+function hasMisplacedList(cause: unknown, options: object): boolean {
+  const isList = (value: unknown): boolean => areDeliveries(value) && value.length > 0
+  if (Array.isArray(options) || options instanceof Set || isList([options])) return true
+  const fieldsOfCause = cause?.constructor === Object ? Object.values(cause) : []
+  return [cause, ...fieldsOfCause, ...Object.values(options)].some(isList)
 }

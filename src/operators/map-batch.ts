@@ -1,9 +1,10 @@
 import type { Observable } from 'rxjs'
+import { checkArguments, unlessThrowable } from '../contract/arguments.js'
 import { BatchError } from '../contract/batch-error.js'
 import type { Delivery } from '../contract/delivery.js'
 import { describeValue, InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
-import { callable, checkOptions } from '../contract/options.js'
+import { checkOptions } from '../contract/options.js'
 import { type DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
 import { type Lane, stageOperator } from '../engine/stages/stage.js'
 import { StageWork } from '../engine/stages/stage-work.js'
@@ -30,13 +31,13 @@ export function mapBatch<T, R>(
   map: (payloads: T[], deliveries: Delivery<T>[]) => readonly R[] | PromiseLike<readonly R[]>,
   options: MapBatchOptions,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>> {
-  callable(map, 'mapBatch.map')
+  checkArguments('mapBatch(map, { concurrency })', { map }, options)
   const { name, concurrency, ordered, timeoutMs, prefetch = 0 } = checkOptions(options, 'mapBatch', stageRules) ?? {}
   if (concurrency === undefined) throw new InvalidOptionError('mapBatch.concurrency', undefined, 'given')
   const work = async (members: Delivery<T>[]): Promise<readonly unknown[]> => {
     const payloads = members.map(({ payload }) => payload)
     // The function may change its arrays.
-    const returned = await map(payloads, [...members])
+    const returned = unlessThrowable(await map(payloads, [...members]))
     const results = hasPromises(returned) ? await allOf(returned) : returned
     if (Array.isArray(results) && results.length === members.length) return results
     const found = Array.isArray(results) ? `${results.length} results` : describeValue(results)

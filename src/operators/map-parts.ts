@@ -1,7 +1,8 @@
 import type { Observable } from 'rxjs'
+import { checkArguments } from '../contract/arguments.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow, Operator } from '../contract/flow.js'
-import { callable, checkOptions, has, integer, type Rules } from '../contract/options.js'
+import { checkOptions, has, integer, type Rules } from '../contract/options.js'
 import type { Reader } from '../engine/async/reader.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/flow.js'
@@ -57,8 +58,7 @@ export function mapParts<T, P, V>(
   through: Operator<Delivery<P>, V>,
   options: MapPartsOptions & CleanUpOption<T> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
-  callable(split, 'mapParts.split')
-  callable(through, 'mapParts.through')
+  checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
   const {
     name,
     concurrency = 1,

@@ -1,10 +1,12 @@
 /**
  * The operator `oneAtATime`. `one-at-a-time/keyed.ts` runs one subscription.
  */
+
 import type { Observable } from 'rxjs'
+import { checkArguments, notAsync } from '../contract/arguments.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow } from '../contract/flow.js'
-import { callable, checkOptions, type Rules } from '../contract/options.js'
+import { checkOptions, type Rules } from '../contract/options.js'
 import { DerivedFlow } from '../engine/flow/flow.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { Offers } from '../engine/rxjs/offers.js'
@@ -26,7 +28,7 @@ export interface OneAtATimeOptions<T = unknown> {
   readonly lookAhead?: number
 }
 
-const RULES = { by: callable, lookAhead: prefetchRule } satisfies Rules<OneAtATimeOptions>
+const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATimeOptions>
 
 const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or choose finer keys.'
 
@@ -66,6 +68,7 @@ export function oneAtATime<T>(options: OneAtATimeOptions<T>): (source: Observabl
 export function oneAtATime<T>(
   options: OneAtATimeOptions<T> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
+  checkArguments('oneAtATime({ by })', {}, options)
   const { by = ({ key }: Delivery<T>) => key, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
   const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY, waitsForLaterSteps: true } as const
   const plan: KeyPlan<T> = { subject, by, lookAhead, lines: new Map() }

@@ -1,10 +1,12 @@
 /**
  * The operator `rateLimit`. `rate-limit/paced.ts` paces one subscription, and `engine/work/tolls.ts` the calls of the step behind it.
  */
+
 import type { Observable } from 'rxjs'
+import { checkArguments, notAsync } from '../contract/arguments.js'
 import { InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
-import { callable, checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
+import { checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
 import { asFlow, DerivedFlow } from '../engine/flow/flow.js'
 import { Offers } from '../engine/rxjs/offers.js'
 import { RateWindow } from '../engine/work/rate-window.js'
@@ -29,7 +31,7 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
 const RULES = {
   limit: integer(1),
   perMs: duration(1),
-  cost: callable,
+  cost: notAsync,
   name: nameRule,
 } satisfies Rules<RateLimitOptions>
 
@@ -69,6 +71,7 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
   options: RateLimitOptions<V>,
 ): (source: Observable<V>) => Flow<V>
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
+  checkArguments('rateLimit({ limit, perMs })', {}, options)
   const { limit, perMs, cost, name = 'rateLimit' } = checkOptions(options, 'rateLimit', RULES) ?? {}
   if (limit === undefined) throw new InvalidOptionError('rateLimit.limit', undefined, 'given')
   if (perMs === undefined) throw new InvalidOptionError('rateLimit.perMs', undefined, 'given')

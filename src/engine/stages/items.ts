@@ -1,7 +1,9 @@
 /**
  * Checks what the function of a split has returned, and reads it in a way that can be ended at any time.
  */
+
 import { isPromise } from 'node:util/types'
+import { unlessThrowable } from '../../contract/arguments.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 
 export type Items<R> = Iterable<R> | AsyncIterable<R>
@@ -15,7 +17,7 @@ export interface ItemReader {
 }
 
 export function readerOf(returned: unknown, operator: string | undefined): ItemReader {
-  const items = checked(returned, operator)
+  const items = checked(unlessThrowable(returned), operator)
   // The iterator of a Web Stream or a Node stream closes only after the item that it waits for.
   if (items instanceof ReadableStream) {
     const reader = items.getReader()

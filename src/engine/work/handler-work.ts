@@ -3,6 +3,7 @@
  */
 
 import { isObservable, Observable, tap } from 'rxjs'
+import { unlessThrowable } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
@@ -71,6 +72,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
     const given = limit ? deliveriesOf(input) : deliveries
     const call = this.#begin(input, given, limit)
     const result = await call.result
+    checkResult(result, given)
     if (hasPromises(result)) await this.#awaitPromises(result, call, given, limit)
     await this.#finish(deliveries, this.#endOf(call, given, limit), result)
   }
@@ -91,6 +93,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
       try {
         const call = this.#begin(withOnly(input, left), left, limit)
         last = await call.result
+        checkResult(last, left)
         if (hasPromises(last)) await this.#awaitPromises(last, call, left, limit)
         end = this.#endOf(call, left, limit)
         if (end === 'cut') throw left.find(isAborted)?.abortReason
@@ -196,4 +199,9 @@ export class HandlerWork<V, R> extends Work<V, R> {
     }
     return this.settle(deliveries, ack, value)
   }
+}
+
+/** A handler that has settled its messages, or has none, may return any error as its result. */
+function checkResult(result: unknown, deliveries: Deliveries): void {
+  if (typeof result === 'object' && deliveries.some(({ settled }) => !settled)) unlessThrowable(result)
 }

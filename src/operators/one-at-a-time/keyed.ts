@@ -6,6 +6,7 @@
  *
  * Like a router, it has a throttle before it and a handover behind it. It is no stage, so the waiting messages count as not begun.
  */
+import { unlessPromise } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
@@ -135,7 +136,11 @@ export class Keyed<T> implements Feeder {
   }
 
   #keyOf(delivery: DeliveryHandle<T>): unknown {
-    const key = isolate(() => this.#plan.by(delivery)) ?? undefined
+    const key =
+      unlessPromise(
+        isolate(() => this.#plan.by(delivery)),
+        'oneAtATime.by',
+      ) ?? undefined
     if (key === undefined || typeof key === 'string' || typeof key === 'number') return key
     throw new PipelineError(
       `the function by of oneAtATime() must return a string, a number or undefined, but has returned ${describeValue(key)}`,

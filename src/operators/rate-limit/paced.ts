@@ -6,6 +6,7 @@
  * While it holds all requests back, no `next()` would show the end of the source. So it is also a throttle that admits everything, and
  * hears when the consumers stop.
  */
+import { unlessPromise } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
@@ -217,7 +218,12 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
 
   #costOf(value: V, members: Deliveries): number {
     const { cost } = this.#rate
-    const result = cost ? isolate(() => cost(withOnly(value, members))) : 1
+    const result = cost
+      ? unlessPromise(
+          isolate(() => cost(withOnly(value, members))),
+          'rateLimit.cost',
+        )
+      : 1
     if (Number.isFinite(result) && result >= 0) return result
     throw new PipelineError(
       `the cost of rateLimit() must return a finite number of 0 or more, but has returned ${describeValue(result)}`,

@@ -1,5 +1,6 @@
 /** Types as a user of the release 137cf761 wrote them, where a form of 55cebfad could get in their way. */
-import type { Delivery } from 'millrace'
+import { type ConsumeOptions, type Delivery, deadLetter, mapPayload, type Queue } from 'millrace'
+import { brokerSource } from 'millrace/broker'
 import type { NamedValue, Replaced, Run, Started, StartOptions, Task, Workflow } from 'millrace/workflow'
 import { expectTypeOf, it } from 'vitest'
 
@@ -54,4 +55,28 @@ it('receive takes a list of names', () => {
   expectTypeOf<Parameters<typeof run.receive>[0]>().toEqualTypeOf<readonly string[]>()
   expectTypeOf(run.receive<number>(['add', 'remove'])).toEqualTypeOf<Promise<NamedValue<number>>>()
   expectTypeOf(run.receive<number>(['add'], { timeoutMs: 1 })).toEqualTypeOf<Promise<NamedValue<number> | undefined>>()
+})
+
+it('a copy of the option deadLetter takes another queue', () => {
+  const { options, to } = {} as { options: ConsumeOptions; to: Queue<{ id: number }> }
+  void to.work(String, { ...options, deadLetter: { ...options.deadLetter, to } })
+  deadLetter({ ...options.deadLetter, to })
+})
+
+it('the map of an array takes mapPayload', () => {
+  expectTypeOf([(text: string) => text.length].map(mapPayload)).toBeArray()
+})
+
+it('an adapter may have members of its own', () => {
+  class Adapter {
+    readonly deliveryLimit = 5
+    receive = () => [{ id: 'a', receipt: 1, bytes: new Uint8Array() }]
+    ack = (receipt: number) => this.retry(() => receipt)
+    release = this.ack
+    extend = this.ack
+    private retry(call: () => unknown) {
+      return call()
+    }
+  }
+  brokerSource('orders', new Adapter())
 })

@@ -1,0 +1,55 @@
+/**
+ * Checks how a program calls an operator: the order of the arguments, and the answers of its functions.
+ */
+import { isAsyncFunction, isNativeError, isPromise } from 'node:util/types'
+import { BatchError } from './batch-error.js'
+import { InvalidOptionError, PipelineError, RetryAfter } from './errors.js'
+import { callable, type Rule, record } from './options.js'
+
+const AT_ONCE = 'must answer at once, and not with a promise. Look the value up in a mapPayload before this operator'
+
+/**
+ * Checks the kind of each argument, but not the fields of `options`. An error shows the right `call`, such as `filter(predicate)`,
+ * because a wrong kind mostly comes from a wrong order.
+ */
+export function checkArguments(call: string, functions: Readonly<Record<string, unknown>>, options?: unknown): void {
+  const operator = call.slice(0, call.indexOf('('))
+  for (const [name, value] of Object.entries(functions)) inCall(call, callable)(value, `${operator}.${name}`)
+  if (options !== undefined) inCall(call, record)(options, operator)
+}
+
+/** Adds the right `call` to the error of a rule. */
+export function inCall(call: string, rule: Rule): Rule {
+  return (value, field) => {
+    try {
+      rule(value, field)
+    } catch (error) {
+      throw new InvalidOptionError(field, value, '', `${(error as Error).message}. The call is ${call}`)
+    }
+  }
+}
+
+/** `items.map(make)` calls `make(item, index, items)`. That index is not the options, which a later release has added to `make`. */
+export function isIndexOf(item: unknown, index: unknown, items: unknown): boolean {
+  return typeof index === 'number' && Array.isArray(items) && items[index] === item
+}
+
+/** A function whose answer the operator cannot wait for. */
+export const notAsync: Rule = (value, field) => {
+  callable(value, field)
+  if (isAsyncFunction(value)) throw new InvalidOptionError(field, value, '', `${field} ${AT_ONCE}`)
+}
+
+/** Returns the answer of such a function. A plain function may return a promise too. */
+export function unlessPromise<A>(answer: A, field: string): A {
+  if (!isPromise(answer)) return answer
+  // Otherwise its rejection would end the process.
+  answer.catch(() => {})
+  throw new PipelineError(`${field} ${AT_ONCE}`)
+}
+
+/** Throws a `RetryAfter` or a `BatchError` that user code has returned by mistake. As a result, it would ack work that is not done. */
+export function unlessThrowable<R>(returned: R): R {
+  if (isNativeError(returned) && (returned instanceof RetryAfter || returned instanceof BatchError)) throw returned
+  return returned
+}

@@ -1,0 +1,244 @@
+/** A call that looks right and is not gets an error that names the mistake, and loses no message. */
+import {
+  BatchError,
+  batch,
+  circuitBreaker,
+  concatMap,
+  consume,
+  type Delivery,
+  deadLetter,
+  drain,
+  type Failure,
+  filter,
+  flatMapPayload,
+  handle,
+  InvalidOptionError,
+  mapBatch,
+  mapParts,
+  mapPayload,
+  merge,
+  mergeMap,
+  mergeMapSettled,
+  type Operator,
+  oneAtATime,
+  pipe,
+  Queue,
+  RetryAfter,
+  rateLimit,
+  retryInPlace,
+  route,
+  run,
+} from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { marbles, testDelivery } from 'millrace/testing'
+import { of, mergeMap as rxMergeMap } from 'rxjs'
+import { describe, expect, it, vi } from 'vitest'
+
+const work = () => {}
+const fail = () => Promise.reject(new Error('no'))
+const acks = mergeMap(work, 1)
+const inTime = (body: () => Promise<void>) => marbles(body, { maxFrames: 10_000 })
+
+async function queueOf(name: string, options = {}): Promise<Queue<string>> {
+  const queue = new Queue<string>(name, { backend: memoryBackend(), ...options })
+  await queue.enqueue('a', { id: 'a' })
+  return queue
+}
+
+describe('arguments in the wrong place', () => {
+  it.each([
+    ['mergeMap(handler, n', mergeMap, [8, work]],
+    ['mergeMap(handler, n', mergeMap, [work, { concurrency: 8 }]],
+    ['mergeMapSettled(handler, n', mergeMapSettled, [8, work]],
+    ['concatMap(handler, options', concatMap, [{ timeoutMs: 1 }, work]],
+    ['concatMap(handler, options', concatMap, [work, 8]],
+    ['handle(work, ', handle, [{}, work]],
+    ['filter(predicate, { otherwise })', filter, [{ otherwise: 'ack' }, work]],
+    ['mapPayload(map, { concurrency })', mapPayload, [{ concurrency: 8 }, work]],
+    ['mapPayload(map, { concurrency })', mapPayload, [work, 8]],
+    ['flatMapPayload(split, { concurrency })', flatMapPayload, [work, 8]],
+    ['mapBatch(map, { concurrency })', mapBatch, [8, work]],
+    ['mapParts(split, through, { concurrency })', mapParts, [work, { concurrency: 8 }, acks]],
+    ['batch({ size, withinMs })', batch, [100, 50]],
+    ['rateLimit({ limit, perMs })', rateLimit, [10, 1_000]],
+    ['oneAtATime({ by })', oneAtATime, [work]],
+    ['retryInPlace({ times })', retryInPlace, [3]],
+    ['circuitBreaker({ failures', circuitBreaker, [5, 1_000]],
+    ['route(by, { name: operator })', route, [{ a: acks }, work]],
+    ['route(by, { name: operator })', route, [work, acks]],
+  ])('get an error that shows the call %s', (call, operator, given) => {
+    const build = () => (operator as (...given: unknown[]) => unknown)(...given)
+    expect(build).toThrow(InvalidOptionError)
+    expect(build).toThrow(`The call is ${call}`)
+  })
+
+  it('get that error from consume too', async () => {
+    await expect(consume(of(), { concurrency: 8 } as never, work as never)).rejects.toThrow(
+      'The call is consume(source, work',
+    )
+  })
+})
+
+describe('a function that must answer at once', () => {
+  const OPERATORS: Record<string, (fn: () => never) => Operator<Delivery<string>, unknown>> = {
+    'route.by': (by) => route(by, { a: acks }),
+    'oneAtATime.by': (by) => oneAtATime({ by }),
+    'rateLimit.cost': (cost) => rateLimit({ limit: 1, perMs: 1, cost }),
+    'batch.bytesOf': (bytesOf) => batch({ size: 1, withinMs: 0, bytes: 1, bytesOf }),
+  }
+
+  it.each(Object.entries(OPERATORS))('%s is refused at once if it is async', (field, build) => {
+    expect(() => build((async () => 'a') as never)).toThrow(`${field} must answer at once`)
+  })
+
+  it.each(Object.entries(OPERATORS))(
+    '%s fails the attempt with a promise, whose rejection is handled',
+    (field, build) =>
+      inTime(async () => {
+        const failures: Failure[] = []
+        const source = (await queueOf('q')).source({ until: 'empty' })
+        const flow = build(fail as never)(source)
+        await drain(field === 'route.by' ? flow : acks(flow), { onFailure: (failure) => failures.push(failure) })
+        expect(failures).toMatchObject([
+          { error: { message: expect.stringMatching(`^${field} must answer at once.*mapPayload`) } },
+        ])
+      }),
+  )
+})
+
+describe('a RetryAfter that is returned counts as thrown', () => {
+  type Step = (answer: () => unknown) => Operator<Delivery<string>, unknown>
+  const then =
+    (step: Step): Step =>
+    (answer) =>
+    (source) =>
+      acks(step(answer)(source))
+  const STEPS: Record<string, Step> = {
+    'a handler': (answer) => mergeMap(answer, 1),
+    'an async handler': (answer) => mergeMap(async () => answer(), 1),
+    'an Observable': (answer) => mergeMap(() => of(answer()), 1),
+    'a generator': (answer) =>
+      mergeMap(async function* () {
+        yield 'begun'
+        return answer()
+      }, 1),
+    handle: (answer) => rxMergeMap(handle(answer), 1),
+    'a stage': then((answer) => mapPayload(answer, { concurrency: 1 })),
+    'mapPayload without options': then((answer) => mapPayload(answer)),
+    'an async filter': then((answer) => filter(async () => answer() as boolean, { otherwise: 'ack' })),
+    mapBatch: then(
+      (answer) => (source) =>
+        pipe(source, batch({ size: 1, withinMs: 0 }), mapBatch(answer as never, { concurrency: 1 })),
+    ),
+    'a split': then((answer) => flatMapPayload(answer as never)),
+    'the generator of a split': then((answer) =>
+      flatMapPayload(function* () {
+        yield 'row'
+        return answer()
+      }),
+    ),
+  }
+
+  it.each(Object.entries(STEPS))('by %s', (_, step) =>
+    inTime(async () => {
+      const answer = vi.fn(() => ['done'] as unknown).mockReturnValueOnce(new RetryAfter(100))
+      const onFailure = vi.fn()
+      const { acked } = await run(step(answer)((await queueOf('q')).source({ until: 'idle' })), { onFailure })
+      expect([acked, answer.mock.calls.length, onFailure.mock.calls]).toEqual([1, 2, []])
+    }),
+  )
+
+  it('by a handler inside a middleware', () =>
+    inTime(async () => {
+      const answer = vi.fn().mockReturnValueOnce(new RetryAfter(100))
+      const queue = await queueOf('q', { middleware: [{ work: (_: unknown, next: () => unknown) => next() }] })
+      await consume(queue.source({ until: 'idle' }), answer)
+      expect(answer).toHaveBeenCalledTimes(2)
+    }))
+
+  it('but not by a handler that has settled its message, or whose error is a plain one', () =>
+    inTime(async () => {
+      const [limit, plain] = [new RetryAfter(100), new Error('a result')]
+      for (const handler of [({ ack }: Delivery<string>) => ack().then(() => limit), () => plain]) {
+        const results: unknown[] = []
+        const source = (await queueOf('q')).source({ until: 'idle' })
+        const { acked } = await run(
+          pipe(
+            source,
+            mergeMap(handler, 1),
+            concatMap((result) => void results.push(result)),
+          ),
+        )
+        expect([acked, results.length]).toEqual([1, 1])
+      }
+    }))
+})
+
+describe('BatchError', () => {
+  const [error, failed] = [new Error('no'), [testDelivery('sesame')]]
+
+  it.each([
+    ['the deliveries without their name', [error, failed]],
+    ['one delivery', [error, failed[0]]],
+    ['a set of deliveries', [error, new Set(failed)]],
+    ['another name for failed', [error, { failures: failed }]],
+    ['the deliveries first', [failed, error]],
+    ['the options first', [{ failed }]],
+  ])('refuses %s, which would fail the whole batch', (_, given) => {
+    expect(() => new BatchError(...(given as [unknown]))).toThrow('The call is new BatchError(error, { failed })')
+  })
+
+  it('takes a cause as any error does, and an absent list', () => {
+    for (const options of [{ cause: error }, { failed: undefined }, {}])
+      expect(new BatchError('down', options as never).failed).toBeUndefined()
+  })
+
+  it.each([
+    ['returns it', (failed: Delivery<string>[]) => new BatchError(error, { failed })],
+    ['calls it wrongly', (failed: Delivery<string>[]) => Promise.reject(new BatchError(error, failed as never))],
+  ])('fails only the bad row if the handler %s', (_, end) =>
+    inTime(async () => {
+      const queue = await queueOf('q', { maxDeliveries: 1, onWarning() {} })
+      await queue.enqueueAll([{ payload: 'b' }, { payload: 'c' }])
+      const save = (rows: Delivery<string>[]) => {
+        const bad = rows.filter(({ payload }) => payload === 'b')
+        return bad.length > 0 && end(bad)
+      }
+      const flow = pipe(queue.source(), batch({ size: 3, withinMs: 1 }), mergeMap(save, 1))
+      expect(await drain(flow)).toMatchObject({ acked: 2, deadLettered: 1 })
+    }),
+  )
+})
+
+describe("deadLetter with the message's own queue", () => {
+  it.each([{}, { when: () => true }, { all: true }])('and %o makes a dead letter there, and warns', (rule) =>
+    inTime(async () => {
+      const onWarning = vi.fn()
+      const backend = memoryBackend()
+      const queue = await queueOf('q', { backend, maxDeliveries: 1, onWarning })
+      const stop = new AbortController()
+      const handler = vi.fn(fail).mockImplementation(() => {
+        if (handler.mock.calls.length > 3) stop.abort()
+        return fail()
+      })
+      const deadLetter = { to: new Queue('q', { backend }), ...rule } as never
+      await consume(queue.source({ until: 'idle' }), handler, { deadLetter, onFailure() {}, signal: stop.signal })
+      expect(handler).toHaveBeenCalledOnce()
+      expect(await queue.explain('a')).toMatchObject({ state: 'dead', reason: 'Error: no' })
+      expect(onWarning.mock.calls).toMatchObject([
+        [{ code: 'MILLRACE_ERROR', event: { error: { field: 'deadLetter.to' } } }],
+      ])
+    }),
+  )
+
+  it('still moves the messages of the other sources of a merge', () =>
+    inTime(async () => {
+      const options = { backend: memoryBackend(), maxDeliveries: 1, onWarning() {} }
+      const [orders, again] = [await queueOf('orders', options), new Queue<string>('again', options)]
+      const queues: string[] = []
+      const handler = mergeMap(({ queue }: Delivery<string>) => (queues.push(queue) < 5 ? fail() : undefined), 1)
+      for (const _ of [1, 2])
+        await drain(pipe(merge([orders.source(), again.source()]), deadLetter({ to: again }), handler))
+      expect([queues, (await again.stats()).dead]).toEqual([['orders', 'again'], 1])
+    }))
+})

@@ -20,7 +20,7 @@ import {
 import type { Direction, Surface } from './entries.js'
 
 /** Millrace makes these, and programs only pass them on. So their members need not work in both directions. */
-const MADE_BY_US = ['Delivery', 'Flow', 'ForwardTarget', 'QueueSource']
+const MADE_BY_US = ['MillraceWarning', 'Delivery', 'Flow', 'ForwardTarget', 'QueueSource']
 const OPPOSITE = { in: 'out', out: 'in', both: 'both' } as const
 
 export function readTypes(root: string): Surface {

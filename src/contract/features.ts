@@ -50,7 +50,7 @@ export interface DriverFeatures {
   readonly ephemeral: boolean
   /** The store obeys `ifExists: 'again'`. Without this flag the engine refuses that option. */
   readonly followUps?: boolean
-  /** The store obeys `maxDelayMs`. Without this flag the engine refuses that option. */
+  /** The store obeys `maxDelayMs`. Without this flag the engine refuses that option, and does not rely on `headStartMs`. */
   readonly maxDelays?: boolean
   /**
    * The store keeps the setting `history` and the logs of messages, and the driver has `finished` and `trimHistory`. Without

@@ -95,7 +95,7 @@ function notesOn({ undoReasons, unusedValues, steps }: RunStatus): string[] {
     ),
     ...noteOn(
       namesOf(({ isKept = false }) => isKept),
-      'These steps began after a failure, and the retry did not run them again',
+      'These steps keep their earlier result or cursor, because the retry did not run them again',
     ),
     ...noteOn(unusedValues, 'It has values that it has not waited for. Check their names'),
   ]

@@ -105,7 +105,11 @@ export class Admission implements Member {
     // From here on, a renewal or a release by this worker could take the place away from a run that has begun.
     delivery.held.handOver()
     const { spare, waiting, options } = this.lanes
-    if (spare <= 0 && !waiting.admits({ key, priority: priority - 1 }, options.concurrency)) {
+    if (
+      spare <= 0 &&
+      !this.host.resumesFirst &&
+      !waiting.admits({ key, priority: priority - 1 }, options.concurrency)
+    ) {
       this.#refusedInTurn = waiting.turns
       return turns.release(id, token, this.#calls.signal)
     }
@@ -123,6 +127,7 @@ export class Admission implements Member {
   get #wantsTicket(): boolean {
     const { spare, waiting, options } = this.lanes
     if (spare > 0) return this.#offers.size < Math.min(MAX_OPEN_OFFERS, spare)
+    if (this.host.resumesFirst) return false
     const isNewTurn = waiting.size > 0 && waiting.turns !== this.#refusedInTurn
     return isNewTurn && this.#offers.size === 0 && waiting.hasRoomForNewcomer(options.concurrency)
   }

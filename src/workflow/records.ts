@@ -8,7 +8,7 @@
 import { type AsyncCodec, asBuffer, json } from '../contract/codec.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Backend, CarriedMessage, EnqueueStatus, NewMessage, QueueDriver } from '../contract/driver.js'
-import { InvalidOptionError, LeaseLostError, UnsupportedError } from '../contract/errors.js'
+import { InvalidOptionError, LeaseLostError, LimitError, UnsupportedError } from '../contract/errors.js'
 import type { Entry, QueueOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import type { QueueSource } from '../contract/source.js'
@@ -34,7 +34,18 @@ export const RECORD_PRIORITY = REPORT_PRIORITY
  * 500 kB. A larger payload causes a `LimitError`.
  * @limit A schedule
  */
-const MAX_RECORD_BYTES = 4 * 1024 * 1024
+export const MAX_RECORD_BYTES = 4 * 1024 * 1024
+
+/** For a fixed limit on bytes. The usual message would send the user to an option that does not help. */
+export function tooLarge(what: string, bytes: number, limit: string, maximum: number): LimitError {
+  const advice = 'No option raises that limit: store the data elsewhere, and pass its key'
+  return new LimitError(
+    'maxPayloadBytes',
+    maximum,
+    bytes,
+    `${what} has ${bytes} bytes, but ${limit} is ${maximum}. ${advice}`,
+  )
+}
 
 const SETTINGS = {
   retention: { outcomesMs: 0, maxOutcomes: 0 },

@@ -10,6 +10,9 @@ interface AfterRetryOption {
    * Says how `workflow.retry` treats this step if the step began after the failure, as in a `finally`. `'repeat'` runs the step
    * again, with a new id. `'keep'` gives the function the earlier result. Default: `'keep'`, with the warning `MILLRACE_STEP_KEPT`.
    *
+   * A failed job goes on at its cursor. With `'repeat'` it begins anew, with the same id. Choose that if the run deletes the output
+   * of a failed job. Without the option, the worker gives the same warning if another step ran after the failure.
+   *
    * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel branch
    * that does not depend on the failure.
    */

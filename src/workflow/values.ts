@@ -4,7 +4,7 @@
 
 import { type AsyncCodec, type Codec, json } from '../contract/codec.js'
 import { encodeBy } from '../contract/codec-calls.js'
-import { InvalidOptionError, LimitError } from '../contract/errors.js'
+import { InvalidOptionError } from '../contract/errors.js'
 import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claims/report.js'
 import {
   type EncodedValue,
@@ -13,6 +13,7 @@ import {
   unwrapEncoded,
   wrapEncoded,
 } from '../engine/store/stored-result.js'
+import { tooLarge } from './records.js'
 
 /** Copies a value. Throws a `PayloadError` if the codec cannot hold it, and a `LimitError` if it is too large. */
 export function storeValue(
@@ -24,7 +25,7 @@ export function storeValue(
   const encoded = codec && wrapEncoded(codec.name, encodeNow(codec, value))
   const bytes = encodeJson(encoded ? encoded.result : value, field)
   if (bytes.byteLength > MAX_REPORTED_BYTES)
-    throw new LimitError('maxPayloadBytes', MAX_REPORTED_BYTES, bytes.byteLength)
+    throw tooLarge(`the ${field}`, bytes.byteLength, 'the limit of a workflow', MAX_REPORTED_BYTES)
   return encoded ?? { result: json().decode(bytes) }
 }
 

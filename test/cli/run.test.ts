@@ -1,9 +1,9 @@
-import { NonRetryableError, Workflow } from 'millrace/workflow'
+import { NonRetryableError, Task, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { outage, workOn } from '../diagnosis/shop.js'
 import { operatorOf } from '../http/routes/operator.js'
 import { until } from '../support/wait.js'
-import { all } from '../workflow/world.js'
+import { all, range } from '../workflow/world.js'
 import { millrace, openStore } from './in-process.js'
 
 it('shows the timeline of a failed run, and retries the run', async () => {
@@ -19,6 +19,23 @@ it('shows the timeline of a failed run, and retries the run', async () => {
   expect((await onRun('timeline', '--step', 'send')).out).toMatch(/^Step send: done\nAttempt 1 failed .*paper\n$/)
   expect(await onRun('timeline', '--step', 'typo')).toMatchObject({ code: 1, out: '' })
   expect(await onRun('retry')).toMatchObject({ code: 1, out: expect.stringContaining('cannot run again') })
+})
+
+it('the timeline says why an input of a large mapSettled has failed', async () => {
+  const { url, backend } = await openStore()
+  const check = new Task<number, null>('check', { backend, maxDeliveries: 1 })
+  const order = workOn(new Workflow('order', { backend }), async (run) => {
+    await run.mapSettled('check', check, range(101))
+  })
+  await order.start(null, { id: 'a' })
+  for (const _ of range(101)) {
+    const delivery = await check.receive()
+    await (delivery?.payload === 7 ? delivery.deadLetter('no paper') : delivery?.ack())
+  }
+  await order.outcome('a')
+  const timeline = async (...flags: string[]) => (await millrace('timeline', url, 'order', 'a', ...flags)).out
+  expect(await timeline()).toMatch(/100 of 101 done.*Input 7: no paper\n$/)
+  expect(await timeline('--step', 'check')).toMatch(/\nInput 7 failed .*: no paper\n$/)
 })
 
 it('retry runs the steps of --repeat again, and why names those that it has kept', async () => {

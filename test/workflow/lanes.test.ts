@@ -1,8 +1,9 @@
 /** The order in which runs get the lanes of a worker, and what a stop leaves of its offers. */
+import type { Backend } from 'millrace'
 import type { ClaimReply } from 'millrace/driver'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { all, inVirtualTime, range, until, viewOf, type World, wait } from './world.js'
+import { all, inVirtualTime, range, until, untilStep, viewOf, type World, wait } from './world.js'
 
 const LANES = 2
 const ANNAS = range(24).map((n) => `anna ${n}`)
@@ -65,6 +66,59 @@ it('under maxRunning, resumed runs take turns with the new runs of another key',
     await order.outcome('ben')
     expect(world.log.indexOf('ben') - before).toBeLessThanOrEqual(2)
   }))
+
+describe.each([
+  ['a place', { whenWaiting: 'free', limits: { maxRunning: 1 } }],
+  ['a place and a lane', { whenWaiting: 'free' }],
+  ['a lane', { whenWaiting: 'keep' }],
+] as const)('an approved run that needs %s, beside a backlog of 30 runs', (_, settings) => {
+  /** Fulfils with the number of runs that have worked before the approved one. */
+  async function runsBefore({ deploy, log, backend }: World, options: Partial<WorkflowOptions>, priority: number) {
+    const order = new Workflow<null, unknown>('order', { backend, ...settings, ...options })
+    const work = async (run: Run) => {
+      if (run.id === 'r') await run.waitFor('approval')
+      await run.do('work', () => log.push(run.id) && wait(1_000))
+    }
+    deploy(order, work, { concurrency: 1 })
+    await order.start(null, { id: 'r', key: 'anna', priority })
+    await untilStep(order, 'approval')
+    for (const n of range(30)) await order.start(null, { id: `new ${n}`, key: 'anna' })
+    await wait(100)
+    await order.send('r', 'approval')
+    await order.outcome('r')
+    return log.indexOf('r')
+  }
+
+  /** A driver that was written for version 0.5.0 knows neither `maxDelayMs` nor `headStartMs`. */
+  function withoutHeadStarts(store: Backend): Backend {
+    const strip = (value: unknown): void => {
+      if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return
+      Reflect.deleteProperty(value, 'headStartMs')
+      Object.values(value).forEach(strip)
+    }
+    const view = viewOf(store, (verb, call, args) => {
+      if (verb === 'enqueue' || verb === 'settle') strip(args)
+      return call()
+    })
+    const { maxDelays: _, ...features } = store.features
+    return { ...view, features }
+  }
+
+  it('goes last if its priority is worse', () =>
+    inVirtualTime(async (world) => expect(await runsBefore(world, {}, 1)).toBe(30)))
+
+  it("goes next with afterWaiting: 'first'", () =>
+    inVirtualTime(async (world) => expect(await runsBefore(world, { afterWaiting: 'first' }, 1)).toBeLessThan(3)))
+
+  it.each(settings.whenWaiting === 'free' ? [0, 1] : [0])(
+    'goes next on a driver without head starts, with the priority %i',
+    (priority) =>
+      inVirtualTime(async (world) => {
+        const backend = withoutHeadStarts(world.backend)
+        expect(await runsBefore(world, { backend }, priority)).toBeLessThan(3)
+      }),
+  )
+})
 
 it.each(['signal', 'close'])('a stop by %s at any call leaves no ticket with a lease', async (how) => {
   for (const stopAt of range(24))

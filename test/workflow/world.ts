@@ -165,14 +165,17 @@ export class World {
 }
 
 /** The same store as another process sees it. `around` gets each call of a driver. Its `close` leaves the store open. */
-export function viewOf(store: Backend, around: (verb: string, call: () => unknown) => unknown): Backend {
+export function viewOf(
+  store: Backend,
+  around: (verb: string, call: () => unknown, args: unknown[]) => unknown,
+): Backend {
   const open: Backend['open'] = (queue, owner) =>
     new Proxy(store.open(queue, owner), {
       get(driver, verb: string) {
         const member = Reflect.get(driver, verb)
         if (typeof member !== 'function') return member
         if (verb === 'arrivals' || verb === 'close') return member.bind(driver)
-        return (...args: unknown[]) => around(verb, () => member.apply(driver, args))
+        return (...args: unknown[]) => around(verb, () => member.apply(driver, args), args)
       },
     })
   const { name, features, scheduler } = store

@@ -6,7 +6,7 @@ import { printable, shellWord } from '../../contract/safe-text.js'
 import { quoted } from '../../diagnosis/advice.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import { describeQueued, titleOf } from '../../diagnosis/run-advice.js'
-import { pageOfSteps, type StepPage, stateOfStep, timeTaken } from '../../diagnosis/steps.js'
+import { pageOfSteps, type StepPage, stateOfStep, timeTaken, titleOfFailure } from '../../diagnosis/steps.js'
 import { ago } from '../../diagnosis/words.js'
 import type { End, RunStatus, StepStatus } from '../../workflow/index.js'
 import { verb } from '../arguments.js'
@@ -63,7 +63,9 @@ function rowOf(step: StepStatus, runStartedAt: number | undefined): (string | nu
   const began = timeTaken({ startedAt: runStartedAt, endedAt: startedAt })
   const times = [began ? `+${began}` : '-', timeTaken(step) ?? '-']
   const inputs = total > 1 ? ` (${Math.max(0, ended - failures)} of ${total} done)` : ''
-  const note = end?.state === 'done' ? end.result !== undefined && quoted(end.result) : (end ?? errors.at(-1))?.reason
+  const failed = errors.find(({ index }) => index !== undefined)
+  const own = end?.state === 'done' ? end.result !== undefined && quoted(end.result) : (end ?? errors.at(-1))?.reason
+  const note = failed ? `${titleOfFailure(failed)}: ${failed.reason}` : own
   return [shellWord(name), isUndo ? 'undo' : kind, stateOfStep(step) + inputs, ...times, attempts, cut(note || '')]
 }
 
@@ -73,7 +75,7 @@ function printStep({ id, steps }: RunStatus, name: string, options: OutputOption
   print(step, options, () =>
     textOf([
       `${titleOf(step)}: ${stateOfStep(step)}`,
-      ...step.errors.map(({ attempt, at, reason }) => `Attempt ${attempt} failed ${ago(at)}: ${reason}`),
+      ...step.errors.map((each) => `${titleOfFailure(each)} failed ${ago(each.at)}: ${each.reason}`),
       step.end && describeEnd(step.end, jsonOf),
     ]),
   )

@@ -2,9 +2,8 @@
  * Reports the work that a function has left behind: steps that never began, values that it has not used, and errors that it has
  * not caught.
  */
-import { describeValue } from '../../contract/errors.js'
 import type { Activation } from '../activation/activation.js'
-import { StepError } from '../errors.js'
+import { listOfNames, StepError } from '../errors.js'
 import type { Replay } from '../replay/replay.js'
 import type { Received } from '../stored/events.js'
 import { isForLaterRun } from '../stored/record.js'
@@ -58,8 +57,8 @@ function reportSkippedSteps(activation: Activation, replay: Replay): void {
 }
 
 function namesOf(all: readonly { readonly name: string }[]): string {
-  return all
-    .slice(0, MAX_NAMES_IN_WARNING)
-    .map(({ name }) => describeValue(name))
-    .join(', ')
+  return listOfNames(
+    all.map(({ name }) => name),
+    MAX_NAMES_IN_WARNING,
+  )
 }

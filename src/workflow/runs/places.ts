@@ -100,8 +100,8 @@ export function isUnderWay({ turn }: RunRecord): boolean {
 export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
-  const wasLent = record.turn?.isUnderWay && host.whenWaiting === 'keep'
-  const message = wasLent ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs)
+  const goesFirst = record.turn?.isUnderWay && (host.whenWaiting === 'keep' || host.resumesFirst)
+  const message = goesFirst ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs)
   activation.carry({ queue: host.turns.queue.name, message })
   if (delayMs === 0) wakeParent(activation)
 }

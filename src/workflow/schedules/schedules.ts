@@ -37,7 +37,7 @@ import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { EventStream } from '../../engine/reporting/events.js'
 import { passEnqueue, withHeaders } from '../../engine/store/enqueue-hooks.js'
 import { consume } from '../../sinks/consume.js'
-import { pack, recipientOf } from '../records.js'
+import { MAX_RECORD_BYTES, pack, recipientOf, tooLarge } from '../records.js'
 import { otherMeaningOf } from './dialects.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import { type Definition, type Schedule, ScheduleStore } from './store.js'
@@ -273,10 +273,12 @@ export class Schedules implements AsyncDisposable {
     if (queue.name.startsWith(WORKFLOW)) checkNamesOfRun(this.name, name)
     const message = await recipient.messageFor({ ...checked, id: slotId(this.name, name, 0), payload })
     const text = JSON.stringify({ queue: queue.name, message: pack(message), options: checked })
+    const size = Buffer.byteLength(text)
     // One ack carries the definition and a message.
-    const bytes = 2 * Buffer.byteLength(text) + RESERVE_BYTES
+    const bytes = 2 * size + RESERVE_BYTES
     const { maxBatchBytes } = backend.features
     if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    if (size > MAX_RECORD_BYTES) throw tooLarge('the stored schedule', size, 'its limit', MAX_RECORD_BYTES)
     return JSON.parse(text)
   }
 

@@ -15,6 +15,8 @@ export interface Host {
   readonly keepMs: number
   readonly turns: Turns
   readonly whenWaiting: 'keep' | 'free'
+  /** A run that goes on after a wait comes before all new runs, and the lanes go to the runs in the order of their requests. */
+  readonly resumesFirst: boolean
   /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
   queueNamed(name: string): OpenQueue<unknown>
 }

@@ -14,8 +14,17 @@ export const DEFAULT_KEEP_MS = 7 * 86_400_000
  */
 export const MAX_STEPS = 10_000
 // Each activation moves all open steps.
-/** The open steps of a run. Further steps begin when others have ended. @limit A workflow */
+/**
+ * The open closures, messages and maps of a run. Further ones begin when others have ended. As many waits with a timeout, and as
+ * many without, may be open beside them. A further wait begins when its value comes, or when another has ended. Its timeout counts
+ * from then.
+ * @limit A workflow
+ */
 export const MAX_OPEN_STEPS = 1_000
+/** The names of all open sleeps of a run. Further sleeps begin when others have ended. @limit A workflow */
+export const MAX_SLEEP_NAME_BYTES = 500_000
+/** The failed inputs of a `mapSettled` whose reasons the status shows. The function gets all. @limit A workflow */
+export const MAX_SHOWN_FAILURES = 10
 /** The undos of a run. Beyond the limit, your function gets a `LimitError`. @limit A workflow */
 export const MAX_UNDOS = 1_000
 /**

@@ -115,6 +115,81 @@ function casesWith(suffix: string, options: RunLimits) {
       await forgetRuns(order)
     },
 
+    async 'a post that is repeated after a second start does not reach the new run'(world) {
+      const { flow, task, quiet, forgetRuns } = world
+      const publish = task<unknown, null>()
+      const order = flow<string, unknown>(async (run, version) => {
+        const approval = await run.receive('approval')
+        if (version === 'first') await run.step('publish', publish, null)
+        return [version, approval]
+      }, options)
+      await order.start('first', AGAIN)
+      const approve = (id: string) => order.post('r', 'approval', { by: id }, { id })
+      await approve('event-1')
+      await untilStep(order, 'publish')
+      await order.start('second', AGAIN)
+      expect([await approve('event-1'), await approve('event-2')]).toEqual(['duplicate', 'sent'])
+      void publish.work(() => null, quiet)
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: ['second', { by: 'event-2' }] })
+      await forgetRuns(order)
+    },
+
+    async 'a value that is sent before a later run begins is a duplicate after that begin'(world) {
+      const { flow, deploy, forgetRuns } = world
+      const order = flow<number, unknown>(undefined, options)
+      const work = async (run: Run, input: number) =>
+        input && [await run.waitFor('go'), await run.receive('item'), await run.receive('item')]
+      const give = async () => [await order.send('r', 'go', 'yes'), await order.post('r', 'item', 'tea', { id: 'a' })]
+      const stop = deploy(order, work)
+      await order.start(0, AGAIN)
+      await order.outcome('r').finally(stop)
+      await order.start(1, AGAIN)
+      expect(await give()).toEqual(['sent', 'sent'])
+      deploy(order, work)
+      await untilStep(order, 'item#2')
+      expect(await give()).toEqual(['duplicate', 'duplicate'])
+      await order.post('r', 'item', 'milk')
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: ['yes', 'tea', 'milk'] })
+      await forgetRuns(order)
+    },
+
+    async 'a repeated send does not reach the new run if its name has the version'(world) {
+      const { flow, task, quiet, forgetRuns } = world
+      const publish = task<unknown, null>()
+      const work = (run: Run, version: number) =>
+        run.waitFor(`approval ${version}`).then(() => run.step('publish', publish, version))
+      const order = flow(work, { ...options, onWarning: () => {} })
+      await order.start(1, AGAIN)
+      await order.send('r', 'approval 1')
+      await untilStep(order, 'publish')
+      await order.start(2, AGAIN)
+      await order.send('r', 'approval 1')
+      void publish.work(() => null, quiet)
+      await until(async () => (await order.status('r'))?.unusedValues.length)
+      expect(await untilStep(order, 'approval 2')).toMatchObject({ isOver: false, isValuePending: false })
+      await order.cancel('r').then(() => order.outcome('r'))
+      await forgetRuns(order)
+    },
+
+    async 'the status shows a cancel after a second start until a worker has seen it'({ flow, deploy, forgetRuns }) {
+      const order = flow<number, unknown>(undefined, options)
+      const work = (run: Run) => run.waitFor('go')
+      const isCancelPending = async () => (await order.status('r'))?.isCancelPending
+      await order.start(1, AGAIN)
+      await untilStep(order, 'go').finally(deploy(order, work))
+      await order.start(2, AGAIN)
+      expect(await isCancelPending()).toBe(false)
+      await order.cancel('r')
+      expect(await isCancelPending()).toBe(true)
+      await order.start(3, AGAIN)
+      expect(await isCancelPending()).toBe(true)
+      deploy(order, work)
+      await until(async () => (await order.status('r'))?.input === 3)
+      expect(await isCancelPending()).toBe(false)
+      await order.send('r', 'go').then(() => order.outcome('r'))
+      await forgetRuns(order)
+    },
+
     'without a worker, a second cancel ends the second start': aroundStarts(options, { isLastCancelled: true }),
     'without a worker, a second cancel ends the start behind an open run': aroundStarts(options, {
       hasBegun: true,

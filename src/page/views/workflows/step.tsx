@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Advice } from '../../../contract/finding.js'
-import { type StepState, stateOfStep, timeTaken, valueActionOf } from '../../../diagnosis/steps.js'
+import { type StepState, stateOfStep, timeTaken, titleOfFailure, valueActionOf } from '../../../diagnosis/steps.js'
 import type { Content } from '../../../http/dashboard/answers.js'
 import type { StepStatus } from '../../../workflow/index.js'
 import { Code, Stored } from '../../parts/code.js'
@@ -88,7 +88,7 @@ function StepFacts(step: StepStatus): JSX.Element {
     <span class="hint">
       {KINDS[kind][0]} {queue !== undefined && <NameLink href={linkTo(queue)} name={queueTitle(queue)} />}
       {attempts > 1 && ` · ${counted(attempts, 'attempt')}`}
-      {isKept && ' · result from before the retry'}
+      {isKept && ' · kept from before the retry'}
       {startedAt !== undefined && (
         <span title={`Began ${dateAndTime(startedAt)}`}>
           {' · '}
@@ -122,7 +122,7 @@ function Inputs({ total, ended, failures }: StepStatus): JSX.Element {
 function Errors({ errors, end }: StepStatus): JSX.Element {
   const reason = end?.state === 'done' ? undefined : end?.reason
   const last = errors.at(-1)
-  const lines = errors.map((each) => `Attempt ${each.attempt}, ${dateAndTime(each.at)}\n${each.reason}`)
+  const lines = errors.map((each) => `${titleOfFailure(each)}, ${dateAndTime(each.at)}\n${each.reason}`)
   return (
     <>
       {reason && (

@@ -13,6 +13,8 @@ interface AfterRetryOption {
    * A failed job goes on at its cursor. With `'repeat'` it begins anew, with the same id. Choose that if the run deletes the output
    * of a failed job. Without the option, the worker gives the same warning if another step ran after the failure.
    *
+   * A kept step has `isKept` in the status. A step that runs again may have the same name in each round of a loop.
+   *
    * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel branch
    * that does not depend on the failure.
    */
@@ -47,6 +49,7 @@ export interface WaitForOptions extends WaitOptions {
    * has seen the timeout yet, the answer is `'sent'`, and the run reports the value as unused.
    *
    * Default: `'keep'`, with the warning `MILLRACE_VALUE_LATE` when a later wait takes the value. The later wait can also choose.
+   * If the timeout has failed the run, a retry asks the same question again, so that wait may take the value.
    */
   readonly whenLate?: 'keep' | 'refuse'
 }

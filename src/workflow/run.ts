@@ -15,7 +15,7 @@ interface AfterRetryOption {
    *
    * A kept step has `isKept` in the status. A step that runs again may have the same name in each round of a loop.
    *
-   * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel branch
+   * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel path
    * that does not depend on the failure.
    */
   readonly afterRetry?: 'repeat' | 'keep'
@@ -183,7 +183,7 @@ export interface Run {
    * until the run ends or restarts, also in a loop. After a true answer, code that lacks the call leaves the run to other workers.
    */
   changed(name: string): boolean
-  /** Takes the place of the first `changed(name)` when you delete the old branch. Delete this call when the runs from before have ended. */
+  /** Takes the place of the first `changed(name)` when you delete the old code. Delete this call when the runs from before have ended. */
   retire(name: string): void
   /**
    * Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history.

@@ -54,6 +54,22 @@ it('names a blocked run, the latest failure and the oldest run that waits for a 
   expect((await diagnoseWorkflow(backend, 'order')).map(({ code }) => code)).toEqual(['stuck', 'failing'])
 })
 
+it('does not name a waiting run whose cancel has followed a second start', async () => {
+  const backend = memoryBackend()
+  const order = new Workflow<null>('order', { backend })
+  const stopped = new AbortController()
+  const working = order.work((run) => run.waitFor('approval'), { signal: stopped.signal })
+  const codes = async () => (await diagnoseWorkflow(backend, 'order')).map(({ code }) => code)
+  await order.start(null, { id: 'r' })
+  for await (const { type } of order.watch('r')) if (type === 'step-began') break
+  stopped.abort()
+  await working
+  await order.start(null, { id: 'r', ifExists: 'again' })
+  expect(await codes()).toContain('waiting')
+  await order.cancel('r')
+  expect(await codes()).not.toContain('waiting')
+})
+
 it('names a run that waits for a post, until a value is stored', async () => {
   const backend = memoryBackend()
   const order = new Workflow<string>('order', { backend })

@@ -1,8 +1,8 @@
 /** A limit of a run hides no failure, no deadline and no cause. */
 import { Queue } from 'millrace'
-import { type Run, Schedules } from 'millrace/workflow'
+import { type Run, Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, DAY, inVirtualTime, range, untilStep, type World } from './world.js'
+import { aborted, DAY, inVirtualTime, range, untilStep, viewOf, type World } from './world.js'
 
 const MIB = 1024 * 1024
 
@@ -19,6 +19,20 @@ describe('the status of a mapSettled', () => {
       expect(errors).toEqual([{ index: total - 1, attempt: 2, reason: `Error: no ${total - 1}`, at: endedAt }])
     }),
   )
+
+  it('has the reason of a failure that an earlier release has counted', () =>
+    inVirtualTime(async (world) => {
+      const check = failsIf(world, (n) => n === 100)
+      const order = world.flow(async (run) => void (await run.mapSettled('check', check, range(101))))
+      await order.start(null, { id: 'r' }).then(() => order.outcome('r'))
+      const withoutField = (bytes?: Uint8Array) =>
+        bytes && Buffer.from(Buffer.from(bytes).toString().replaceAll('"failedInputs"', '"unknown"'))
+      const backend = viewOf(world.backend, async (verb, call) =>
+        verb === 'read' ? ((await call()) as Uint8Array[]).map(withoutField) : call(),
+      )
+      const { errors } = await untilStep(new Workflow(order.name, { backend }), 'check')
+      expect(errors).toMatchObject([{ index: 100, reason: 'Error: no 100' }])
+    }))
 
   it('has ten reasons of many, also while the step is open', () =>
     inVirtualTime(async ({ task, flow }) => {

@@ -1,5 +1,18 @@
 /** A pipeline runs at the rate of its slowest step. */
-import { batch, drain, flatMapPayload, handle, mapPayload, merge, mergeMap, oneAtATime, pipe, run } from 'millrace'
+import {
+  batch,
+  drain,
+  flatMapPayload,
+  handle,
+  mapBatch,
+  mapPayload,
+  merge,
+  mergeMap,
+  oneAtATime,
+  pipe,
+  rateLimit,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -30,6 +43,19 @@ describe('a batch behind a stage', () => {
     }),
   )
 
+  it.each([
+    ['a handler', (save) => [mergeMap(save, 1, { prefetch: 2 })]],
+    ['a mapBatch', (save) => [mapBatch(save, { concurrency: 1, prefetch: 2 }), mergeMap(worker(0), 10)]],
+  ])('takes members until a lane is free, and does not wait half empty in the prefetch of %s', (_, stepsOf) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 8)
+      const sizes: number[] = []
+      const save = (all: unknown[]) => wait(1_000).then(() => sizes.push(all.length) && all)
+      await drain(pipe(queue.source(), enrich({ concurrency: 1 }), batch({ size: 10, withinMs: 5 }), ...stepsOf(save)))
+      expect(sizes).toEqual([1, 7])
+    }),
+  )
+
   it('claims nothing ahead without a stage', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 100)
@@ -37,6 +63,21 @@ describe('a batch behind a stage', () => {
       expect(seen.mostClaims).toBe(20)
     }))
 })
+
+it.each([
+  ['one lane', 1],
+  ['a concurrency that can change', new rx.BehaviorSubject(1)],
+])('a batch behind a rateLimit fills while %s is busy', (_, lanes) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 100)
+    const sizes: number[] = []
+    const save = mergeMap((all: unknown[]) => wait(600).then(() => sizes.push(all.length)), lanes)
+    const flow = pipe(queue.source(), rateLimit({ limit: 20, perMs: 500 }), batch({ size: 20, withinMs: 30 }), save)
+    await run(flow, { signal: stopAt(1_500) })
+    expect(sizes).toEqual([2, 20, 20])
+    expect(seen.mostClaims).toBeLessThanOrEqual(2 * 20)
+  }),
+)
 
 describe('a batch behind the rate of a queue', () => {
   const rate = { limit: 5, perMs: 100 }

@@ -5,17 +5,28 @@
  * throttle: the consumers ask it before each claim, and claim nothing for the surplus calls.
  */
 import { BehaviorSubject } from 'rxjs'
+import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { isSuspect } from '../consumer/quarantine.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Prefetch } from './prefetch.js'
 
+/**
+ * Whether a batch with this member lets the next one fill while the lanes are busy. Otherwise a stage or a `rateLimit` before it would
+ * stand still. With `autoAck`, a crash would lose the members that wait.
+ */
+export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
+  return held.stagesPassed > 0 || (passage.tolls !== undefined && !held.options.autoAck)
+}
+
 export class Capacity implements ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
-  /** The values are batches behind a stage. The next ones fill while the lanes are busy, and `batch` bounds them. */
+  /** The values are batches. The next ones fill while the lanes are busy, and `batch` bounds them. */
   letsBatchesFill = false
+  /** Tells a `batch` before the lanes that one of them has become free. */
+  onFreeLane: (() => void) | undefined
   #requested = 0
   #occupied = 0
   readonly #waiting = new Set<Claimant>()
@@ -31,6 +42,10 @@ export class Capacity implements ClaimThrottle {
   get free(): number {
     const lanes = this.lanes.value
     return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#occupied
+  }
+
+  get hasFreeLane(): boolean {
+    return this.#occupied < this.lanes.value
   }
 
   get isIdle(): boolean {
@@ -67,6 +82,7 @@ export class Capacity implements ClaimThrottle {
   }
 
   resumeClaims(): void {
+    if (this.letsBatchesFill && this.hasFreeLane) this.onFreeLane?.()
     if (this.#waiting.size > 0 && (this.free > 0 || this.#isOpen))
       for (const claimant of this.#waiting) claimant.resume()
   }

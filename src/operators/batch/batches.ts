@@ -2,8 +2,8 @@
  * Gathers deliveries into batches. Until a handler gets a batch, its members count as unseen.
  *
  * For each batch that a lane waits for, it gathers as many messages as one batch may have, whatever their keys. While no lane
- * waits, its throttle is closed, and nothing is claimed. Behind a stage, the next batch of a busy lane fills too. Otherwise that stage
- * would stand still while the handler works.
+ * waits, its throttle is closed, and nothing is claimed. Behind a stage or a `rateLimit`, the next batch of a busy lane fills too.
+ * Otherwise that step would stand still while the handler works.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
@@ -14,6 +14,7 @@ import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
+import { Capacity, letsBatchesFill } from '../../engine/lanes/capacity.js'
 import { RECHECK_MS, Recheck } from '../../engine/lanes/recheck.js'
 import type { Meter } from '../../engine/reporting/meter.js'
 import { describe, type Measures, type Member } from './members.js'
@@ -55,10 +56,12 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   readonly #waiting = new Set<Claimant>()
   #lastCall: Timer | undefined
 
-  #isBehindStage = false
+  #fillsAhead = false
   /** How many lanes the next step has. A loop or an operator of RxJS does not say, so there each unsettled batch stands for a lane. */
   readonly #lanes: number | { readonly value: number } | undefined
   #unsettled = 0
+  /** Only a step with a `prefetch` or a changing concurrency has one. */
+  readonly #capacity: Capacity | undefined
   readonly #meter: Meter | undefined
 
   readonly #recheck: Recheck
@@ -71,6 +74,8 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     this.#clock = flow.clock
     this.#lanes = scope.demand.step?.concurrency
     this.#meter = scope.demand.step?.meter
+    this.#capacity = scope.demand.throttles.find((throttle) => throttle instanceof Capacity)
+    if (this.#capacity) this.#capacity.onFreeLane = () => this.#serve()
     this.#recheck = new Recheck(flow.clock, {
       claims: () => this.#batches.flatMap(claimsOf),
       onAnswer: (refused) => this.#releaseRefused(refused),
@@ -113,7 +118,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   get #wanted(): number {
     const { demand } = this.#results
     const lanes = this.#lanes
-    if (!this.#isBehindStage) return demand
+    if (!this.#fillsAhead) return demand
     if (lanes === undefined) return demand + this.#unsettled
     return Math.max(demand, typeof lanes === 'number' ? lanes : lanes.value)
   }
@@ -133,14 +138,17 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
   /** If no more messages may be gathered, the oldest batch goes as it is. Otherwise a rare key would wait for ever. */
   #nextBatch(): Batch<T> | undefined {
-    return this.#requests === 0 ? this.#batches[0] : this.#batches.find(({ state }) => state !== 'filling')
+    if (this.#requests === 0) return this.#batches[0]
+    // In a prefetch, a batch would take no more members.
+    const mustBeFull = this.#capacity?.letsBatchesFill && this.#fillsAhead && !this.#capacity.hasFreeLane
+    return this.#batches.find(({ state }) => state === 'full' || (state === 'due' && !mustBeFull))
   }
 
   #handOut(batch: Batch<T>): void {
     this.#meter?.onBatch(batch.state === 'full' || this.#requests === 0 ? 1 : batch.members.length / this.#limits.size)
     this.#remove(batch)
     if (this.#keepsWaiting) for (const held of claimsOf(batch)) if (!held.isStaged) held.endWait()
-    if (this.#isBehindStage && this.#lanes === undefined) void this.#countUntilOver(claimsOf(batch))
+    if (this.#fillsAhead && this.#lanes === undefined) void this.#countUntilOver(claimsOf(batch))
     // An async function before the batch may have changed their order.
     this.#results.push(batch.members.sort((one, other) => one.fence - other.fence))
   }
@@ -177,7 +185,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
   #add({ key, delivery, bytes }: Member<T>): void {
     const { size, bytes: maxBytes } = this.#limits
-    this.#isBehindStage ||= delivery.held.stagesPassed > 0
+    this.#fillsAhead ||= letsBatchesFill(delivery)
     this.#keepsWaiting ||= delivery.id === this.#lastReleasedId
     let batch = this.#batches.find((each) => each.key === key && each.state !== 'full')
     if (batch && batch.bytes + bytes > maxBytes) {

@@ -77,6 +77,7 @@ describe('the bottleneck is', () => {
     return mergeMap(() => (++calls % 5 === 0 ? Promise.reject(new RetryAfter(200)) : wait(5)), 2, { name: 'save' })
   }
   const breaker = () => circuitBreaker({ failures: 1, windowMs: 10, halfOpenAfterMs: 5_000 })
+  const oneKey = () => oneAtATime({ by: () => 'a' })
   const branches = () =>
     route(({ payload }) => (payload % 2 ? 'odd' : 'even'), { even: mergeMap(worker(1), 2), odd: save(50, 2) })
 
@@ -133,7 +134,7 @@ describe('the bottleneck is', () => {
       'step',
       'save',
     ],
-    ['one busy key', 300, {}, () => [oneAtATime({ by: () => 'a' }), save(20, 4)], 'limit', 'oneAtATime'],
+    ['one busy key', 300, {}, () => [oneKey(), save(20, 4)], 'limit', 'oneAtATime'],
     ['a handler of many keys', 300, {}, () => [oneAtATime({ by: ({ id }) => id }), save(50, 4)], 'step', 'save'],
     [
       'a busy handler, although its prefetch waits for keys',
@@ -142,6 +143,23 @@ describe('the bottleneck is', () => {
       () => [oneAtATime({ by: ({ payload }) => payload % 7, lookAhead: 7 }), save(50, 2, { prefetch: 16 })],
       'step',
       'save',
+    ],
+    ['a busy key whose messages have all left the queue', 80, {}, () => [oneKey(), save(50, 4)], 'limit', 'oneAtATime'],
+    [
+      'a busy key that uses up maxClaimed',
+      300,
+      { limits: { maxClaimed: 9 } },
+      () => [oneKey(), save(50, 4)],
+      'limit',
+      'oneAtATime',
+    ],
+    [
+      'a rateLimit before one lane',
+      300,
+      {},
+      () => [rateLimit({ limit: 10, perMs: 1_000 }), save(60, 1)],
+      'limit',
+      'rateLimit',
     ],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],

@@ -78,7 +78,7 @@ export class Keyed<T> implements Feeder {
     const wanted = this.#goingBack.size > 0 ? 0 : room - Math.max(0, this.#waiting.size - lookAhead)
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
     const isFull = room > 0 && wanted <= 0 && this.#requests === 0
-    this.#meter?.enter(isFull ? 'limited' : undefined)
+    this.#meter?.enter(room > 0 && this.#waiting.size > 0 ? 'limited' : undefined)
     if (this.#isQuiet() || isFull || this.#upstream.isExhausted) this.handover.onExhausted()
     if (this.#state !== 'source-ended' || this.#requests + this.#waiting.size > 0) return
     this.#state = 'ended'

@@ -112,9 +112,9 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
     this.#meter?.enter(this.#holdsBack() ? 'limited' : undefined)
   }
 
-  /** Whether a lane waits that could get no value now, even if the source had one. Sets the alarm for the end of that time. */
+  /** Whether no value could pass now, even if the source had one and a lane were free. Sets the alarm for the end of that time. */
   #holdsBack(): boolean {
-    if (this.#results.demand === 0) return false
+    if (this.#end && this.#turns.size === 0) return false
     if (this.#turns.size > 0) return true
     const now = this.#clock.now()
     const dueAt = this.#passes.dueAt(now)

@@ -47,7 +47,6 @@ const INLINED = [
 
 /** These types stay a bare name. Most only steer the compiler, and TypeDoc cannot spell out every generic type. */
 const OPAQUE = [
-  'AllDeadLettersFlag',
   'AmqpChannel',
   'DeliveriesBeforeTheHandler',
   'DeliveryOf',

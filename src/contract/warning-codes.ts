@@ -34,7 +34,7 @@ export type WarningCode =
    */
   | 'MILLRACE_BINARY_NAMESPACE'
   /**
-   * A broker withholds messages, because too many are unsettled.
+   * A broker withholds messages, because too many are unsettled. Meanwhile a source with `until: 'empty'` does not complete.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -182,7 +182,8 @@ export type WarningCode =
    */
   | 'MILLRACE_RESULTS_CUT'
   /**
-   * A message has lost its lease twice, and may kill its process. So the worker runs it alone. Event: `runs-alone`.
+   * A message has lost its lease twice since its last new cursor, and may kill its process. So the worker runs it alone.
+   * Event: `runs-alone`.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -227,7 +228,7 @@ export type WarningCode =
    */
   | 'MILLRACE_STEP_IN_DOUBT'
   /**
-   * The retry of a run has kept a step that began after the failure.
+   * The retry of a run has kept a step that began after the failure. Or it has resumed a job whose output such steps may have deleted.
    *
    * Intended: set `afterRetry: 'keep'`.
    */

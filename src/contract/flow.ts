@@ -73,14 +73,23 @@ export type Operator<T, R> = (source: Flow<T>) => Observable<R>
 export interface SinkOptions {
   /**
    * Stops the flow. It claims nothing more. Handlers go on for `drainMs`, then their signals abort, and they may settle for
-   * another `graceMs`.
+   * another `graceMs`. Then the operators behind the handler complete, unless you set `whenStopped`.
    */
   readonly signal?: AbortSignal
+  /**
+   * How the operators of RxJS behind the handler end at `signal` and at `source.stop()`.
+   *
+   * Default `'complete'`: they finish their results within the grace, and an endless stream that is merged in ends too. So `bufferTime`
+   * emits its last rows, but `count` also emits a partial count, and `concat` begins its next step.
+   *
+   * With `'cut'` they never complete after a stop. The results that they hold are lost, without a warning.
+   */
+  readonly whenStopped?: 'complete' | 'cut'
   /** How long handlers go on undisturbed after a stop, in milliseconds. Default: that of each source. */
   readonly drainMs?: number
   /** How long handlers may still settle after their signals have aborted, in milliseconds. Default: that of each source. */
   readonly graceMs?: number
-  /** Stops the flow at once: unsettled messages go back to the queue. */
+  /** Stops the flow at once. Unsettled messages go back to the queue, and the operators behind the handler do not complete. */
   readonly killSignal?: AbortSignal
   /**
    * Called for every attempt that failed, with the whole error. When a batch fails, each of its messages is reported before it

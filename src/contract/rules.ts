@@ -297,6 +297,7 @@ export const sinkOptions = {
   drainMs: duration(0),
   graceMs: duration(0),
   killSignal: abortSignal,
+  whenStopped: oneOf('complete', 'cut'),
   onFailure: callable,
   onReport: callable,
   reportEveryMs: duration(1),

@@ -178,7 +178,7 @@ export type WarningCode =
   /**
    * The operators after a handler have ended while they held results of acked messages. Event: `results-cut`.
    *
-   * Intended: `ignoreWarnings`.
+   * Intended: give the sink `whenStopped: 'cut'`, or use `ignoreWarnings`.
    */
   | 'MILLRACE_RESULTS_CUT'
   /**

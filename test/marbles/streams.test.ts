@@ -2,7 +2,7 @@
 import { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web'
-import { type Delivery, type Flow, type MillraceWarning, merge, pipe } from 'millrace'
+import { type Delivery, type Flow, type MillraceWarning, merge, pipe, toReadable } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { take } from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -44,7 +44,16 @@ async function refuseThird(delivery: Delivery<number>): Promise<void> {
   throw new Error('no')
 }
 
+async function* passOn<T>(values: AsyncIterable<T>): AsyncGenerator<T> {
+  for await (const value of values) yield value
+}
+
 const PIPES: [string, Pipe][] = [
+  ['toReadable', (rows, write, signal) => pipeline(toReadable(rows), writableOf(write), { signal })],
+  [
+    'toReadable before a generator',
+    (rows, write, signal) => pipeline(toReadable(rows), passOn, writableOf(write), { signal }),
+  ],
   ['Readable.from', (rows, write, signal) => pipeline(Readable.from(rows), writableOf(write), { signal })],
   [
     'Readable.from before a generator',
@@ -133,6 +142,24 @@ describe.each(PIPES)('a stream of %s', (_name, play) => {
       expect(stats()).toMatchObject({ ackedTotal: written, ready: 30 - written })
     }))
 })
+
+it('an abort costs no attempt if a generator makes a second stream of toReadable', () =>
+  marbles(async (helpers) => {
+    const { queue, stats } = await queueOf(helpers, 30)
+    const stop = new AbortController()
+    const rows = Readable.from(passOn(toReadable(queue.source())))
+    const playing = pipeline(rows, writableOf(save), { signal: stop.signal })
+    await frames(7)
+    stop.abort()
+    await expect(playing).rejects.toMatchObject({ name: 'AbortError' })
+    await frames(1)
+    expect(stats()).toMatchObject({ ackedTotal: 1, ready: 29, dead: 0 })
+  }))
+
+it('toReadable refuses a queue in place of its source', () =>
+  marbles(({ testQueue }) => {
+    expect(() => toReadable(testQueue('') as never)).toThrow('toReadable.flow')
+  }))
 
 it('a Readable that is destroyed without an error fails only its oldest message', () =>
   marbles(async (helpers) => {

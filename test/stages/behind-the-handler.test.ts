@@ -35,45 +35,49 @@ describe('what follows a handler', () => {
   ]
   const unusual = (warnings: string[]) => warnings.filter((code) => code !== 'MILLRACE_ACKS_EARLY')
 
-  describe.each(['sink', 'source', 'both'])('with the signal at the %s', (where) => {
-    it.each(tails)('a stop lets %s finish', (_, tailOf) =>
+  it.each(tails)('the signal of the sink lets %s finish', (_, tailOf) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 150)
+      const { saved, save } = saver(25)
+      const { acked } = await run(tailOf(pipe(queue.source(), mergeMap(enrich, 2)), save), { signal: stopAt(55) })
+      expect([saved.length, unusual(seen.warnings)]).toEqual([acked, []])
+      expect(acked).toBeGreaterThan(0)
+      expect(helpers.scheduler.now()).toBeLessThan(200)
+    }),
+  )
+
+  it('the signal of the sink lets the operators behind handle finish', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 150)
+      const { saved, save } = saver(25)
+      const flow = queue.source().pipe(rx.mergeMap(handle(enrich), 2), inBatches(save))
+      const { acked } = await run(flow, { signal: stopAt(55) })
+      expect([saved.length, seen.warnings]).toEqual([acked, []])
+    }))
+
+  it('a stop warns if the grace ends first', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 10)
+      const flow = pipe(queue.source(), mergeMap(enrich, 8), rx.concatMap(saver(100).save))
+      await run(flow, { graceMs: 200, signal: stopAt(10) })
+      expect([helpers.scheduler.now(), seen.warnings]).toEqual([210, ['MILLRACE_RESULTS_CUT']])
+    }))
+
+  describe.each(['source', 'source and the sink'])('the signal of the %s', (where) => {
+    it.each(tails)('warns if and only if it loses results in %s', (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
         const signal = stopAt(55)
-        const results = pipe(queue.source(where === 'sink' ? {} : { signal }), mergeMap(enrich, 2))
-        const { acked } = await run(tailOf(results, save), where === 'source' ? {} : { signal })
-        expect([saved.length, unusual(seen.warnings)]).toEqual([acked, []])
-        expect(acked).toBeGreaterThan(0)
-        expect(helpers.scheduler.now()).toBeLessThan(200)
+        const flow = tailOf(pipe(queue.source({ signal }), mergeMap(enrich, 2)), save)
+        const { acked } = await run(flow, where === 'source' ? {} : { signal })
+        const expected = name === 'a second handler' ? [false, []] : [true, ['MILLRACE_RESULTS_CUT']]
+        expect([saved.length < acked, unusual(seen.warnings)]).toEqual(expected)
       }),
     )
+  })
 
-    it('a stop lets the operators behind handle finish', () =>
-      marbles(async (helpers) => {
-        const { queue, seen } = await numbers(helpers, 150)
-        const { saved, save } = saver(25)
-        const signal = stopAt(55)
-        const flow = queue
-          .source(where === 'sink' ? {} : { signal })
-          .pipe(rx.mergeMap(handle(enrich), 2), inBatches(save))
-        const { acked } = await run(flow, where === 'source' ? {} : { signal })
-        expect([saved.length, seen.warnings]).toEqual([acked, []])
-      }))
-
-    it('a stop warns if the grace ends first', () =>
-      marbles(async (helpers) => {
-        const { queue, seen } = await numbers(helpers, 10)
-        const signal = stopAt(10)
-        const flow = pipe(
-          queue.source(where === 'sink' ? {} : { signal }),
-          mergeMap(enrich, 8),
-          rx.concatMap(saver(100).save),
-        )
-        await run(flow, { graceMs: 200, ...(where !== 'source' && { signal }) })
-        expect([helpers.scheduler.now(), seen.warnings]).toEqual([210, ['MILLRACE_RESULTS_CUT']])
-      }))
-
+  describe.each(['sink', 'source', 'both'])('with the signal at the %s', (where) => {
     it.each<[string, (results: Results) => rx.Observable<unknown>]>([
       ['mergeWith', rx.mergeWith(rx.interval(3))],
       ['concatWith', rx.concatWith(rx.NEVER)],
@@ -141,25 +145,14 @@ describe('what follows a handler', () => {
       expect([ends.map(({ outcome }) => outcome), seen.acks]).toEqual([['acked'], ['0']])
     }))
 
-  it('a subscriber gets the last results, and then the error of the signal', () =>
+  it('the signal of one source ends the flows that are merged with it, and warns of their results', () =>
     marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 150)
-      const { saved, save } = saver(25)
-      const flow = pipe(queue.source({ signal: stopAt(55) }), mergeMap(enrich, 8), inBatches(save))
-      await expect(rx.lastValueFrom(flow)).rejects.toMatchObject({ name: 'AbortError' })
-      expect([saved.length, seen.warnings]).toEqual([seen.acks.length, []])
-    }))
-
-  it('the signal of one source still ends the flows that are merged with it', () =>
-    marbles(async (helpers) => {
-      const [one, other] = [await numbers(helpers, 150), await numbers(helpers, 150)]
-      const { saved, save } = saver(25)
-      const flows = [one.queue.source({ signal: stopAt(55) }), other.queue.source()].map(mergeMap(enrich, 2))
-      await expect(rx.lastValueFrom(rx.merge(...flows).pipe(inBatches(save)))).rejects.toMatchObject({
+      const [one, other] = [await numbers(helpers, 0), await numbers(helpers, 150)]
+      const [idle, busy] = [one.queue.source({ signal: stopAt(55) }), other.queue.source()].map(mergeMap(enrich, 2))
+      await expect(rx.lastValueFrom(rx.merge(idle, busy.pipe(rx.toArray())))).rejects.toMatchObject({
         name: 'AbortError',
       })
-      expect(saved).toHaveLength(one.seen.acks.length + other.seen.acks.length)
-      expect(helpers.scheduler.now()).toBeLessThan(200)
+      expect([helpers.scheduler.now(), other.seen.warnings]).toEqual([55, ['MILLRACE_RESULTS_CUT']])
     }))
 
   it('a catchError still gets the error of the signal, and the flow warns of the results that it cuts', () =>
@@ -295,6 +288,11 @@ describe('what follows a handler', () => {
       'mergeMapSettled in only one branch',
       (source) => pipe(source, broadcast([mergeMapSettled(enrich, 2), mergeMap(enrich, 2)]), mergeMap(second, 2)),
       true,
+    ],
+    [
+      'an empty buffer for the only handler',
+      (source) => pipe(source, rx.bufferTime(2), rx.concatMap(handle(() => wait(5)))),
+      false,
     ],
     ['RxJS alone', (source) => pipe(source, mergeMap(enrich, 2), rx.map(String), rx.toArray()), false],
     ['RxJS before the handler', (source) => pipe(source, rx.tap(String), mergeMap(enrich, 2)), false],

@@ -17,7 +17,7 @@
  */
 import type { Hint } from '../../contract/driver.js'
 import { CancelledError, type CancelPhase } from '../../contract/errors.js'
-import type { Failure, Released, Summary } from '../../contract/events.js'
+import type { Failure, Released } from '../../contract/events.js'
 import { Channel } from '../async/channel.js'
 import { deferred } from '../async/deferred.js'
 import type { Reader, Result } from '../async/reader.js'
@@ -29,7 +29,7 @@ import type { Context, StoreClaim } from '../claims/store-claim.js'
 import { Workload } from '../claims/workload.js'
 import type { EventSink } from '../reporting/events.js'
 import type { Meter } from '../reporting/meter.js'
-import { Reporter } from '../reporting/reporter.js'
+import { type Counts, Reporter } from '../reporting/reporter.js'
 import type { Member } from '../store/hints.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
@@ -73,6 +73,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   #error: StopOptions['error']
   #isDown = false
   #isClosed = false
+  #wasStopped = false
   #graceEndsAt: number | undefined
 
   constructor(
@@ -92,7 +93,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     this.#quarantine = new Quarantine(context, claimant)
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
     this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter))
-    this.#until = new Until(context, this.#calls, downstream, () => void this.stop({}))
+    this.#until = new Until(context, this.#calls, downstream, () => void this.stop({ isEnd: true }))
     const freeLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
     this.#loop = new ClaimLoop(context, this.#calls, this.#until, freeLanes, {
       onBroken: (error) => this.#onBroken(error),
@@ -111,7 +112,12 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return !this.isOpen && !this.#isClosed
   }
 
-  get summary(): Summary {
+  /** A stop has come before the end of the flow. */
+  get wasStopped(): boolean {
+    return this.#wasStopped
+  }
+
+  get summary(): Counts {
     return this.#context.reporter.summary
   }
 
@@ -140,7 +146,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** Stops without an error. So the signal is forgotten: a later abort must not make one. */
   return(): Promise<Released> {
     this.forgetSignal()
-    return this.stop({})
+    return this.stop({ isEnd: true })
   }
 
   /** A second call can only shorten the first. */
@@ -151,6 +157,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const cancelled = new CancelledError(this.#phase(), { cause: options.reason })
     if (this.#stopping) this.#stopping.shorten(options)
     else {
+      this.#wasStopped = !options.isEnd
       this.downstream.drain?.leave(waiter)
       this.downstream.meter?.onStop()
       this.#calls.claimant.setSupply('exhausted')

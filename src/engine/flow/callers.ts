@@ -1,5 +1,5 @@
 /**
- * Tells a loop from a stream, which both read a flow through its iterator.
+ * Tells a loop from a stream, if a program passes the flow itself to a stream. `toReadable` needs no such guess.
  *
  * A loop is done with a delivery when it asks for the next one. A stream reads ahead, and its buffers hold deliveries that no code has
  * worked on. Both make the same calls, so only the stack shows which one it is. On a runtime with other stacks, all count as loops.
@@ -25,6 +25,6 @@ export function callerOf(method: () => unknown): Caller {
 export function warnOfBarePipeline({ held }: DeliveryHandle<unknown>): void {
   const message =
     'stream.pipeline() does not tell a waiting flow of an abort or a failed writer, so messages may stay claimed. ' +
-    'Pass Readable.from(flow) instead of the flow.'
+    'Pass toReadable(flow) or Readable.from(flow) instead of the flow.'
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_BARE_PIPELINE', message })
 }

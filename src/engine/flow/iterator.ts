@@ -16,17 +16,14 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   #reader: Reader<T> | undefined
   #isLeft = false
   #isDone = false
-  #mustWarn: boolean
   /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
     readonly scope: Scope,
-    readonly caller: Caller = 'loop',
-  ) {
-    this.#mustWarn = caller === 'pipeline'
-  }
+    public caller: Caller = 'loop',
+  ) {}
 
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
@@ -70,8 +67,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     delivery.held.setInLoop(true)
     this.#given.add(delivery)
     if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
-    if (this.#mustWarn) warnOfBarePipeline(delivery)
-    this.#mustWarn = false
+    if (this.caller !== 'pipeline') return
+    warnOfBarePipeline(delivery)
+    this.caller = 'stream'
   }
 
   async #endStream(reason: unknown): Promise<Result<T>> {

@@ -3,9 +3,10 @@
  */
 
 import { isPromise } from 'node:util/types'
-import { Observable, type Observer, Subscriber } from 'rxjs'
+import { Observable, type Observer, type Subscriber } from 'rxjs'
 import { isolate } from '../../contract/background.js'
 import type { SourceEvent } from '../../contract/events.js'
+import { isSubscriber } from '../async/subscriber.js'
 
 /** Where a consumer sends its events. */
 export interface EventSink {
@@ -36,7 +37,7 @@ export class EventStream<E = SourceEvent> extends Observable<E> {
 
   override subscribe(observerOrNext?: Partial<Observer<E>> | ((event: E) => void) | null) {
     // A subscriber of RxJS is passed on as it is. If it were wrapped, its `unsubscribe()` would not reach us.
-    if (observerOrNext instanceof Subscriber) return super.subscribe(observerOrNext)
+    if (isSubscriber(observerOrNext)) return super.subscribe(observerOrNext)
     const next = typeof observerOrNext === 'function' ? observerOrNext : observerOrNext?.next?.bind(observerOrNext)
     return super.subscribe((event) => callObserver(() => next?.(event)))
   }

@@ -1,9 +1,13 @@
 /**
  * Follows a chain of subscribers of RxJS, to find the sink at its end, and to end a chain that subscribes again and again.
  */
-import { type Observer, Subscriber, type Subscription } from 'rxjs'
+import { type Observer, Subscriber, type Subscription, type TeardownLogic } from 'rxjs'
 import type { Clock } from '../../contract/clock.js'
-import { Scope } from '../consumer/scope.js'
+import { CancelledError } from '../../contract/errors.js'
+import { isSubscriber } from '../async/subscriber.js'
+import { Scope, type ScopeOptions } from '../consumer/scope.js'
+
+export type Link = Subscriber<unknown>
 
 /** The scope of the sink that is subscribing now. */
 let subscribing: Scope | undefined
@@ -16,17 +20,23 @@ export class ScopedSubscriber<T> extends Subscriber<T> {
   ) {
     super(observer)
   }
+
+  /** RxJS forgets an input that has ended only if that input is of its own copy. */
+  override add(input: TeardownLogic): void {
+    super.add(input)
+    if (isSubscriber(input)) input.add(() => this.remove(input))
+  }
 }
 
 /** Returns a subscriber and those that its values reach. RxJS chains them by `destination`. */
-export function chainOf(subscriber: Subscriber<unknown>): Subscriber<unknown>[] {
-  const chain: Subscriber<unknown>[] = []
-  for (let at: unknown = subscriber; at instanceof Subscriber; at = at['destination']) chain.push(at)
+export function chainOf(subscriber: Link): Link[] {
+  const chain: Link[] = []
+  for (let at: unknown = subscriber; isSubscriber(at); at = at['destination']) chain.push(at)
   return chain
 }
 
 /** Finds the scope of a chain's sink. Operators such as `share` break the chain, but they subscribe while the sink subscribes. */
-export function scopeOf(chain: readonly Subscriber<unknown>[]): Scope {
+export function scopeOf(chain: readonly Link[]): Scope {
   return chain.find((subscriber) => subscriber instanceof ScopedSubscriber)?.scope ?? subscribing ?? new Scope()
 }
 
@@ -50,17 +60,26 @@ const SLOW_END_MS = 1_000
 export class Refusals {
   #hasEmittedError = false
   #count = 0
-  readonly #repeats = new WeakMap<Subscriber<unknown>, number>()
+  readonly #repeats = new WeakMap<Link, number>()
+  readonly #failedSinks = new WeakSet<ScopeOptions>()
 
   /**
-   * Emits the error once, which ends `repeat()`. Then it completes, which ends `retry()`. Nothing ends the two together, so then
-   * it completes the subscriber behind them, which is the first that stays the same in each round.
+   * Returns the function that ends this subscription. It emits the error, which ends `repeat()`. A later subscription may be that of
+   * `retry()`, so it completes, unless it belongs to another sink.
    */
-  end(subscriber: Subscriber<unknown>, clock: Clock, error?: Error): void {
-    if (error && !this.#hasEmittedError) {
+  endOf(subscriber: Link, { options }: Scope, clock: Clock): (error?: Error) => void {
+    const isFirst = !this.#hasEmittedError || (options.isSink && !this.#failedSinks.has(options))
+    return (error) => {
+      if (!error || (this.#hasEmittedError && !(isFirst && error instanceof CancelledError)))
+        return this.#complete(subscriber, clock)
       this.#hasEmittedError = true
-      return subscriber.error(error)
+      this.#failedSinks.add(options)
+      subscriber.error(error)
     }
+  }
+
+  /** Nothing ends `repeat()` and `retry()` together. Then this completes the first subscriber that stays the same in each round. */
+  #complete(subscriber: Link, clock: Clock): void {
     const chain = chainOf(subscriber)
     for (const each of chain) this.#repeats.set(each, (this.#repeats.get(each) ?? 0) + 1)
     const last = chain.find((each) => (this.#repeats.get(each) ?? 0) > MAX_REPEATS) ?? subscriber

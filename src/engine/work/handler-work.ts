@@ -2,7 +2,7 @@
  * Runs a handler inside the middleware `work`, emits its values, and acks its messages when it has ended.
  */
 
-import { isObservable, Observable, tap } from 'rxjs'
+import { isObservable, tap } from 'rxjs'
 import { unlessThrowable } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
@@ -179,7 +179,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
     // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
     if (this.isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
-    if (value instanceof Observable && deliveries[0]?.settled === false)
+    if (isObservable(value) && deliveries[0]?.settled === false)
       deliveries[0].held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
     // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
     const acking = this.#ack(deliveries, value)

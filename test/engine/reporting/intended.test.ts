@@ -17,7 +17,7 @@ import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { NonRetryableError, type Run, Schedules, Workflow } from 'millrace/workflow'
-import { concatMap, lastValueFrom } from 'rxjs'
+import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { frames } from '../../marbles/handlers.js'
 import { recordWarnings } from '../../marbles/warnings.js'
@@ -101,6 +101,18 @@ const OWN_WAYS: Record<string, Scene> = {
   async MILLRACE_ONE_AT_A_TIME(onWarning, isIntended) {
     const source = (await filled({ onWarning })).source({ until: 'empty', ...(isIntended && { credit: 1 }) })
     await lastValueFrom(source.pipe(concatMap(({ ack }) => frames(1).then(() => ack()))))
+  },
+  async MILLRACE_RESULTS_CUT(onWarning, isIntended) {
+    const stop = new AbortController()
+    const source = (await filled({ onWarning })).source({ signal: stop.signal })
+    await drain(
+      pipe(
+        source,
+        mergeMap(() => stop.abort(), 1),
+        count(),
+      ),
+      isIntended ? { whenStopped: 'cut' } : {},
+    )
   },
   async MILLRACE_SETTING_CHANGED(onWarning, isIntended) {
     const backend = memoryBackend()

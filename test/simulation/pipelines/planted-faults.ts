@@ -35,7 +35,7 @@ export const PIPELINE_FAULTS = {
   'silent-cut': {
     family,
     file: 'src/engine/consumer/tail.ts',
-    changes: { "this.#origin?.reporter.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
+    changes: { "to?.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
     from: 219,
   },

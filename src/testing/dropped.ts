@@ -2,7 +2,8 @@
  * Finds a delivery that a pipeline has dropped without settling it.
  *
  * From outside, a dropped delivery looks like one that waits in `delay` or `bufferCount`. So a delivery counts as dropped only if
- * neither much time nor many more messages make the pipeline settle it.
+ * neither much time nor many more messages make the pipeline settle it, and if the pipeline then ends without it. An
+ * operator that still needs the delivery, as `zip` does, keeps the pipeline open.
  */
 import { Encoded } from '../contract/codec.js'
 import type { QueueSource } from '../contract/source.js'
@@ -17,6 +18,7 @@ export async function findDropped<T>(
   time: VirtualTime,
   arrivedAt: number,
   lastFrame: number,
+  hasEnded: () => boolean,
 ): Promise<string | undefined> {
   let stalled: string | undefined
   source.events.subscribe((event) => {
@@ -37,6 +39,9 @@ export async function findDropped<T>(
   const copy = { payload: new Encoded(suspect.bytes) as T, ...(suspect.key !== undefined && { key: suspect.key }) }
   // In growing batches, because a bounded queue refuses a whole batch.
   for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
-  await playUntil(() => claimed() === undefined, lastFrame)
-  return claimed()?.id
+  await playUntil(() => claimed() === undefined, (lastFrame * 3) / 4)
+  if (!claimed()) return undefined
+  void source.stop()
+  await playUntil(hasEnded, lastFrame)
+  return hasEnded() ? suspect.id : undefined
 }

@@ -104,7 +104,12 @@ it.each(Object.entries(scenarios))(
       latencies,
       bounds,
       async ([arrivals, lanes], delays, source) => {
-        await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
+        await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) }).catch(
+          (error) => {
+            // A random store may be too slow for the handler to begin. The sweep says so after all its other checks.
+            if (!/has proved nothing/.test(error.message)) throw error
+          },
+        )
       },
     )
     return fc.assert(property, { numRuns: scaled(1), seed: Object.keys(scenarios).indexOf(name), unbiased: true })

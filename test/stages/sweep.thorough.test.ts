@@ -105,6 +105,22 @@ describe('cancelSweep', () => {
         ),
       /message a stays claimed/,
     ],
+    [
+      'a delay that keeps each message from the handler',
+      (source) => pipe(source, rx.delay(1_000), mergeMap(enrich, 2)),
+      /has proved nothing/,
+    ],
+    [
+      'a batch that waits for longer than the sweep',
+      (source) =>
+        pipe(
+          source,
+          batch({ size: 99, withinMs: 1_000 }),
+          mergeMap(() => {}, 1),
+        ),
+      /has proved nothing/,
+    ],
+    ['a scenario that ignores its source', () => rx.EMPTY, /has proved nothing/],
     ['exhaustMap', (source) => pipe(source, rx.exhaustMap(handle(enrich))), /message b stays claimed/],
     [
       'an inner catchError',
@@ -150,6 +166,23 @@ describe('cancelSweep', () => {
     [
       'operators behind the handler that take no time',
       (source) => pipe(source, mergeMap(enrich, 2), rx.map(String), rx.toArray(), rx.tap(String)),
+    ],
+    ['one handler behind bufferTime', (source) => pipe(source, rx.bufferTime(2), rx.concatMap(handle(() => wait(1))))],
+    [
+      'a message that waits in zip',
+      (source) =>
+        pipe(
+          rx.zip(source, rx.concat(rx.of('ticket'), rx.NEVER), (delivery) => delivery),
+          mergeMap(enrich, 2),
+        ),
+    ],
+    [
+      'a handler that outlasts the sweep',
+      (source) =>
+        pipe(
+          source,
+          mergeMap(() => rx.NEVER, 1),
+        ),
     ],
     ['a delay behind the handler', (source) => pipe(source, mergeMap(enrich, 2), rx.delay(100))],
     ['an endless stream behind the handler', (source) => pipe(source, mergeMap(enrich, 2), rx.mergeWith(rx.NEVER))],

@@ -134,6 +134,17 @@ describe('a sweep', () => {
     await expect(unconfirmed).rejects.toThrow('nothing is abandoned')
   })
 
+  it('fails if its frames end before the first message, unless a slow store is the reason', async () => {
+    await expect(cancelSweep({ arrivals: '-----a', frames: 2, scenario: acked })).rejects.toThrow('more frames')
+    const { runs } = await cancelSweep({
+      arrivals: 'a',
+      frames: 2,
+      scenario: acked,
+      options: { latencies: { claim: '-s-----r' } },
+    })
+    expect(runs).toBeGreaterThan(0)
+  })
+
   it('finds a timer that outlives the cancel', async () => {
     const forgetful = cancelSweep({
       arrivals: '',

@@ -48,6 +48,8 @@ export interface EffectOptions {
    * undo takes the place of this one, or shares its key. Default: the effect may stay.
    */
   readonly undoneBy?: string | undefined
+  /** True if the workflow uses this key again on purpose, for example to repeat a charge whose answer it has not got. Default false. */
+  readonly mayShareKey?: boolean | undefined
 }
 
 export interface FakeHelpers {

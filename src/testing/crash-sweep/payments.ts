@@ -40,7 +40,9 @@ export async function findSecondPayment(
 
 /** Ask only in the undisturbed case. After a failure, another step may well try again under the same key. */
 export function findSharedKey(effects: readonly Effect[]): Mistake | undefined {
-  const payments = paymentsIn(effects).filter(({ key, attempt }) => key !== undefined && attempt.isComplete)
+  const payments = paymentsIn(effects).filter(
+    ({ key, mayShareKey, attempt }) => key !== undefined && !mayShareKey && attempt.isComplete,
+  )
   for (const [index, first] of payments.entries()) {
     const repeat = [...first.repeats].find((attempt) => attempt && attempt.id !== first.attempt.id && !attempt.isUndo)
     const second = repeat
@@ -48,7 +50,7 @@ export function findSharedKey(effects: readonly Effect[]): Mistake | undefined {
       : payments.slice(index + 1).find((each) => isSameRequest(first, each))
     if (!second) continue
     const [one, other] = [first, second].map(({ name, attempt }) => `"${name}" of step "${attempt.step}"`)
-    const message = `The effects ${one} and ${other} share an idempotency key, so the service drops or refuses the second. Give each its own key.`
+    const message = `The effects ${one} and ${other} share an idempotency key, so the service drops or refuses the second. Give each its own key. If you share it on purpose, give the effect the option mayShareKey.`
     return { kind: 'twice', step: second.attempt.step, message }
   }
   return undefined

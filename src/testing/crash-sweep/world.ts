@@ -109,10 +109,7 @@ export class World {
     }
     const caller = options.undoneBy === undefined ? undefined : readCallSite()[FRAMES_TO_FAKE]?.at
     const add = (number: number): Promise<never> =>
-      this.effects.add(
-        { name, key: options.key, undoneBy: options.undoneBy, attempt, number, caller },
-        apply,
-      ) as Promise<never>
+      this.effects.add({ ...options, name, attempt, number, caller }, apply) as Promise<never>
     return attempt ? attempt.aroundEffect(add) : add(0)
   }
 

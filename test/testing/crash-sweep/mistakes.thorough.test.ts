@@ -152,6 +152,22 @@ describe('crashSweep reports two charges that share a key', () => {
     expectFinding('twice', 'charge', 'share an idempotency key', {
       workflow: (shop) => (run) => run.do('charge', ({ id }) => shop.charge(10, id).then(() => shop.charge(20, id))),
     }))
+
+  it.each([['charge'], ['confirm']])('unless the effect of step %s has mayShareKey', async (step) => {
+    const sweepWith = (mayShareKey: boolean) =>
+      crashSweep({
+        fakes: ({ effect }) => effect,
+        workflow: (effect) => async (run) => {
+          run.undo('refund', () => effect('refund', { key: run.id }))
+          for (const name of ['charge', 'confirm'])
+            await run.do(name, () =>
+              effect('charge', { key: run.id, undoneBy: 'refund', mayShareKey: mayShareKey && name === step }),
+            )
+        },
+      })
+    await expect(sweepWith(false)).rejects.toThrow('mayShareKey')
+    await sweepWith(true)
+  })
 })
 
 describe('crashSweep reports a result that is no JSON, and blames no undo', () => {

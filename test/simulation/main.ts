@@ -4,22 +4,20 @@ import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
-const { seeds, from, seed, shrink, rule, runs, programs, turns, pipelines, plant } = new Command('npm run simulate --')
+const FAMILIES = {
+  runs: 'draw other scenarios, which aim at the runs of a workflow',
+  programs: 'draw the function of a workflow, and check its effects',
+  turns: 'as --programs, with limits for the runs',
+  pipelines: 'draw a tree of operators, and check its effects',
+  chains: 'as --pipelines, but only those whose rate and reports can be checked',
+}
+
+const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
   .option('--from <seed>', 'the first of these seeds (default: 1, or one that finds the planted bug)', wholeNumber)
   .addOption(
     new Option('--seed <seed>', 'print the record of one seed').argParser(wholeNumber).conflicts(['seeds', 'from']),
-  )
-  .option('--runs', 'draw other scenarios, which aim at the runs of a workflow')
-  .addOption(new Option('--programs', 'draw the function of a workflow, and check its effects').conflicts('runs'))
-  .addOption(new Option('--turns', 'as --programs, with limits for the runs').conflicts(['runs', 'programs']))
-  .addOption(
-    new Option('--pipelines', 'draw a tree of operators, and check its effects').conflicts([
-      'runs',
-      'programs',
-      'turns',
-    ]),
   )
   .option('--rule <rule>', 'with --seed: the broken rule to keep while shrinking. Default: the first')
   .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
@@ -28,11 +26,12 @@ const { seeds, from, seed, shrink, rule, runs, programs, turns, pipelines, plant
       Object.keys(PLANTED_FAULTS),
     ),
   )
-  .parse()
-  .opts()
+const families = Object.keys(FAMILIES) as (keyof typeof FAMILIES)[]
+for (const name of families)
+  command.addOption(new Option(`--${name}`, FAMILIES[name]).conflicts(families.filter((other) => other !== name)))
+const { seeds, from, seed, shrink, rule, plant, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
-const family =
-  (pipelines && 'pipelines') || (turns && 'turns') || (programs && 'programs') || (runs && 'runs') || planted?.family
+const family = families.find((name) => flags[name]) ?? planted?.family
 
 if (seed === undefined) {
   const total = await search({ from: from ?? planted?.from ?? 1, seeds, family }, planted)
@@ -44,8 +43,8 @@ if (seed === undefined) {
       `${shape}: the slowest of ${count} chains reached ${ratio.toFixed(2)} of its limit, with --seed ${seed}`,
     )
   const broken = Object.entries(total.broken)
-  const flags = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
-  const examples = (all: number[]) => `${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`
+  const again = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
+  const examples = (all: number[]) => `${all.length} of the seeds, such as ${again} ${all.slice(0, 5).join(', ')}`
   for (const [rule, all] of broken) console.log(`BROKEN ${rule}: by ${examples(all)}`)
   end(broken.length)
 } else {

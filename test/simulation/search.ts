@@ -2,7 +2,7 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
-import { PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
+import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
 import type { PipelineScenario } from './pipelines/scenario.js'
@@ -18,6 +18,7 @@ const FAMILIES = {
   programs: PROGRAM_SCENARIOS,
   turns: TURN_SCENARIOS,
   pipelines: PIPELINE_SCENARIOS,
+  chains: CHAIN_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */

@@ -27,6 +27,7 @@ it('the first 300 generated pipelines break no rule', async () => {
   // `npm run simulate -- --pipelines --seed N` shows the pipeline of a seed.
   expect(broken).toEqual({})
   expect(Math.min(counts.calls, 2 * counts.faults)).toBeGreaterThan(300)
+  expect(counts['pipelines whose reports had to name a clear bottleneck']).toBeGreaterThan(15)
 })
 
 it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {

@@ -147,5 +147,7 @@ Object.assign(crypto, { randomInt, randomBytes })
 Object.defineProperty(performance, 'timeOrigin', { value: 0 })
 Date.now = () => world.now + world.current.clockOffsetMs
 performance.now = Date.now
+// Code takes no virtual time.
+performance.eventLoopUtilization = () => ({ idle: 0, active: 0, utilization: 0 })
 Math.random = () => world.current.random.next()
 syncBuiltinESMExports()

@@ -5,7 +5,7 @@ import { natsClusterRig } from '../../broker/rigs/nats.js'
 import { rabbit4Rig } from '../../broker/rigs/rabbit.js'
 import { motoRig } from '../../broker/rigs/sqs.js'
 import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
-import { allStepsOf, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
+import { allStepsOf, lanesOf, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Random } from '../../workload/random.js'
 
 /** A rig chooses the kind of a queue by the first word of its name. */
@@ -56,7 +56,7 @@ function drawFitPipeline(random: Random, mustInterrupt: boolean): Pipeline {
   for (;;) {
     const maxMs = random.pick([30, 300, 3_000])
     const failures = { fails: random.chance(0.6), poison: random.chance(0.6), hangs: false }
-    const pipeline = drawPipeline(random, { maxMs, ...failures, pauses: true })
+    const pipeline = drawPipeline(random, { maxMs, ...failures, pauses: true, prefetches: true, maxWindowMs: 100 })
     const steps = allStepsOf(pipeline)
     const isTooSlow = maxMs > 1_000 && steps.some(({ kind }) => kind === 'split')
     if (!isTooSlow && steps.length >= 3 && (!mustInterrupt || interruptsStage(steps))) return pipeline
@@ -66,7 +66,7 @@ function drawFitPipeline(random: Random, mustInterrupt: boolean): Pipeline {
 /** Whether pauses and an open circuit both meet the messages of a stage. */
 function interruptsStage(steps: readonly Step[]): boolean {
   return (
-    steps.some((step) => step.kind === 'split' || (step.kind === 'map' && step.options)) &&
+    steps.some((step) => step.kind !== 'handler' && lanesOf(step)) &&
     steps.some((step) => step.kind === 'handler' && step.canPause && step.work.fails) &&
     steps.some((step) => step.kind === 'policy' && step.code === CIRCUIT)
   )

@@ -1,8 +1,15 @@
 /** Draws a chain, with enough messages to measure its rate. */
 import { CIRCUIT } from '../../workload/pipelines/draw.js'
-import type { Handler, Step, Work } from '../../workload/pipelines/pipeline.js'
+import {
+  type Batch,
+  batchOf,
+  type Handler,
+  type Rate,
+  type Step,
+  type Work,
+} from '../../workload/pipelines/pipeline.js'
 import type { Random } from '../../workload/random.js'
-import { type Chain, limitOf, transitMsOf } from './chain.js'
+import { type Chain, limitOf, transitMsOf, withParts } from './chain.js'
 import type { PipelineScenario } from './scenario.js'
 import { drawStore } from './store.js'
 
@@ -12,17 +19,11 @@ const PREFETCH = 16
 const MIN_MESSAGES = 60
 /** A chain with more deliveries would make a search slow. */
 const MAX_DELIVERIES = 1_500
+/** A chain at its limit lasts for so many reports. */
+const REPORTS = 4
 
 export function drawChain(random: Random): PipelineScenario {
-  const isSteady = random.chance(0.9) || undefined
-  const prefetches = random.chance(0.6)
-  const drawWork = (): Work => ({ ms: random.pick([10, 50, 50, 200, 1_000]) + random.below(10), isSteady })
-  const stages = Array.from({ length: random.pick([0, 1, 1, 2, 3]) }, (_, index) =>
-    drawStage(random, index, drawWork(), prefetches),
-  )
-  const policies: Step[] = random.chance(0.2) ? [{ kind: 'policy', code: CIRCUIT }] : []
-  const handler = drawHandler(random, drawWork(), prefetches)
-  const steps = [...policies, ...stages, handler]
+  const steps = new ChainDrawing(random).steps()
   const chain: Chain = {
     seed: random.below(2 ** 30),
     pipeline: { inputs: [{ queue: 'a', steps: [] }], merge: 'merge', steps, way: 'run', stop: 'sink signal', body: {} },
@@ -33,31 +34,91 @@ export function drawChain(random: Random): PipelineScenario {
     incidents: [],
     isChain: true,
   }
-  const parts = stages.reduce((product, stage) => product * (stage.kind === 'split' ? stage.maxParts : 1), 1)
   const together = Math.max(
     limitOf(chain) * transitMsOf(chain),
-    (handler.batch?.size ?? 1) / parts,
+    ...withParts(steps).map(([step, parts]) =>
+      step.kind === 'keyed' ? step.lookAhead : (batchOf(step)?.size ?? 1) / parts,
+    ),
     chain.settings?.rate?.limit ?? 0,
   )
   const messages = Math.max(MIN_MESSAGES, Math.ceil(ROUNDS * together))
-  return messages * parts * (stages.length + 1) > MAX_DELIVERIES ? drawChain(random) : { ...chain, messages }
+  if (messages * withParts(steps).reduce((sum, [, parts]) => sum + parts, 0) > MAX_DELIVERIES) return drawChain(random)
+  const reportEveryMs = Math.ceil(messages / limitOf(chain) / REPORTS)
+  return { ...chain, messages, pipeline: { ...chain.pipeline, reportEveryMs } }
 }
 
-function drawStage(random: Random, index: number, work: Work, prefetches: boolean): Step {
-  const options = {
-    concurrency: 1 + random.span(15),
-    ordered: random.chance(0.2) || undefined,
-    prefetch: prefetches ? PREFETCH : undefined,
+class ChainDrawing {
+  readonly #isSteady: true | undefined
+  readonly #prefetches: boolean
+  #names = 0
+
+  constructor(readonly random: Random) {
+    this.#isSteady = random.chance(0.9) || undefined
+    this.#prefetches = random.chance(0.6)
   }
-  if (random.chance(0.75)) return { kind: 'map', name: `map${index}`, work, options }
-  const parts = 1 + random.span(8)
-  return { kind: 'split', name: `split${index}`, work, options, minParts: parts, maxParts: parts }
-}
 
-function drawHandler(random: Random, work: Work, prefetches: boolean): Handler {
-  const handler = { kind: 'handler', name: 'handler', operator: 'mergeMap', work } as const
-  const ahead = (prefetch: number) => (prefetches ? { prefetch } : {})
-  if (random.chance(0.4)) return { ...handler, lanes: 1 + random.span(15), options: ahead(PREFETCH) }
-  const batch = { size: 2 + random.span(40), withinMs: random.pick([0, 5, 50, 5_000]) }
-  return { ...handler, lanes: 1 + random.span(3), batch, options: ahead(2) }
+  steps(): Step[] {
+    const { random } = this
+    const policies: Step[] = random.chance(0.2) ? [{ kind: 'policy', code: CIRCUIT }] : []
+    const keyCount = 1 + random.span(12)
+    const keyed: Step[] = random.chance(0.1) ? [{ kind: 'keyed', name: 'keyed', keyCount, lookAhead: keyCount }] : []
+    const stages = Array.from({ length: random.pick([0, 1, 1, 2, 3]) }, () => this.#stage(true))
+    return [...policies, ...keyed, ...[...stages, this.#handler()].flatMap((step) => this.#limited(step))]
+  }
+
+  #limited(step: Step): Step[] {
+    return this.random.chance(0.08) ? [this.#rate(), step] : [step]
+  }
+
+  #stage(mayRejoin: boolean): Step {
+    const { random } = this
+    const kind = random.pick(['map', 'map', 'map', 'map', 'mapBatch', 'split', mayRejoin ? 'mapParts' : 'map'])
+    const isBatched = kind === 'mapBatch'
+    const ordered = (kind !== 'mapParts' && random.chance(0.2)) || undefined
+    const options = { concurrency: this.#lanes(isBatched), ordered, prefetch: this.#prefetch(isBatched) }
+    const stage = { name: `${kind}${++this.#names}`, work: this.#work(), options }
+    if (kind === 'map' || isBatched) return { kind: 'map', ...stage, batch: isBatched ? this.#batch() : undefined }
+    const parts = 1 + random.span(8)
+    const through = kind === 'mapParts' ? this.#limited(this.#stage(false)) : undefined
+    return { kind: 'split', ...stage, minParts: parts, maxParts: parts, through }
+  }
+
+  #handler(): Handler {
+    const isBatched = this.random.chance(0.6)
+    return {
+      kind: 'handler',
+      name: 'handler',
+      operator: 'mergeMap',
+      work: this.#work(),
+      lanes: this.#lanes(isBatched),
+      batch: isBatched ? this.#batch() : undefined,
+      options: { prefetch: this.#prefetch(isBatched) },
+    }
+  }
+
+  #batch(): Batch {
+    const { random } = this
+    const rate = random.chance(0.1) ? this.#rate() : undefined
+    return { size: 2 + random.span(40), withinMs: random.pick([0, 5, 50, 5_000]), rate }
+  }
+
+  /** All deliveries cost the same, because the mean of a few drawn costs would blur the limit. */
+  #rate(): Rate {
+    const { random } = this
+    const cost = random.chance(0.5) ? { min: 2, max: 2 } : undefined
+    const [limit, perMs] = [(1 + random.span(40)) * (cost?.max ?? 1), random.pick([100, 1_000])]
+    return { kind: 'rate', name: `rate${++this.#names}`, limit, perMs, cost }
+  }
+
+  #lanes(isBatched: boolean): number {
+    return 1 + this.random.span(isBatched ? 3 : 15)
+  }
+
+  #prefetch(isBatched: boolean): number | undefined {
+    return this.#prefetches ? (isBatched ? 2 : PREFETCH) : undefined
+  }
+
+  #work(): Work {
+    return { ms: this.random.pick([10, 50, 50, 200, 1_000]) + this.random.below(10), isSteady: this.#isSteady }
+  }
 }

@@ -1,8 +1,8 @@
 /** A seed draws a scenario, and fast-check shrinks it. */
 import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
-import { isWellFormed, type Step } from '../../workload/pipelines/pipeline.js'
+import { type Input, innerOf, isWellFormed, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Random } from '../../workload/random.js'
-import { Scenarios } from '../shrinking.js'
+import { Scenarios, type Shape } from '../shrinking.js'
 import { drawChain } from './draw-chain.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 import { drawStore } from './store.js'
@@ -25,6 +25,7 @@ function drawScenario(random: Random): PipelineScenario {
     quotas: random.chance(0.2),
     prefetches: random.chance(0.4),
     pauses: kinds.includes('pause'),
+    maxWindowMs: 2_000,
   }
   const pipeline = drawPipeline(random, mood)
   const circuits: Step[] = mood.fails && random.chance(0.3) ? [{ kind: 'policy', code: CIRCUIT }] : []
@@ -55,23 +56,32 @@ function drawScenario(random: Random): PipelineScenario {
   }
 }
 
-/** Full queues with weights, before lanes that take longer than a claim. */
-function drawBacklog(random: Random): PipelineScenario {
-  const [lanes, work] = [2 + random.span(32), { ms: 20 + random.below(40) }]
+/** A `merge` of queues, before lanes that take longer than a claim. */
+function drawMerge(random: Random, lanes: number, shares: readonly Input['options'][]): Pipeline {
+  const work = { ms: 20 + random.below(40) }
   const handler: Step = { kind: 'handler', name: 'handler', operator: 'mergeMap', lanes, work }
-  const stage: Step = { kind: 'map', name: 'map', options: { concurrency: 1 + random.span(16) }, work }
+  const stage: Step = { kind: 'map', name: 'map', options: { concurrency: 1 + random.span(lanes / 2) }, work }
   const batches: Step = { ...handler, lanes: 2, batch: { size: lanes, withinMs: 50 } }
+  return {
+    inputs: shares.map((options, index) => ({ queue: 'abc'.charAt(index), options, steps: [] })),
+    merge: 'merge',
+    steps: random.pick([[handler], [handler], [stage, handler], [batches]]),
+    way: 'run',
+    stop: 'sink signal',
+    body: {},
+  }
+}
+
+/** Full queues with weights. */
+function drawBacklog(random: Random): PipelineScenario {
   const weights = random.shuffled([2 + random.below(7), 1, ...(random.chance(0.3) ? [1 + random.below(3)] : [])])
   return {
     seed: random.below(2 ** 30),
-    pipeline: {
-      inputs: weights.map((weight, index) => ({ queue: 'abc'.charAt(index), options: { weight }, steps: [] })),
-      merge: 'merge',
-      steps: random.pick([[handler], [handler], [stage, handler], [batches]]),
-      way: 'run',
-      stop: 'sink signal',
-      body: {},
-    },
+    pipeline: drawMerge(
+      random,
+      2 + random.span(32),
+      weights.map((weight) => ({ weight })),
+    ),
     source: { drainMs: 0, graceMs: 10_000 },
     messages: 300,
     isOrdered: random.chance(0.6),
@@ -81,17 +91,43 @@ function drawBacklog(random: Random): PipelineScenario {
   }
 }
 
-export const PIPELINE_SCENARIOS = new Scenarios(
-  (random) => (random.chance(0.01) ? drawBacklog : random.chance(0.15) ? drawChain : drawScenario)(random),
-  {
-    optional: [
-      ...['gapMs', 'hasSecondWorker', 'latencyMs', 'until', 'delayMs', 'ms', 'fails', 'poison', 'hangs', 'heedsSignal'],
-      ...['options', 'ordered', 'timeoutMs', 'prefetch', 'reserve', 'batch', 'hasKeys', 'namesFailures', 'isLazy'],
-      ...['quota', 'canPause', 'isBroker', 'settings', 'keys'],
-    ],
-    counts: ['messages', 'beats'],
-    innerOf: (item: Step) => ('branches' in item ? item.branches : []),
-    // With fewer messages, the shares of a backlog and the rate of a chain would be chance.
-    isValid: ({ pipeline, isBacklog, isChain }) => !isBacklog && !isChain && isWellFormed(pipeline),
-  },
-)
+/** Queues with priorities, whose messages mostly arrive faster than the lanes can work. */
+function drawRush(random: Random): PipelineScenario {
+  const priorities = random.shuffled([0, 1 + random.below(2), ...(random.chance(0.3) ? [3] : [])])
+  const pipeline = drawMerge(
+    random,
+    1 + random.span(3),
+    priorities.map((priority) => ({ priority })),
+  )
+  return {
+    seed: random.below(2 ** 30),
+    pipeline: { ...pipeline, ageing: random.chance(0.7) ? { stepMs: 20 + random.below(100) } : undefined },
+    source: { drainMs: 0, graceMs: 10_000 },
+    messages: 80,
+    gapMs: 10 + random.below(50),
+    isOrdered: random.chance(0.6),
+    latencyMs: random.pick([0, 2, 4]),
+    incidents: [],
+    isRush: true,
+  }
+}
+
+function drawAny(random: Random): PipelineScenario {
+  if (random.chance(0.02)) return random.pick([drawBacklog, drawRush])(random)
+  return random.chance(0.15) ? drawChain(random) : drawScenario(random)
+}
+
+const SHAPE: Shape<PipelineScenario> = {
+  optional: [
+    ...['gapMs', 'hasSecondWorker', 'latencyMs', 'until', 'delayMs', 'ms', 'fails', 'poison', 'hangs', 'heedsSignal'],
+    ...['options', 'ordered', 'timeoutMs', 'prefetch', 'reserve', 'batch', 'hasKeys', 'namesFailures', 'isLazy'],
+    ...['quota', 'canPause', 'isBroker', 'settings', 'keys', 'through', 'rate', 'cost', 'ageing', 'reportEveryMs'],
+  ],
+  counts: ['messages', 'beats'],
+  innerOf,
+  // With fewer messages, the shares of a merge and the rate of a chain would be chance.
+  isValid: ({ pipeline, isBacklog, isRush, isChain }) => !isBacklog && !isRush && !isChain && isWellFormed(pipeline),
+}
+
+export const PIPELINE_SCENARIOS = new Scenarios(drawAny, SHAPE)
+export const CHAIN_SCENARIOS = new Scenarios(drawChain, SHAPE)

@@ -105,7 +105,7 @@ export function warnsOfRepeats({ message }: Entry<'warned'>): boolean {
 function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payload: string): void {
   const { type, step } = entry
   if (!claim) throw new Error(`${step} has got ${payload} with a fence that the store never gave`)
-  if (claim.settled) return
+  if (claim.settled || type === 'lined up') return
   claim.lastCall = entry
   if (type === 'finished') claim.finished.push(`${step} ${payload}`)
   claim.isAtFault ||= type === 'failed' || type === 'hung'

@@ -1,6 +1,6 @@
 /** What must hold for the messages of each pipeline. */
 import { capacityOf, missing } from '../../workload/pipelines/model.js'
-import { isFork, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
+import { batchOf, innerOf, lanesOf, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
 import { type Claim, type Life, type Rule, warnsOfRepeats } from './facts.js'
 
 /** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
@@ -59,9 +59,9 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
 
   *'a step runs no more calls than it has lanes'({ workers, steps, isCalm }) {
     for (const worker of isCalm ? workers : [])
-      for (const [step, lanes] of steps.flatMap(lanesOf)) {
-        const most = mostAtOnce(callsOf(worker, step))
-        if (most > lanes) yield `${step} of ${worker.name} ran ${most} calls in ${lanes} lanes`
+      for (const step of steps.filter((each) => 'work' in each)) {
+        const [most, lanes = most] = [mostAtOnce(callsOf(worker, step.name)), lanesOf(step)]
+        if (most > lanes) yield `${step.name} of ${worker.name} ran ${most} calls in ${lanes} lanes`
       }
   },
 
@@ -99,11 +99,6 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
   },
 }
 
-function lanesOf(step: Step): [name: string, lanes: number][] {
-  if (step.kind === 'handler') return [[step.name, step.lanes]]
-  return 'options' in step && step.options?.concurrency ? [[step.name, step.options.concurrency]] : []
-}
-
 type Span = readonly [from: number, to: number]
 
 function mostAtOnce(spans: readonly Span[]): number {
@@ -136,9 +131,9 @@ function beginningsOf({ entries }: Life, step: string): string[] {
 /** The names of each ordered stage and of the step behind it, if the calls of both begin in the order of their deliveries. A batch sorts its members. */
 function orderedPairs(steps: Steps): [string, string][] {
   const showsOrder = (step: Step | undefined): step is Step & { name: string } =>
-    step !== undefined && 'work' in step && !('isLazy' in step && step.isLazy) && !('batch' in step && step.batch)
+    step !== undefined && 'work' in step && !('isLazy' in step && step.isLazy) && !batchOf(step)
   return steps.flatMap((step, index): [string, string][] => {
-    if (isFork(step)) return step.branches.flatMap(orderedPairs)
+    if (innerOf(step).length > 0) return innerOf(step).flatMap(orderedPairs)
     const next = steps[index + 1]
     const isOrdered = (step.kind === 'map' || step.kind === 'split') && step.options?.ordered
     return isOrdered && showsOrder(step) && showsOrder(next) ? [[step.name, next.name]] : []

@@ -1,5 +1,5 @@
 /** All that the functions of a pipeline and the store have seen. The rules read nothing else. */
-import type { Backend } from 'millrace'
+import { type Backend, drawReport } from 'millrace'
 import type { ClaimReply, ClaimRequest, NewMessage, SettleCommand, SettleResult } from 'millrace/driver'
 import { witnessed } from '../../workload/history.js'
 import type { AppNote } from '../../workload/pipelines/app.js'
@@ -13,6 +13,7 @@ export type Note =
   | { type: 'warned'; code: string; message: string }
   | { type: 'ended' | 'gone' }
   // The store.
+  | { type: 'enqueued'; id: string }
   | { type: 'granted'; id: string; fence: number; attempt: number }
   | {
       type: 'settled'
@@ -74,9 +75,7 @@ export class Journal {
       if (note.type === 'sent') sent.set(note.call, note)
       if (note.type !== 'answered') return
       const { queue, verb, args = [] } = sent.get(note.call) ?? {}
-      if (verb === 'enqueue' && queue === 'refused')
-        for (const { bytes } of args[0] as NewMessage[])
-          this.#moved.add(`${process} ${JSON.parse(Buffer.from(bytes).toString())}`)
+      if (verb === 'enqueue') this.#noteEnqueues(process, queue, args[0] as NewMessage[])
       if (verb === 'claim') this.#noteGrants(process, note.reply as ClaimReply)
       if (verb === 'settle')
         this.#noteSettlements(process, args.flat() as SettleCommand[], note.reply as SettleResult[])
@@ -86,7 +85,9 @@ export class Journal {
   lines(): string[] {
     return this.entries.map(({ index: _, at, process, type, ...rest }) => {
       const items = 'items' in rest && rest.items.map(({ payload, fence }) => `${payload}#${fence}`).join(' ')
-      const text = Object.entries({ ...rest, ...(items && { items }) }).map(([name, value]) => `${name}=${value}`)
+      const text = Object.entries({ ...rest, ...(items && { items }) }).map(
+        ([name, value]) => `${name}=${name === 'report' ? `\n${drawReport(value)}` : value}`,
+      )
       return [String(at).padStart(6), process.padEnd(8), type.padEnd(8), ...text].join(' ')
     })
   }
@@ -96,6 +97,12 @@ export class Journal {
       const fence = this.#fences.get(`${id} ${token}`)
       if (kind === 'release' && fence) this.note(process, { type: 'releasing', id, fence })
     }
+  }
+
+  #noteEnqueues(process: string, queue: string | undefined, messages: NewMessage[]): void {
+    for (const { id, bytes } of messages)
+      if (queue === 'refused') this.#moved.add(`${process} ${JSON.parse(Buffer.from(bytes).toString())}`)
+      else this.note(process, { type: 'enqueued', id })
   }
 
   #noteGrants(process: string, { claims }: ClaimReply): void {

@@ -28,7 +28,7 @@ export const PIPELINE_FAULTS = {
   'stage-out-of-order': {
     family,
     file: 'src/engine/stages/stage.ts',
-    changes: { 'if (ordered) this.#lastTurn =': 'if (!ordered) this.#lastTurn =' },
+    changes: { 'if (this.#isOrdered) this.#lastTurn =': 'if (!this.#isOrdered) this.#lastTurn =' },
     rule: 'an ordered stage keeps the order',
     from: 7,
   },
@@ -49,7 +49,7 @@ export const PIPELINE_FAULTS = {
   'idle-stage-before-a-batch': {
     family,
     file: 'src/operators/batch/batches.ts',
-    changes: { 'if (!this.#isBehindStage) return demand': 'return demand' },
+    changes: { 'if (!this.#fillsAhead) return demand': 'return demand' },
     rule: 'a chain runs at the rate of its slowest step',
     from: 65,
   },
@@ -73,5 +73,41 @@ export const PIPELINE_FAULTS = {
     changes: { 'command.isRequested ?': 'command.delivered ?' },
     rule: 'on a broker, only a fault or a stop costs a delivery',
     from: 44,
+  },
+  'results-out-of-order': {
+    family,
+    file: 'src/engine/stages/rejoin.ts',
+    changes: { 'results.sort(byIndexes)': '' },
+    rule: 'a message goes on after its parts, with their results',
+  },
+  'calls-pay-no-toll': {
+    family,
+    file: 'src/engine/work/tolls.ts',
+    changes: { 'return tolls && new Tolls(tolls)': 'return undefined' },
+    rule: 'no step begins more calls than its rateLimit allows',
+  },
+  'two-of-one-key': {
+    family,
+    file: 'src/operators/one-at-a-time/keyed.ts',
+    changes: { 'if (line.length === 1)': 'if (line.length <= 2)' },
+    rule: 'oneAtATime lets the deliveries of a key pass one by one, in their order',
+  },
+  'release-loses-its-turn': {
+    family,
+    file: 'src/operators/one-at-a-time/keyed.ts',
+    changes: { "if (held.endedAs === 'released' && !held.parent)": 'if (false)' },
+    rule: 'behind oneAtATime, the messages of a key end in the order of their queue, unless one fails',
+  },
+  'merge-without-ageing': {
+    family,
+    file: 'src/operators/merge/merged.ts',
+    changes: { 'if (this.#stepMs === undefined) return priority': 'return priority' },
+    rule: 'a merge goes by priority and age, so with ageing nothing starves',
+  },
+  'held-up-counts-as-work': {
+    family: 'chains',
+    file: 'src/engine/reporting/bottleneck.ts',
+    changes: { 'step.working * fill + step.limited': 'step.working * fill + step.limited + step.heldUp' },
+    rule: 'a report names the slowest step',
   },
 } as const

@@ -9,6 +9,7 @@
  *   journal.ts         the notes of the workers and of the store
  *   facts.ts           sorts these notes for the rules
  *   flow-rules.ts      what must hold for each message, and stop-rules.ts for each stop
+ *   operator-rules.ts  the promises of `mapParts`, `rateLimit`, `oneAtATime` and the priorities of `merge`
  *   progress-rules.ts  how fast the messages must move, and when work may repeat
  *
  * planted-faults.ts lists the faults that test these rules.
@@ -24,13 +25,14 @@ import { Process, world } from '../world.js'
 import { Facts } from './facts.js'
 import { FLOW_RULES } from './flow-rules.js'
 import { type Entry, Journal } from './journal.js'
-import { PROGRESS_RULES, paceOf } from './progress-rules.js'
+import { OPERATOR_RULES } from './operator-rules.js'
+import { clearReportsOf, PROGRESS_RULES, paceOf } from './progress-rules.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 import { STOP_RULES } from './stop-rules.js'
 import { settingsOf } from './store.js'
 import { Worker } from './worker.js'
 
-const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES, ...PROGRESS_RULES })
+const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES, ...OPERATOR_RULES, ...PROGRESS_RULES })
 const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed'])
 
 /** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
@@ -83,6 +85,7 @@ export class PipelinePlay {
         calls: journal.all('began').length,
         faults: journal.all('fault').length,
         'endless plays': journal.all('circling').length,
+        'pipelines whose reports had to name a clear bottleneck': clearReportsOf(facts).length > 0 ? 1 : 0,
       },
       pace: paceOf(facts),
       lines: () => [JSON.stringify(rest), sourceOf(pipeline), ...journal.lines()],

@@ -1,7 +1,8 @@
 /** The rules of flow: a pipeline is as fast as its slowest step, and repeats no work without a cause. */
+import type { FlowReport } from 'millrace'
 import { missing } from '../../workload/pipelines/model.js'
 import type { Steps } from '../../workload/pipelines/pipeline.js'
-import { limitOf, shapeOf } from './chain.js'
+import { bottleneckOf, limitOf, shapeOf } from './chain.js'
 import { type Claim, type Facts, type Life, type Rule, warningOf, warnsOfRepeats } from './facts.js'
 
 /** The share of its limit that a plain chain must reach, and the share for each other shape. */
@@ -13,6 +14,14 @@ export const PROGRESS_RULES: Readonly<Record<string, Rule>> = {
     const pace = paceOf(facts)
     if (pace && !(pace.ratio >= (pace.shape === 'plain' ? MIN_PLAIN_RATIO : MIN_RATIO)))
       yield `the chain (${pace.shape}) has reached ${pace.ratio.toFixed(2)} of its limit`
+  },
+
+  *'a report names the slowest step'(facts) {
+    for (const { bottleneck } of clearReportsOf(facts)) {
+      const { names = [], kind } = bottleneckOf(facts.scenario) ?? {}
+      if (!names.includes(bottleneck.step?.name ?? '') || bottleneck.kind !== kind)
+        yield `the limit is the ${kind} ${names[0]}, but a report says: ${bottleneck.sentence}`
+    }
   },
 
   *'each message ends, or a warning says why not'({ journal }) {
@@ -78,4 +87,15 @@ export function paceOf({ journal, scenario }: Facts): Pace | undefined {
   const meanAt = (start: number): number => times.slice(start, start + half).reduce((sum, at) => sum + at, 0) / half
   const rate = half / (meanAt(from + half) - meanAt(from))
   return { shape: shapeOf(scenario), ratio: rate / limitOf(scenario) }
+}
+
+/**
+ * The reports of a chain that has a clear bottleneck, and has reached its limit: otherwise idle lanes hold it back too. Leaves out the
+ * reports from the time in which the chain fills or runs dry.
+ */
+export function clearReportsOf(facts: Facts): FlowReport[] {
+  const { journal, scenario } = facts
+  if (!((paceOf(facts)?.ratio ?? 0) >= MIN_PLAIN_RATIO) || !bottleneckOf(scenario)) return []
+  const [from, to] = [journal.all('settled')[0]?.at ?? 0, journal.all('granted').at(-1)?.at ?? 0]
+  return journal.all('reported').flatMap(({ at, report }) => (at - report.ms >= from && at <= to ? [report] : []))
 }

@@ -27,6 +27,8 @@ export interface PipelineScenario extends Store {
   readonly incidents: readonly Incident[]
   /** The queues are full, so that the shares of their `merge` show. */
   readonly isBacklog?: true
+  /** The queues have different priorities, and messages pile up in them. */
+  readonly isRush?: true
   /** The pipeline has a known limit: see `chain.ts`. */
   readonly isChain?: true
 }

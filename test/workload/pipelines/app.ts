@@ -3,6 +3,8 @@ import { Writable } from 'node:stream'
 import {
   BatchError,
   type Delivery,
+  type FlowReport,
+  type MappedParts,
   type Queue,
   type QueueSource,
   RetryAfter,
@@ -11,8 +13,8 @@ import {
 } from 'millrace'
 import { BehaviorSubject, map, type Observable } from 'rxjs'
 import type { Random } from '../random.js'
-import { branchOf, isPoisonFor, partsOf, passes } from './model.js'
-import type { Split, Work } from './pipeline.js'
+import { branchOf, costOf, isPoisonFor, keyOf, partsOf, passes } from './model.js'
+import type { Rate, Split, Work } from './pipeline.js'
 
 type Item = Delivery<string>
 
@@ -29,6 +31,11 @@ type CallEvent = 'began' | 'finished' | 'failed' | 'hung' | 'aborted' | 'over qu
 export type AppNote =
   | { type: CallEvent; call: number; step: string; items: Seen[] }
   | { type: 'saved'; step: string; payloads: string[] }
+  /** A delivery has reached a `oneAtATime`. */
+  | { type: 'lined up'; step: string; items: Seen[] }
+  /** A message has left a `mapParts`. */
+  | { type: 'rejoined'; step: string; items: Seen[]; results: readonly string[]; indexes: readonly number[] }
+  | { type: 'reported'; report: FlowReport }
   | { type: 'stopping' }
 
 export interface Surroundings {
@@ -75,6 +82,7 @@ export class App {
 
   readonly isPoison = (error: unknown): boolean => error instanceof Poison
   readonly keyOf = ({ payload }: Item): number => branchOf('key', payload, 3)
+  readonly onReport = (report: FlowReport): void => this.#note({ type: 'reported', report })
 
   /** The concurrency of a handler that can pause. */
   lanes(count: number): Observable<number> {
@@ -87,6 +95,35 @@ export class App {
 
   map(name: string, work: Work): (payload: string, delivery: Item) => Promise<string> {
     return (payload, delivery) => this.#perform(name, work, [delivery]).then(() => `${payload}/${name}`)
+  }
+
+  mapBatch(name: string, work: Work): (payloads: string[], deliveries: Item[]) => Promise<string[]> {
+    return (payloads, deliveries) =>
+      this.#perform(name, work, deliveries).then(() => payloads.map((payload) => `${payload}/${name}`))
+  }
+
+  /** Makes the payload behind a `mapParts` a path again. */
+  rejoin(name: string): (payload: MappedParts<string, string>, delivery: Item) => string {
+    return ({ whole, parts: results, indexes }, delivery) => {
+      const items = [{ ...this.#seenOf(delivery), payload: whole }]
+      this.#note({ type: 'rejoined', step: name, items, results, indexes })
+      return `${whole}/${name}`
+    }
+  }
+
+  cost(range: NonNullable<Rate['cost']>): (value: Item | Item[]) => number {
+    return (value) =>
+      costOf(
+        [value].flat().map(({ payload }) => payload),
+        range,
+      )
+  }
+
+  key(name: string, keyCount: number): (delivery: Item) => number {
+    return (delivery) => {
+      this.#note({ type: 'lined up', step: name, items: [this.#seenOf(delivery)] })
+      return keyOf(delivery.payload, keyCount)
+    }
   }
 
   split(name: string, work: Work, { isLazy, ...counts }: Pick<Split, 'minParts' | 'maxParts' | 'isLazy'>) {

@@ -1,6 +1,17 @@
 /** Draws a pipeline. Most are small, so that a rare pair of operators meets without a crowd of others. */
 import type { Random } from '../random.js'
-import { type Handler, type Input, type Pipeline, STOPS, type Step, type Way, type Work } from './pipeline.js'
+import {
+  type Batch,
+  type Handler,
+  type Input,
+  type Pipeline,
+  type Rate,
+  type Split,
+  STOPS,
+  type Step,
+  type Way,
+  type Work,
+} from './pipeline.js'
 
 /** What the functions of a pipeline may do. Each pipeline has only some of it, because a rule must excuse what a hang can cause. */
 export interface Mood {
@@ -12,6 +23,8 @@ export interface Mood {
   readonly pauses?: boolean
   /** Stages may have a `prefetch` too. */
   readonly prefetches?: boolean
+  /** The longest window of a `rateLimit`. */
+  readonly maxWindowMs: number
 }
 
 const MAX_DEPTH = 2
@@ -34,6 +47,8 @@ export function drawPipeline(random: Random, mood: Mood): Pipeline {
 
 class Drawing {
   #names = 0
+  /** How many `mapParts` stand around the step that is being drawn. */
+  #rejoins = 0
 
   constructor(
     readonly random: Random,
@@ -45,21 +60,28 @@ class Drawing {
     const way = random.pick<Way>(['run', 'run', 'run', ...(Object.keys(STOPS) as Way[])])
     const hasHandlers = way === 'run' || way === 'collect' || random.chance(0.6)
     const queues = random.pick(['a', 'a', 'a', 'ab', 'ab', 'abc'])
+    const hasPriorities = queues.length > 1 && random.chance(0.4)
     return {
-      inputs: [...queues].map((queue) => this.#input(queue, queues.length > 1)),
+      inputs: [...queues].map((queue) => this.#input(queue, queues.length > 1, hasPriorities)),
       merge: random.chance(0.8) ? 'merge' : 'rx.merge',
+      ageing: this.#maybe(hasPriorities ? 0.5 : 0, { stepMs: 1 + random.span(1_000) }),
       steps: this.#steps(0, hasHandlers),
       way,
       stop: random.pick(STOPS[way]),
       // A body that hangs would hold up its own loop.
       body: hasHandlers ? { ms: random.span(10) } : { ...this.#work(), hangs: undefined },
+      reportEveryMs: this.#maybe(0.2, 1_000),
     }
   }
 
-  #input(queue: string, isMerged: boolean): Input {
+  #input(queue: string, isMerged: boolean, hasPriorities: boolean): Input {
     const { random } = this
     if (!isMerged) return { queue, steps: [] }
-    const options = { weight: this.#maybe(0.5, 1 + random.below(5)), reserve: this.#maybe(0.1, 1) }
+    const options = {
+      weight: this.#maybe(0.5, 1 + random.below(5)),
+      reserve: this.#maybe(0.1, 1),
+      priority: hasPriorities ? random.below(3) : undefined,
+    }
     return { queue, options, steps: random.chance(0.25) ? [this.#step(MAX_DEPTH)] : [] }
   }
 
@@ -68,7 +90,7 @@ class Drawing {
     const steps = Array.from({ length: random.below(4 - depth) }, () => this.#step(depth))
     if (!hasHandlers) return steps
     steps.push(depth < MAX_DEPTH && random.chance(0.3) ? this.#fork(depth, true) : this.#handler())
-    if (random.chance(depth === 0 ? 0.3 : 0.05)) {
+    if (this.#rejoins === 0 && random.chance(depth === 0 ? 0.3 : 0.05)) {
       const operator = random.pick(['rx.concatMap', 'rx.bufferTime', 'mergeMap'] as const)
       steps.push({ kind: 'tail', name: this.#name('save'), operator, work: { ms: random.span(20) } })
     }
@@ -88,21 +110,59 @@ class Drawing {
       'policy',
       'rxjs',
       'fork',
+      'rate',
+      'keyed',
     ] as const)
     if (kind === 'policy' || kind === 'rxjs') return { kind, code: random.pick(kind === 'rxjs' ? RXJS : POLICIES) }
     if (kind === 'fork') return depth < MAX_DEPTH ? this.#fork(depth, false) : this.#step(depth)
+    if (kind === 'rate') return this.#rate()
+    if (kind === 'keyed')
+      return { kind, name: this.#name(kind), keyCount: 1 + random.span(6), lookAhead: random.pick([0, 2, 100]) }
     const working = { name: this.#name(kind), work: this.#work() }
     if (kind === 'filter')
       return { kind, ...working, otherwise: random.pick(['ack', 'ack', 'requeue', 'dead-letter'] as const) }
+    return this.#stage(kind, working, depth)
+  }
+
+  #stage(kind: 'map' | 'split', working: Pick<Split, 'name' | 'work'>, depth: number): Step {
+    const { random } = this
     const lanes = {
       concurrency: 1 + random.span(7),
       ordered: this.#maybe(0.4, true),
       prefetch: this.mood.prefetches ? this.#maybe(0.6, 1 + random.below(4)) : undefined,
     }
-    if (kind === 'map')
-      return { kind, ...working, options: this.#maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() }) }
+    if (kind === 'map') {
+      const options = this.#maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() })
+      if (random.chance(0.7)) return { kind, ...working, options }
+      const work = { ...working.work, namesFailures: this.#maybe(0.3, true) }
+      return { kind, ...working, work, options, batch: this.#batch() }
+    }
     const maxParts = 1 + random.span(depth === 0 ? 8 : 3)
-    return { kind, ...working, maxParts, isLazy: this.#maybe(0.5, true), options: this.#maybe(0.7, lanes) }
+    const split = { kind, ...working, maxParts, isLazy: this.#maybe(0.5, true), options: this.#maybe(0.7, lanes) }
+    return depth < MAX_DEPTH && random.chance(0.4) ? this.#rejoined(split, depth) : split
+  }
+
+  #rejoined(split: Split, depth: number): Split {
+    this.#rejoins += 1
+    const through = this.#steps(depth + 1, this.random.chance(0.3))
+    this.#rejoins -= 1
+    return { ...split, through, options: split.options && { ...split.options, ordered: undefined } }
+  }
+
+  #rate(): Rate {
+    const { random, mood } = this
+    const [limit, perMs] = [1 + random.span(24), 5 + random.span(mood.maxWindowMs - 5)]
+    return { kind: 'rate', name: this.#name('rate'), limit, perMs, cost: this.#maybe(0.5, { min: 0, max: 3 }) }
+  }
+
+  #batch(): Batch {
+    const { random } = this
+    return {
+      size: 1 + random.span(24),
+      withinMs: random.pick([0, 5, 50, 2_000]),
+      hasKeys: this.#maybe(0.3, true),
+      rate: random.chance(0.2) ? this.#rate() : undefined,
+    }
   }
 
   #fork(depth: number, hasHandlers: boolean): Step {
@@ -115,11 +175,6 @@ class Drawing {
   #handler(): Handler {
     const { random } = this
     const operator = random.pick(['mergeMap', 'mergeMap', 'mergeMap', 'mergeMapSettled', 'rx.mergeMap'] as const)
-    const batch = {
-      size: 1 + random.span(24),
-      withinMs: random.pick([0, 5, 50, 2_000]),
-      hasKeys: this.#maybe(0.3, true),
-    }
     const isBatched = operator !== 'mergeMapSettled' && random.chance(0.4)
     const ofLanes = { ordered: this.#maybe(0.25, true), prefetch: this.#maybe(0.2, 1 + random.below(4)) }
     return {
@@ -128,7 +183,7 @@ class Drawing {
       operator,
       lanes: 1 + random.span(9),
       canPause: this.#maybe(this.mood.pauses && operator !== 'rx.mergeMap' ? 0.8 : 0, true),
-      batch: isBatched ? batch : undefined,
+      batch: isBatched ? this.#batch() : undefined,
       options: { ...(operator !== 'rx.mergeMap' && ofLanes), timeoutMs: this.#timeoutMs() },
       work: { ...this.#work(), namesFailures: this.#maybe(isBatched ? 0.3 : 0, true) },
     }

@@ -5,11 +5,13 @@
  * be the same in each attempt depend on that path alone.
  */
 import {
-  allStepsOf,
+  batchOf,
   handlersIn,
   type Input,
   isFork,
+  lanesOf,
   type Pipeline,
+  type Rate,
   type Split,
   type Step,
   type Steps,
@@ -38,6 +40,17 @@ export function branchOf(name: string, payload: string, branches: number): numbe
   return Math.floor(hash('branch', name, payload) * branches)
 }
 
+/** The messages of a queue take turns with their keys, and so do the parts of a message. */
+export function keyOf(payload: string, keyCount: number): number {
+  const numbers = payload.match(/(?<=^[a-z]|\.)\d+/g) ?? []
+  return numbers.reduce((sum, number) => sum + Number(number), 0) % keyCount
+}
+
+/** The cost of these deliveries. It depends only on their messages, so a later step can tell it too. */
+export function costOf(payloads: readonly string[], { min, max }: NonNullable<Rate['cost']>): number {
+  return payloads.reduce((sum, payload) => sum + min + Math.floor(hash('cost', idOf(payload)) * (max - min + 1)), 0)
+}
+
 export function passes(name: string, payload: string): boolean {
   return hash('filter', name, payload) < 0.85
 }
@@ -52,6 +65,8 @@ export class Fate {
   readonly calls: string[] = []
   /** The calls that work on a part: behind a split or a `broadcast`. */
   readonly callsOfParts = new Set<string>()
+  /** For each `mapParts`, as `step payload`: the calls that must finish before the whole goes on, and the results that it then has. */
+  readonly rejoins = new Map<string, { readonly calls: string[]; readonly results: string[] }>()
   /** The message can only end as a dead letter. */
   isDoomed = false
   #hasParts = false
@@ -68,21 +83,30 @@ export class Fate {
   }
 
   #pass(step: Step, payload: string): string[] {
-    if ('code' in step) return [payload]
     if (isFork(step)) {
       this.#hasParts ||= step.kind === 'broadcast'
       const taken = branchOf(step.name, payload, step.branches.length)
       const branches = step.branches.filter((_, index) => step.kind === 'broadcast' || index === taken)
       return branches.flatMap((steps) => this.#follow(steps, [payload]))
     }
+    if (!('work' in step)) return [payload]
     this.#call(step.name, payload, step.work)
     this.#hasParts ||= step.kind === 'split'
     if (step.kind === 'map') return [`${payload}/${step.name}`]
-    if (step.kind === 'split') return partsOf(step.name, payload, step)
+    if (step.kind === 'split') return this.#split(step, payload)
     if (step.kind !== 'filter') return []
     if (step.otherwise === 'requeue' || passes(step.name, payload)) return [payload]
     this.isDoomed ||= step.otherwise === 'dead-letter'
     return []
+  }
+
+  #split(step: Split, payload: string): string[] {
+    const parts = partsOf(step.name, payload, step)
+    if (!step.through) return parts
+    const from = this.calls.length - 1
+    const results = this.#follow(step.through, parts)
+    this.rejoins.set(`${step.name} ${payload}`, { calls: this.calls.slice(from), results })
+    return [`${payload}/${step.name}`]
   }
 
   #call(name: string, payload: string, work: Work): void {
@@ -96,32 +120,34 @@ export class Fate {
 const STREAM_BUFFERS = 2 * (16 + 1)
 
 /** The most messages that one consumer of the pipeline may hold: the capacities of its steps add up. */
-export function capacityOf(drawn: Pipeline): number {
-  const isBehindStage = drawn.inputs.some((input) => hasStage(input.steps))
-  const pipeline = { ...drawn, steps: withNextBatches(drawn.steps, isBehindStage) }
-  const { inputs, merge, steps, way } = pipeline
+export function capacityOf(pipeline: Pipeline): number {
+  const { merge, way } = pipeline
+  const inputs = pipeline.inputs.map((input) => withNextBatches(input.steps, false))
+  const steps = withNextBatches(pipeline.steps, inputs.some(feedsAhead))
   const sources = inputs.length
   const ofBody = way === 'subscriber' ? sources : way === 'loop' || way === 'forEach' ? 1 : STREAM_BUFFERS
   const ofMerge = merge === 'rx.merge' && sources > 1 ? sources : 0
-  const sum = allStepsOf(pipeline).reduce(
-    (sum, step) => sum + roomIn(step, sources),
-    ofMerge + (handlersIn(steps).length > 0 ? 0 : ofBody),
-  )
-  const ofInputs = inputs.reduce((more, input) => more + rejoined(input.steps, sum), 0)
+  const sum = roomOf([...inputs.flat(), ...steps], sources) + ofMerge + (handlersIn(steps).length > 0 ? 0 : ofBody)
+  // A `merge` passes each request on to all its sources, and `oneAtATime` claims for each request that it gets.
+  const ofKeys = (input: Steps): number => (input.some(({ kind }) => kind === 'keyed') ? sum + 1 : 0)
+  const ofInputs = inputs.reduce((more, input) => more + rejoined(input, sum) + ofKeys(input), 0)
   return sum + ofInputs + rejoined(steps, ofBody)
 }
 
-/** Behind a stage or a `broadcast`, the next batch of each lane fills meanwhile. It takes as much room as one more lane. */
-function withNextBatches(steps: Steps, isBehindStage: boolean): Steps {
+/** Behind a stage, a `broadcast` or a `rateLimit`, the next batch of each lane fills meanwhile. It takes as much room as one more lane. */
+function withNextBatches(steps: Steps, isFedAhead: boolean): Steps {
   return steps.map((step, index) => {
-    const isBehind = isBehindStage || step.kind === 'broadcast' || hasStage(steps.slice(0, index))
+    const isBehind = isFedAhead || step.kind === 'broadcast' || feedsAhead(steps.slice(0, index))
     if (isFork(step)) return { ...step, branches: step.branches.map((branch) => withNextBatches(branch, isBehind)) }
-    return step.kind === 'handler' && step.batch && isBehind ? { ...step, lanes: 2 * step.lanes } : step
+    if (step.kind === 'split' && step.through) return { ...step, through: withNextBatches(step.through, true) }
+    if (!batchOf(step) || !isBehind) return step
+    const lanes = 2 * (lanesOf(step) as number)
+    return step.kind === 'map' ? { ...step, options: { ...step.options, concurrency: lanes } } : { ...step, lanes }
   })
 }
 
-function hasStage(steps: Steps): boolean {
-  return stepsIn(steps).some(({ kind }) => kind === 'map' || kind === 'split' || kind === 'broadcast')
+function feedsAhead(steps: Steps): boolean {
+  return stepsIn(steps).some(({ kind }) => ['map', 'split', 'broadcast', 'rate'].includes(kind))
 }
 
 /** Each branch without a handler requests as many messages as the next step with lanes. `atEnd` is the demand behind the steps. */
@@ -132,22 +158,28 @@ function rejoined(steps: Steps, atEnd: number): number {
       const isOpen = handlersIn([step]).length === 0
       more += step.branches.reduce((sum, branch) => sum + rejoined(branch, demand), 0)
       more += isOpen ? step.branches.length * demand : 0
-      const own = allStepsOf({ inputs: [], steps: [step] } as never).reduce((sum, each) => sum + roomIn(each, 1), 0)
-      demand = own + (isOpen ? step.branches.length * demand : 0)
-    } else if (step.kind !== 'rxjs') demand = roomIn(step, 1) || demand
+      demand = roomIn(step, 1) + (isOpen ? step.branches.length * demand : 0)
+    } else if (lanesOf(step)) demand = roomIn(step, 1)
   }
   return more
 }
 
+function roomOf(steps: Steps, sources: number): number {
+  return steps.reduce((sum, step) => sum + roomIn(step, sources), 0)
+}
+
 /** An operator of RxJS cannot ask for a message, so each source may offer it one more. */
 function roomIn(step: Step, sources: number): number {
-  if (step.kind === 'broadcast') return step.branches.length - 1
+  if (isFork(step))
+    return roomOf(step.branches.flat(), sources) + (step.kind === 'broadcast' ? step.branches.length - 1 : 0)
   if (step.kind === 'rxjs') return sources
-  if (step.kind === 'map' || step.kind === 'split')
-    return (step.options?.concurrency ?? (step.kind === 'map' ? 0 : 1)) + (step.options?.prefetch ?? 0)
-  if (step.kind !== 'handler') return 0
-  const waiting = step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
-  return (step.lanes + waiting) * (step.batch?.size ?? 1)
+  if (step.kind === 'keyed') return step.lookAhead
+  if (!('work' in step)) return 0
+  const waiting = step.kind === 'handler' && step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
+  const own = ((lanesOf(step) ?? 0) + waiting) * (batchOf(step)?.size ?? 1)
+  if (step.kind !== 'split' || !step.through) return own
+  // The end of `mapParts` takes one part at a time. As many messages as were open may wait behind it.
+  return 2 * (own + roomOf(step.through, 1) + rejoined(step.through, 1) + 1)
 }
 
 /** The items of `wanted` that `present` lacks, or has less often. */

@@ -41,13 +41,45 @@ interface Working {
   readonly options?: Options
 }
 
+/** A `rateLimit`. */
+export interface Rate {
+  readonly kind: 'rate'
+  readonly name: string
+  readonly limit: number
+  readonly perMs: number
+  /** The cost of a delivery lies between these two. Default: the operator counts deliveries or batches. */
+  readonly cost?: { readonly min: number; readonly max: number }
+}
+
+/** A `oneAtATime`. */
+export interface Keyed {
+  readonly kind: 'keyed'
+  readonly name: string
+  readonly keyCount: number
+  readonly lookAhead: number
+}
+
+export interface Batch {
+  readonly size: number
+  readonly withinMs: number
+  readonly hasKeys?: true
+  /** It stands behind the `batch`. */
+  readonly rate?: Rate
+}
+
+/** With `batch` it is a `mapBatch`. A `mapPayload` without options has no lanes. */
+export interface Mapping extends Working {
+  readonly kind: 'map'
+  readonly batch?: Batch
+}
+
 export interface Handler extends Working {
   readonly kind: 'handler'
   readonly operator: 'mergeMap' | 'mergeMapSettled' | 'rx.mergeMap'
   readonly lanes: number
   /** It has no lanes during `App.setPaused(true)`. */
   readonly canPause?: true
-  readonly batch?: { readonly size: number; readonly withinMs: number; readonly hasKeys?: true }
+  readonly batch?: Batch
 }
 
 export interface Split extends Working {
@@ -56,6 +88,8 @@ export interface Split extends Working {
   readonly minParts?: number
   readonly maxParts: number
   readonly isLazy?: true
+  /** Makes it a `mapParts`. A handler in these steps ends only the parts. */
+  readonly through?: Steps
 }
 
 export interface Fork {
@@ -66,8 +100,10 @@ export interface Fork {
 }
 
 export type Step =
-  | ({ readonly kind: 'map' } & Working)
+  | Mapping
   | Split
+  | Rate
+  | Keyed
   | ({ readonly kind: 'filter'; readonly otherwise: 'ack' | 'requeue' | 'dead-letter' } & Working)
   /** These two pass each delivery on. */
   | { readonly kind: 'policy' | 'rxjs'; readonly code: string }
@@ -80,7 +116,7 @@ export type Steps = readonly Step[]
 
 export interface Input {
   readonly queue: string
-  readonly options?: { readonly weight?: number; readonly reserve?: number }
+  readonly options?: { readonly weight?: number; readonly reserve?: number; readonly priority?: number }
   readonly steps: Steps
 }
 
@@ -102,28 +138,50 @@ export interface Pipeline {
   readonly inputs: readonly Input[]
   /** What joins several inputs. */
   readonly merge: 'merge' | 'rx.merge'
+  readonly ageing?: { readonly stepMs: number }
   readonly steps: Steps
   readonly way: Way
   readonly stop: (typeof STOPS)[Way][number]
   /** The body of the loop, the subscriber or the writer. It settles the deliveries that no handler has got. */
   readonly body: Work
+  /** A sink passes a report to `App.onReport` at this interval. */
+  readonly reportEveryMs?: number
 }
 
 export function isFork(step: Step): step is Fork {
   return 'branches' in step
 }
 
-/** The steps, and those of their branches. */
+/** The branches of a fork, or the pipeline inside a `mapParts`. */
+export function innerOf(step: Step): readonly Steps[] {
+  return isFork(step) ? step.branches : step.kind === 'split' && step.through ? [step.through] : []
+}
+
+export function batchOf(step: Step): Batch | undefined {
+  return 'batch' in step ? step.batch : undefined
+}
+
+/** `undefined` for a step without lanes of its own. */
+export function lanesOf(step: Step): number | undefined {
+  if (step.kind === 'handler') return step.lanes
+  if (step.kind !== 'map' && step.kind !== 'split') return undefined
+  return step.options?.concurrency ?? (step.kind === 'split' || step.batch ? 1 : undefined)
+}
+
+/** The steps, and those inside them. */
 export function stepsIn(steps: Steps): Step[] {
-  return steps.flatMap((step) => (isFork(step) ? [step, ...step.branches.flatMap(stepsIn)] : [step]))
+  return steps.flatMap((step) => [step, ...innerOf(step).flatMap(stepsIn)])
 }
 
 export function allStepsOf({ inputs, steps }: Pipeline): Step[] {
   return stepsIn([...inputs.flatMap((input) => input.steps), ...steps])
 }
 
+/** The handlers that end these steps. */
 export function handlersIn(steps: Steps): Handler[] {
-  return stepsIn(steps).filter((step) => step.kind === 'handler')
+  return steps.flatMap((step) =>
+    isFork(step) ? step.branches.flatMap(handlersIn) : step.kind === 'handler' ? step : [],
+  )
 }
 
 /** False for a pipeline that no user would write. Only shrinking makes such a one. */
@@ -135,7 +193,7 @@ export function isWellFormed({ inputs, steps, way }: Pipeline): boolean {
 function isInOrder(steps: Steps): boolean {
   return steps.every((step, index) => {
     if (handlersIn(steps.slice(0, index)).length > 0 !== (step.kind === 'tail')) return false
-    if (!isFork(step)) return true
+    if (!isFork(step)) return innerOf(step).every(isInOrder)
     return (
       new Set(step.branches.map((each) => handlersIn(each).length > 0)).size === 1 && step.branches.every(isInOrder)
     )

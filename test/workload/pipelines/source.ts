@@ -3,7 +3,19 @@ import * as stream from 'node:stream'
 import * as millrace from 'millrace'
 import * as rx from 'rxjs'
 import type { App } from './app.js'
-import { type Handler, handlersIn, type Input, type Pipeline, type Step, type Steps } from './pipeline.js'
+import {
+  type Batch,
+  type Handler,
+  handlersIn,
+  type Input,
+  lanesOf,
+  type Mapping,
+  type Pipeline,
+  type Rate,
+  type Split,
+  type Step,
+  type Steps,
+} from './pipeline.js'
 
 /** Consumes the pipeline until it ends. `signal` asks for the stop. */
 export type Main = (app: App, signal: AbortSignal) => Promise<void>
@@ -27,11 +39,11 @@ export function sourceOf(pipeline: Pipeline): string {
   return `async function main(app, signal) {\n${indent(lines.join('\n'))}\n}`
 }
 
-function merged({ inputs, merge }: Pipeline): string {
+function merged({ inputs, merge, ageing }: Pipeline): string {
   const flowOf = ({ queue, steps }: Input): string => piped(queue, steps)
   if (inputs.length === 1) return flowOf(inputs[0] as Input)
   if (merge === 'rx.merge') return `rx.merge(${listed(inputs.map(flowOf))})`
-  return `merge([${listed(inputs.map((input) => `[${flowOf(input)}${more(input.options)}]`))}])`
+  return `merge([${listed(inputs.map((input) => `[${flowOf(input)}${more(input.options)}]`))}]${more({ ageing })})`
 }
 
 function piped(flow: string, steps: Steps): string {
@@ -47,12 +59,16 @@ function operatorsOf(step: Step): string[] {
     const named = branches.map((branch, index) => `to${index}: ${branch}`)
     return [`route(app.route('${step.name}', ${branches.length}), {${listed(named)}})`]
   }
-  const call = (...rest: unknown[]): string =>
-    `app.${step.kind}(${[step.name, step.work, ...rest].map(literal).join(', ')})`
-  if (step.kind === 'map') return [`mapPayload(${call()}${more(step.options)})`]
+  if (step.kind === 'rate') return [limiting(step)]
+  if (step.kind === 'keyed')
+    return [`oneAtATime({ by: app.key('${step.name}', ${step.keyCount}), lookAhead: ${step.lookAhead} })`]
+  const { name, work } = step
+  const method = step.kind === 'map' && step.batch ? 'mapBatch' : step.kind
+  const call = (...rest: unknown[]): string => `app.${method}(${[name, work, ...rest].map(literal).join(', ')})`
+  if (step.kind === 'map') return mapping(step, call())
   if (step.kind === 'split') {
-    const { minParts, maxParts, isLazy, options } = step
-    return [`flatMapPayload(${call({ minParts, maxParts, isLazy })}${more(options)})`]
+    const { minParts, maxParts, isLazy } = step
+    return splitting(step, call({ minParts, maxParts, isLazy }))
   }
   if (step.kind === 'filter') return [`filter(${call(step.otherwise)}${more({ otherwise: step.otherwise })})`]
   if (step.kind === 'handler') return handling(step, call())
@@ -60,15 +76,49 @@ function operatorsOf(step: Step): string[] {
   return [...(step.operator === 'rx.bufferTime' ? ['rx.bufferTime(100)'] : []), `rx.concatMap(${call()})`]
 }
 
-function handling({ operator, lanes, canPause, batch, options }: Handler, call: string): string[] {
-  const by = batch?.hasKeys ? ', by: app.keyOf' : ''
-  const batching = batch ? [`batch({ size: ${batch.size}, withinMs: ${batch.withinMs}${by} })`] : []
-  if (operator === 'rx.mergeMap') return [...batching, `rx.mergeMap(handle(${call}${more(options)}), ${lanes})`]
-  return [...batching, `${operator}(${call}, ${canPause ? `app.lanes(${lanes})` : lanes}${more(options)})`]
+function limiting({ name, limit, perMs, cost }: Rate): string {
+  return `rateLimit({ name: '${name}', limit: ${limit}, perMs: ${perMs}${cost ? `, cost: app.cost(${literal(cost)})` : ''} })`
 }
 
-function consuming({ way, stop, steps, body }: Pipeline): string {
-  const options = stop === 'sink signal' || stop === 'stream signal' ? ', { signal }' : ''
+function batching(batch: Batch | undefined): string[] {
+  if (!batch) return []
+  const { size, withinMs, hasKeys, rate } = batch
+  const by = hasKeys ? ', by: app.keyOf' : ''
+  return [`batch({ size: ${size}, withinMs: ${withinMs}${by} })`, ...(rate ? [limiting(rate)] : [])]
+}
+
+function mapping(step: Mapping, call: string): string[] {
+  const { name, batch, options } = step
+  const concurrency = lanesOf(step)
+  const named = concurrency ? more({ name, concurrency, ...options }) : ''
+  return [...batching(batch), `${batch ? 'mapBatch' : 'mapPayload'}(${call}${named})`]
+}
+
+function splitting({ name, options, through }: Split, call: string): string[] {
+  const named = more({ name, ...options })
+  if (!through) return [`flatMapPayload(${call}${named})`]
+  return [`mapParts(${call}, (parts) => ${piped('parts', through)}${named})`, `mapPayload(app.rejoin('${name}'))`]
+}
+
+function handling({ name, operator, lanes, canPause, batch, options }: Handler, call: string): string[] {
+  const named = more({ name, ...options })
+  if (operator === 'rx.mergeMap') return [...batching(batch), `rx.mergeMap(handle(${call}${named}), ${lanes})`]
+  return [...batching(batch), `${operator}(${call}, ${canPause ? `app.lanes(${lanes})` : lanes}${named})`]
+}
+
+/** The last argument of a sink or of `stream.pipeline`. */
+function optionsOf({ way, stop, reportEveryMs }: Pipeline): string {
+  const reports = reportEveryMs !== undefined && ['run', 'collect', 'forEach'].includes(way)
+  const fields = [
+    ...(stop === 'sink signal' || stop === 'stream signal' ? ['signal'] : []),
+    ...(reports ? ['onReport: app.onReport', `reportEveryMs: ${reportEveryMs}`] : []),
+  ]
+  return fields.length > 0 ? `, { ${fields.join(', ')} }` : ''
+}
+
+function consuming(pipeline: Pipeline): string {
+  const { way, stop, steps, body } = pipeline
+  const options = optionsOf(pipeline)
   if (way === 'run' || way === 'collect') return `await ${way}(flow${options})`
   const declared = `const body = app.${handlersIn(steps).length > 0 ? 'tail' : 'settle'}('body', ${literal(body)})`
   if (way === 'forEach') return `${declared}\nawait forEach(flow, body${options})`

@@ -1,11 +1,25 @@
 /** The commits of the releases, by what they can store. The table of the changelog gives their versions. */
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761']
+export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29']
 /** The releases that have closures, a history of messages, and PostgreSQL. */
 export const WITH_CLOSURES = SAME_FORMAT.slice(2)
 /** The releases that have turns of runs, cursors, bounds, and one wake-up for each message. */
 export const WITH_TURNS = SAME_FORMAT.slice(3)
 export const WITHOUT_TURNS = SAME_FORMAT.slice(0, 3)
+/** The releases that number the starts of a run, refuse late values, and repeat steps in a retry. On PostgreSQL they have posts. */
+export const WITH_GENERATIONS = SAME_FORMAT.slice(4)
 export const NEWEST = SAME_FORMAT.at(-1) as string
 export const TODAY = 'today'
+
+/**
+ * The backends and the releases for a slow test of workflows. A record only grows, so a release in between adds no case: it ignores less
+ * than the `first` with a feature, and stores less than the newest. A record is the same on each backend, so the first release needs only
+ * one. `live/rolling-deploy.system.test.ts` holds the oldest driver of each backend to today's.
+ */
+export function endsSince(first: string) {
+  return [
+    ['sqlite', first] as const,
+    ...(['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, NEWEST] as const),
+  ]
+}

@@ -7,8 +7,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { all, payloadsOf } from '../stores/expectations.js'
-import { startStores, WORKFLOW_KINDS } from '../stores/stores.js'
-import { WITH_CLOSURES } from '../versions.js'
+import { startStores } from '../stores/stores.js'
+import { endsSince, WITH_CLOSURES } from '../versions.js'
 import { openBank } from './children/bank.js'
 import { Process } from './process.js'
 
@@ -71,8 +71,8 @@ async function expectEnds(bank: Bank, runs: Runs, ids: readonly string[]): Promi
     expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
 }
 
-describe.each(WITH_CLOSURES)('beside %s', (release) => {
-  it.each(WORKFLOW_KINDS)('on %s, runs outlast a deploy and a rollback, and each effect happens once', async (kind) => {
+describe.each(endsSince(WITH_CLOSURES[0]))('on %s, beside %s', (kind, release) => {
+  it('runs outlast a deploy and a rollback, and each effect happens once', async () => {
     const store = empty(kind)
     const old = new Process(release, store)
     const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
@@ -105,7 +105,10 @@ describe.each(WITH_CLOSURES)('beside %s', (release) => {
     expect(listed.map(({ id }) => id).sort()).toEqual(ids.sort())
     expect(await all(bank.accounts.list({ state: 'running' }))).toEqual([])
   })
+})
 
+// Each of these releases makes another revision of the schema.
+describe.each(WITH_CLOSURES)('beside %s', (release) => {
   it('a role that cannot change the tables of its postgresSchema() has queues, transactions and workflows', async () => {
     const schema = `service_${release}`
     await postgres.query(await new Process(release, postgres).ask('postgresSchema', schema))

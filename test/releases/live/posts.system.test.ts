@@ -4,7 +4,7 @@ import { Rig } from '../../sources/postgres/operating/rig.js'
 import { Stage } from '../../sources/postgres/posts/stage.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { WITH_CLOSURES } from '../versions.js'
+import { NEWEST, WITH_CLOSURES } from '../versions.js'
 import { Process } from './process.js'
 
 ignoreStalls()
@@ -12,8 +12,9 @@ ignoreStalls()
 const server = await startPostgres()
 afterAll(() => server.stop())
 
-describe.each(WITH_CLOSURES)('%s', (release) => {
-  /** The release makes the schema, and today's first enqueue migrates it. */
+// The first release knows no posts, and the newest makes them itself. A release in between adds no case.
+describe.each([WITH_CLOSURES[0], NEWEST])('%s', (release) => {
+  /** The release makes the schema, and today's first enqueue migrates it if it is old. */
   async function share() {
     const rig = new Rig(onTestFinished)
     const old = new Process(release, { url: `${server.url}?millraceSchema=${rig.schema}` })

@@ -6,7 +6,7 @@ import { until } from '../../support/wait.js'
 import { World } from '../../workflow/world.js'
 import { all } from '../stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../stores/stores.js'
-import { WITH_TURNS } from '../versions.js'
+import { endsSince, WITH_TURNS } from '../versions.js'
 import { openBank } from './children/bank.js'
 import { ONE_FOR_EACH_KEY, startInTurn } from './children/fill-turns.js'
 import { Process } from './process.js'
@@ -15,7 +15,7 @@ ignoreStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 
-const PAIRS = WITH_TURNS.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const PAIRS = endsSince(WITH_TURNS[0])
 const KEYS = ['anna', 'ben']
 
 it.each(PAIRS)('on %s, the runs of a key never overlap in a deploy from %s and a rollback', async (kind, release) => {

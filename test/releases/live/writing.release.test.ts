@@ -2,13 +2,11 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
-import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../versions.js'
+import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_GENERATIONS, WITH_TURNS } from '../versions.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
-const { folder, remove } = await buildReleases([OLDEST, ...SAME_FORMAT])
-afterAll(remove)
 
 /** Runs tasks in a process of a release, and kills it with all its claims. */
 async function write(release: string, store: Store, ...tasks: [string, ...unknown[]][]): Promise<void> {
@@ -69,6 +67,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_TURNS.map((release) => [`${release}-turns`, (store) => write(release, store, ['fillTurns'])]),
   ),
+  ...Object.fromEntries(
+    WITH_GENERATIONS.map((release) => [`${release}-again`, (store) => write(release, store, ['fillAgain'])]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -89,7 +90,7 @@ const NAMES = Object.keys(WRITERS)
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
-  etcd: NAMES.filter((name) => !/-(runs|turns)$/.test(name)),
+  etcd: NAMES.filter((name) => !/-(runs|turns|again)$/.test(name)),
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 
@@ -102,6 +103,10 @@ const DUE = Object.entries(POSSIBLE).flatMap(([kind, names]) =>
     .filter((name) => !existsSync(fileOf(name, kind)) || (kind === 'sqlite' && name.startsWith(NEWEST)))
     .map((name) => [kind, name]),
 )
+
+const isDue = (release: string) => DUE.some(([, name]) => name.startsWith(release) || !/^[\da-f]{7}/.test(name))
+const { folder, remove } = await buildReleases([OLDEST, ...SAME_FORMAT].filter(isDue))
+afterAll(remove)
 
 it.each(DUE)('on %s, the releases can write the store %s', async (kind, name) => {
   const store = empty(kind)

@@ -6,6 +6,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { openBank } from './bank.js'
+import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
@@ -185,6 +186,8 @@ const tasks = {
   fillBank: async (stage) => fillBank(await load('workflow/index.js'), backend, stage),
 
   fillTurns: async () => fillTurns(await load('workflow/index.js'), backend),
+
+  fillAgain: async () => fillAgain(await load('workflow/index.js'), backend),
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 

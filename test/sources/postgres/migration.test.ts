@@ -4,6 +4,7 @@ import { postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
 import { millrace } from '../../cli/in-process.js'
+import { WITH_CLOSURES } from '../../releases/versions.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { withOldSchema } from './operating/old-schema.js'
@@ -87,6 +88,28 @@ describe('a migration', () => {
     await server.query(postgresSchema(schema))
     await expectToWork(service)
     expect(await rightsIn(schema)).toEqual(before)
+  })
+
+  it.each(WITH_CLOSURES)('drops no function of %s, because a running statement may be calling it', async (release) => {
+    const { schema } = await oldRig(release)
+    const routines = () => server.query(`SELECT oid FROM pg_proc WHERE pronamespace = '${schema}'::regnamespace`)
+    const before = await routines()
+    await server.query(postgresSchema(schema))
+    expect(await routines()).toEqual(expect.arrayContaining(before))
+  })
+
+  it('lets a statement that is calling the enqueue of revision 2 store all its rows', async () => {
+    const { rig, schema, serviceUrl, revision } = await oldRig('137cf761')
+    const [producer, holder] = [await rig.session(serviceUrl), await rig.session(server.url)]
+    await holder.query('SELECT pg_advisory_lock(1)')
+    const rows = 'generate_series(1, 3) n, pg_advisory_xact_lock(n)'
+    const enqueued = producer.query(`SELECT ${schema}.enqueue('jobs', to_jsonb(n)) FROM ${rows}`)
+    await expect.poll(() => server.query('SELECT FROM pg_locks WHERE NOT granted')).toHaveLength(1)
+    await server.query(postgresSchema(schema))
+    expect(await revision()).toBe(REVISIONS.length)
+    await Promise.all([enqueued, holder.query('SELECT pg_advisory_unlock(1)')])
+    await producer.query(`SELECT ${schema}.enqueue('jobs', '4', if_exists => 'keep'), ${schema}.enqueue('jobs', '5')`)
+    expect(await rig.client(serviceUrl).stats()).toMatchObject({ ready: 5 })
   })
 
   it('by an administrator leaves the next one to the owner', async () => {

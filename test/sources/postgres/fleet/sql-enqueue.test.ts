@@ -59,7 +59,10 @@ it('with if_exists, the last change of a row wins, and max_delay_ms bounds its d
   expect(await queue.take()).toBe(5)
 })
 
-it.each(['SELECT 1', "CREATE VIEW old.uses AS SELECT old.enqueue('q', '1')"])(
+const NAME_IS_TAKEN = `CREATE FUNCTION old.enqueue_of_revision_2(text, jsonb, text, float8, int, text, boolean)
+  RETURNS text LANGUAGE sql AS 'SELECT $3'`
+
+it.each(['SELECT 1', "CREATE VIEW old.uses AS SELECT old.enqueue('q', '1')", NAME_IS_TAKEN])(
   'a migration replaces the function of revision 2, after %s',
   async (use) => {
     await server.query(`DROP SCHEMA IF EXISTS old CASCADE; ${postgresSchema('old')};

@@ -78,3 +78,13 @@ export function channelOf(prefix: string): string {
 export function tagOf(key: string): string {
   return /\{([^}]+)\}/.exec(key)?.[1] ?? key
 }
+
+/** The slot of a key in a cluster: the low 14 bits of its tag's CRC-16/XMODEM. */
+export function slotOf(key: string): number {
+  let crc = 0
+  for (const byte of Buffer.from(tagOf(key))) {
+    crc ^= byte << 8
+    for (let bit = 0; bit < 8; bit++) crc = ((crc << 1) ^ (crc & 0x8000 ? 0x1021 : 0)) & 0xffff
+  }
+  return crc & 0x3fff
+}

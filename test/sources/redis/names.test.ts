@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
-import { channelOf, keysOf, prefixOf, tagOf } from '../../../src/sources/redis/keys.js'
+import { channelOf, keysOf, prefixOf, slotOf, tagOf } from '../../../src/sources/redis/keys.js'
 import { withoutPoll } from '../../support/rig.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
@@ -66,6 +66,7 @@ describe('the names of keys', () => {
       const names = namesAt(each)
       const [tagSlot, ...slots] = await slotsOf([`{${tagOf(names[0] as string)}}`, ...names])
       expect([each, [...new Set(slots)]]).toEqual([each, [tagSlot]])
+      expect([each, slotOf(names[0] as string)]).toEqual([each, tagSlot])
     }
   })
 

@@ -36,6 +36,24 @@ describe.concurrent('a frozen member', () => {
     await expect.poll(() => stuck.stats()).toMatchObject({ ready: 0 })
   })
 
+  it('of a cluster holds no call back when another member loses the script', async ({ expect, onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const cluster = await rig.use(startCluster({ fullCoverage: false }))
+    const [frozen, healthy] = await Promise.all([cluster.nodeOf('{a}'), cluster.nodeOf('{b}')])
+    const backend = rig.backend(new Cluster([...cluster.nodes], { lazyConnect: true }))
+    const [stuck, moving] = ['a', 'b'].map((name) => backend.open(name, { close: async () => {} }))
+    await Promise.all([stuck.stats(), moving.stats()])
+    await healthy.command('SCRIPT', 'FLUSH')
+    frozen.freeze()
+
+    const givenUp = stuck.stats().catch(() => 'the frozen member')
+    const answered = moving.stats().then(() => moving.stats().then(() => 'the healthy member'))
+    expect(await Promise.race([givenUp, answered])).toBe('the healthy member')
+    frozen.thaw()
+    await givenUp
+    await Promise.all([stuck.close(), moving.close()])
+  })
+
   it('of three sentinels does not stop a failover from being followed', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const deployment = await rig.use(startSentinel({ sentinels: 3 }))

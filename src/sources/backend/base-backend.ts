@@ -10,6 +10,7 @@
  *   old-format.ts      the error and the warning for a store of an older release
  *   client-package.ts  loads the optional package of a backend
  *   store-url.ts       splits the URL of a store into its parts
+ *   tls-files.ts       reads and checks the files for TLS that a URL names
  */
 
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'

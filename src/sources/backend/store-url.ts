@@ -4,8 +4,6 @@
  * The platform's `URL` cannot do this. It takes no list of hosts, its errors carry the password, and it reads a password
  * with a `/` or a `#` as a host and a path. No error here shows any part of the URL.
  */
-
-import { readFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
 import type { ServerAddress } from '../../contract/driver.js'
@@ -147,20 +145,6 @@ export function parametersOf(query: string): Map<string, string> {
     parameters.set(name, value)
   }
   return parameters
-}
-
-/** Reads the files that the parameters `ca`, `cert` and `key` name. */
-export function tlsFilesOf(parameters: ReadonlyMap<string, string>): Partial<Record<'ca' | 'cert' | 'key', Buffer>> {
-  if (parameters.has('cert') !== parameters.has('key')) throw badTarget('must have both cert and key, or neither')
-  const read = (name: string) => {
-    try {
-      return readFileSync(withHome(parameters.get(name) ?? ''))
-    } catch (error) {
-      throw badTarget(`names a file as ${name} that cannot be read: ${(error as NodeJS.ErrnoException).code}`)
-    }
-  }
-  const names = ['ca', 'cert', 'key'].filter((name) => parameters.has(name))
-  return Object.fromEntries(names.map((name) => [name, read(name)]))
 }
 
 /** Expands `~/`, which a shell does only at the beginning of a word. */

@@ -17,10 +17,10 @@ import {
   serverAddressIn,
   splitUrl,
   storeOf,
-  tlsFilesOf,
   unwrapped,
   wrongKind,
 } from '../backend/store-url.js'
+import { checkTlsFiles, tlsFilesOf } from '../backend/tls-files.js'
 import { EtcdClient } from './client/client.js'
 import { withProtoFiles } from './client/proto-files.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
@@ -86,6 +86,7 @@ function readUrl(text: string): Address {
   if ([...parameters.keys()].some((name) => !hasTls || !['ca', 'cert', 'key'].includes(name)))
     throw badTarget('must be etcd://HOST:PORT/PREFIX. It has no parameters, but for ca, cert and key after etcds://')
   const { ca, cert, key } = tlsFilesOf(parameters)
+  checkTlsFiles({ ca, cert, key })
   const options = {
     hosts: hosts.map((host) => addressOf(hasTls ? 'https://' : '', { port: PORT, ...host })),
     ...(username && { auth: { username, password } }),

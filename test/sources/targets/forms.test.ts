@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { rootCertificates } from 'node:tls'
 import { inspect } from 'node:util'
 import { InvalidOptionError } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
@@ -15,8 +16,8 @@ import { readDatabase } from '../../../src/sources/sqlite/path.js'
 const SECRET = 's3cr3t'
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-targets-')))
 const pem = join(folder, 'ca.pem')
-writeFileSync(pem, 'pem')
-const PEM = Buffer.from('pem')
+const PEM = Buffer.from(rootCertificates[0])
+writeFileSync(pem, PEM)
 
 function expectRefusal(read: (target: never) => unknown, target: unknown, cause: RegExp): void {
   let error: unknown
@@ -126,7 +127,7 @@ describe('a Redis target', () => {
     ['redis://h?db=3&family=6&password=a@b&keyPrefix=p:', { ...h, db: 3, family: 6, password: 'a@b', keyPrefix: 'p:' }],
     ['redis://h?ssl=True', { ...h, tls: {} }],
     ['rediss://h?tls=false', { ...h, tls: {} }],
-    [`rediss://h?ca=${pem}&cert=${pem}&key=${pem}`, { ...h, tls: { ca: PEM, cert: PEM, key: PEM } }],
+    [`rediss://h?ca=${pem}`, { ...h, tls: { ca: PEM } }],
     ['/run/r.sock', { path: '/run/r.sock' }],
     ['unix:/run/r.sock?db=1', { path: '/run/r.sock', db: 1 }],
     ['redis+unix://:pw@/run/r.sock', { path: '/run/r.sock', username: '', password: 'pw' }],

@@ -4,12 +4,20 @@
  * Only the errors that this file lists are refusals. Each other error counts as an outage, because a pooler may send any code.
  */
 import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors.js'
+import { BAD_IDENTITY, isBadIdentity } from '../../backend/tls-files.js'
 
 /** Only an error from the server or a pooler has a `severity`. Its `code` is a SQLSTATE. */
 interface Failure extends Error {
   readonly severity?: string
   readonly code?: string
   readonly errors?: readonly Error[]
+}
+
+interface ConnectTarget {
+  readonly name: string
+  readonly hasWorked: boolean
+  /** Why a file that the URL names for TLS cannot work. */
+  readonly tlsFlaw: string | undefined
 }
 
 /** The classes of SQLSTATE that end a worker: a right, a table or a feature is missing. */
@@ -44,15 +52,16 @@ export function asBackendError(error: unknown, server: string): MillraceError {
  * For a failed attempt to connect. At first, a refused login shows a wrong target. After the target `hasWorked`, it shows a change
  * that passes, such as the rotation of a password or a certificate.
  */
-export function asConnectError(error: unknown, server: string, hasWorked: boolean): MillraceError {
+export function asConnectError(error: unknown, { name, hasWorked, tlsFlaw }: ConnectTarget): MillraceError {
   if (error instanceof MillraceError) return error
   const cause = error as Failure
-  const isWrong = isOf(BAD_LOGIN, cause) || WRONG_TARGET.some((text) => text.test(cause.message))
-  if (hasWorked || !isWrong) return unavailable(cause, server)
-  const advice = UNKNOWN_AUTHORITY.test(cause.message)
-    ? '. Name the file of its authority with sslrootcert in the URL'
-    : ''
-  return new BackendError(`${server} cannot be used: ${cause.message}${advice}`, { cause })
+  const message = isBadIdentity(cause) ? `${BAD_IDENTITY}: ${cause.message}` : cause.message
+  const isWrong = isOf(BAD_LOGIN, cause) || WRONG_TARGET.some((text) => text.test(message))
+  if (hasWorked || !isWrong) return unavailable(cause, name)
+  const sentences = [`${name} cannot be used: ${message}`]
+  if (UNKNOWN_AUTHORITY.test(message)) sentences.push('Name the file of its authority with sslrootcert in the URL')
+  if (tlsFlaw && message.includes('certificate')) sentences.push(`The URL ${tlsFlaw}`)
+  return new BackendError(sentences.join('. '), { cause })
 }
 
 export function isBadSetUp(error: unknown): boolean {

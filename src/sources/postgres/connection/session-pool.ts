@@ -97,7 +97,7 @@ export class SessionPool {
       return session
     } catch (error) {
       this.#isDown = true
-      throw asConnectError(error, target.name, target.hasWorked)
+      throw asConnectError(error, target)
     }
   }
 

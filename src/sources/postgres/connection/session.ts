@@ -51,7 +51,7 @@ export class Session<C extends Client = Client> {
     const { target, unref } = this.context
     if (unref) this.#socket?.unref?.()
     await this.#watch<unknown>(this.client.connect(), CONNECT_MS).catch((error: unknown) => {
-      throw asConnectError(error, target.name, target.hasWorked)
+      throw asConnectError(error, target)
     })
   }
 

@@ -7,6 +7,7 @@ import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
 import type { ServerAddress } from '../../../contract/driver.js'
 import { NEEDS_GLOBALS, withCommonJsGlobals } from '../../backend/client-package.js'
 import { badTarget } from '../../backend/store-url.js'
+import { flawOfTlsFiles } from '../../backend/tls-files.js'
 import { Charset } from './charset.js'
 import { ignore } from './errors.js'
 
@@ -28,6 +29,8 @@ export class Target {
   /** Names the server in errors. */
   readonly name: string
   readonly address: ServerAddress
+  /** It only explains a failed login. `pg` may not need the file, or may find a new one at its next connection. */
+  readonly tlsFlaw: string | undefined
   readonly charset = new Charset()
   readonly #pg: Pg
   readonly #clientClass: typeof Client
@@ -52,6 +55,7 @@ export class Target {
       // `pg` would throw later, in an event of its socket, and end the process.
       if (ssl && typeof ssl === 'string')
         throw new Error('ssl has an unknown value. Write sslmode=verify-full or sslmode=disable')
+      if (typeof given === 'string') this.tlsFlaw = flawOfSsl(Object(ssl))
       this.address = { address: host, port }
       this.name = `the PostgreSQL server at ${host.includes(':') ? `[${host}]` : host}:${port}`
     } catch (error) {
@@ -104,6 +108,17 @@ function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
     return withCommonJsGlobals(() => emit(event, ...values))
   }
   return client
+}
+
+/** `pg` has read the files of the URL as text. */
+function flawOfSsl(ssl: {
+  ca?: string
+  cert?: string
+  key?: string
+  rejectUnauthorized?: boolean
+}): string | undefined {
+  const [ca, cert, key] = [ssl.ca, ssl.cert, ssl.key].map((text) => (text === undefined ? text : Buffer.from(text)))
+  return flawOfTlsFiles({ ...ssl, ca, cert, key }, { ca: 'sslrootcert', cert: 'sslcert', key: 'sslkey' })
 }
 
 /** Has no setting of the server, because PgBouncer refuses those in a login. */

@@ -10,6 +10,7 @@ import { isIPv6 } from 'node:net'
 import type { RedisOptions } from 'ioredis'
 import { clientPackage } from '../../backend/client-package.js'
 import { badTarget, portOf, UNSET, wrongKind } from '../../backend/store-url.js'
+import { checkTlsFiles } from '../../backend/tls-files.js'
 import type { RedisClient } from '../client.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requireIoredis from '../require-ioredis.cjs'
@@ -75,6 +76,7 @@ function addressOfUrl(url: string | URL, others: RedisOptions): Address {
     ([name, value]) => name !== 'url' && value !== undefined && value !== null,
   )
   const tls = own.tls && { tls: { ...own.tls, ...others.tls } }
+  if (tls) checkTlsFiles(tls.tls)
   const options: RedisOptions = { ...own, ...Object.fromEntries(given), ...tls }
   if (!clusterNodes) return { options, ...rest }
   const { Cluster } = clientPackage('redis', 'ioredis', requireIoredis)

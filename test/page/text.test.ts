@@ -7,6 +7,7 @@ import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
 import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/format.js'
 import { layOut } from '../../src/page/text/json.js'
 import { queueTitle } from '../../src/page/text/names.js'
+import { ownFramesOf } from '../../src/page/text/stack.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
 import { summaryOf } from '../../src/page/views/overview/summary.js'
 import { latestRate } from '../../src/page/views/queue/rates.js'
@@ -168,4 +169,23 @@ describe('the latest rate', () => {
   it('counts no sample from before a gap', () => {
     expect([[9, null, 1, 2], [9, null], []].map(latestRate)).toEqual([1.5, undefined, undefined])
   })
+})
+
+it.each([
+  [true, 'at send (file:///srv/millrace/dist/mails.js:3:9)'],
+  [true, 'at <anonymous> (/srv/shop/src/node.ts:3:9)'],
+  [true, 'at Client.query (/srv/shop/node_modules/pg/lib/client.js:5:1)'],
+  [
+    false,
+    'at Work.run (file:///srv/node_modules/.pnpm/millrace@0.7.0/node_modules/millrace/dist/joined/engine.js:1:1)',
+  ],
+  [false, 'at Work.run (C:\\shop\\node_modules\\millrace\\dist\\commonjs\\joined\\engine.js:1:1)'],
+  [false, 'at file:///home/ada/checkout/dist/joined/engine.js:1:1'],
+  [false, 'at Subscriber.next (/srv/node_modules/rxjs/dist/cjs/internal/Subscriber.js:51:18)'],
+  [false, 'at process.processTicksAndRejections (node:internal/process/task_queues:95:5)'],
+  [false, 'at node:internal/deps/undici/undici:14976:13'],
+  [false, 'at async Promise.all (index 0)'],
+  [false, 'at JSON.parse (<anonymous>)'],
+])('it is %s that a stack shows this frame unfolded: %s', (isShown, frame) => {
+  expect(ownFramesOf(frame)).toEqual(isShown ? [frame] : [])
 })

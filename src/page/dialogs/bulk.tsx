@@ -15,7 +15,7 @@ import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { urlOf } from '../text/address.js'
 import { count, counted, duration, sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
-import { queueTitle, quoted } from '../text/names.js'
+import { queueTitle, quotedInFull } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
 const VERBS = {
@@ -146,7 +146,7 @@ function Scope({ queue, selection: { error, text } }: Job) {
   return (
     <>
       <p>
-        <Text>{`All dead letters of ${quoted(queueTitle(queue))}${pattern === undefined ? '.' : which}`}</Text>
+        <Text>{`All dead letters of ${quotedInFull(queueTitle(queue))}${pattern === undefined ? '.' : which}`}</Text>
       </p>
       {pattern !== undefined && (
         <p class="quote">

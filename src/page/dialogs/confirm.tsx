@@ -5,23 +5,23 @@ import { Text } from '../parts/text.js'
 import { cancel, cancelRun, purge, remove, rerun, retryRun } from '../state/actions.js'
 import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
-import { queueTitle, quoted } from '../text/names.js'
+import { queueTitle, quotedInFull } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
 const FINAL = 'This cannot be undone.'
 
 export function confirmCancel(queue: string, id: string): void {
-  const text = `No worker gets ${quoted(id)} any more. A handler that works on it is aborted. ${FINAL}`
+  const text = `No worker gets ${quotedInFull(id)} any more. A handler that works on it is aborted. ${FINAL}`
   confirm({ title: 'Cancel 1 message?', text, verb: 'Cancel message', act: () => cancel(queue, id) })
 }
 
 export function confirmPurge(queue: string, id: string): void {
-  const text = `The store deletes ${quoted(id)}, with its payload and its errors. ${FINAL}`
+  const text = `The store deletes ${quotedInFull(id)}, with its payload and its errors. ${FINAL}`
   confirm({ title: 'Purge 1 dead letter?', text, verb: 'Purge dead letter', act: () => purge(queue, id) })
 }
 
 export function confirmRerun(queue: string, id: string, number: number): void {
-  const text = `A worker gets a copy of ${quoted(id)} under a new id, and does its work once more.`
+  const text = `A worker gets a copy of ${quotedInFull(id)} under a new id, and does its work once more.`
   confirm({
     title: 'Run 1 message again?',
     text,
@@ -32,12 +32,12 @@ export function confirmRerun(queue: string, id: string, number: number): void {
 }
 
 export function confirmCancelRun(workflow: string, id: string): void {
-  const text = `A worker cancels the open steps of ${quoted(id)}, and then runs its undos. ${FINAL}`
+  const text = `A worker cancels the open steps of ${quotedInFull(id)}, and then runs its undos. ${FINAL}`
   confirm({ title: 'Cancel 1 run?', text, verb: 'Cancel run', act: () => cancelRun(workflow, id) })
 }
 
 export function confirmRemove(kind: 'queue' | 'workflow', name: string): void {
-  const text = `The store deletes ${quoted(queueTitle(name))}, with its settings, counters and history. A running worker or producer makes it again. ${FINAL}`
+  const text = `The store deletes ${quotedInFull(queueTitle(name))}, with its settings, counters and history. A running worker or producer makes it again. ${FINAL}`
   const force = createRef<HTMLInputElement>()
   const choice = (
     <label>
@@ -57,7 +57,7 @@ export function confirmRemove(kind: 'queue' | 'workflow', name: string): void {
 }
 
 export function confirmRetryRun(workflow: string, id: string): void {
-  const text = `A worker repeats the failed steps or undos of ${quoted(id)}, with fresh attempts. A step that is done does not run again.`
+  const text = `A worker repeats the failed steps or undos of ${quotedInFull(id)}, with fresh attempts. A step that is done does not run again.`
   confirm({ title: 'Retry 1 run?', text, verb: 'Retry run', isHarmful: false, act: () => retryRun(workflow, id) })
 }
 

@@ -1,16 +1,39 @@
 /** Payloads, results and stacks. */
+import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import type { Content } from '../../http/dashboard/answers.js'
 import { size } from '../text/format.js'
 import { layOut } from '../text/json.js'
+import { ownFramesOf } from '../text/stack.js'
 import { withLines } from './text.js'
 
 /** Each coloured token is an element. A longer text stays plain, so the view stays quick. */
 const MAX_COLOURED_TOKENS = 5000
 
-export function Code({ text, isJson }: { text: string; isJson?: boolean }) {
+export function Code({ text, isJson }: { text: string; isJson?: boolean }): JSX.Element {
   const content = useMemo(() => (isJson ? coloured(text) : withLines(text)), [text, isJson])
-  return <pre class="code">{content}</pre>
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls in its box, and the keyboard must reach it
+    <pre class="code" tabIndex={0}>
+      {content}
+    </pre>
+  )
+}
+
+/** Shows the frames of the user's code. Those of Millrace and Node would fill the screen of a phone, so they are folded. */
+export function Stack({ stack }: { stack: string }): JSX.Element {
+  const own = ownFramesOf(stack).join('\n')
+  return (
+    <div class="code frames">
+      {own !== '' && <div>{withLines(own)}</div>}
+      {own !== stack && (
+        <details>
+          <summary>Whole stack</summary>
+          {withLines(stack)}
+        </details>
+      )}
+    </div>
+  )
 }
 
 function coloured(json: string) {

@@ -1,6 +1,6 @@
 import type { DeadGroup, DeadSelection, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmBulk } from '../../dialogs/bulk.js'
-import { Code } from '../../parts/code.js'
+import { Stack } from '../../parts/code.js'
 import { Action } from '../../parts/controls.js'
 import { Text, When } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
@@ -38,7 +38,7 @@ export function Group({ queue, group, isOpen }: { queue: string; group: DeadGrou
           )}
         </p>
         {isOpen ? (
-          <Stack queue={queue} id={newest.id} />
+          <NewestStack queue={queue} id={newest.id} />
         ) : (
           newest.payload && (
             <p class="quote">
@@ -54,9 +54,9 @@ export function Group({ queue, group, isOpen }: { queue: string; group: DeadGrou
 }
 
 /** A listing has no stacks, so this reads the newest letter. */
-function Stack({ queue, id }: { queue: string; id: string }) {
+function NewestStack({ queue, id }: { queue: string; id: string }) {
   const stack = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id }), 'once').data?.message?.stack
-  return stack ? <Code text={stack} /> : null
+  return stack ? <Stack stack={stack} /> : null
 }
 
 export function BulkButtons({

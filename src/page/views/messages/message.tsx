@@ -4,7 +4,7 @@ import type { Advice } from '../../../contract/finding.js'
 import { STEP } from '../../../contract/names.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmCancel, confirmPurge, confirmRerun } from '../../dialogs/confirm.js'
-import { Code, describeContent, Stored } from '../../parts/code.js'
+import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
 import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
@@ -155,7 +155,8 @@ function took(ms: number): string {
 function Log({ lines }: { lines: readonly LogLine[] }) {
   return (
     <Card title="Log" hint={lines.length > 1 && 'The oldest first'}>
-      <ol class="code log">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long log scrolls in its box, and the keyboard must reach it */}
+      <ol class="code log" tabIndex={0}>
         {lines.map(({ at, attempt, text }, index) => (
           <li key={index}>
             <span title={dateAndTime(at)}>{`${timeOfDay(at)}  attempt ${attempt}`}</span>
@@ -171,7 +172,8 @@ function Errors({ errors, stack }: Message) {
   const [last = '', ...earlier] = errors.toReversed()
   return (
     <Card title="Errors" hint={errors.length > 1 && 'The latest first'} class="errors">
-      <Code text={stack ? `${last}\n${stack.replace(/^\s*/gm, '    ')}` : last} />
+      <Code text={last} />
+      {stack && <Stack stack={stack} />}
       {earlier.map((error, index) => (
         <Code key={index} text={error} />
       ))}

@@ -41,7 +41,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
           width: 'medium',
           cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} />,
         },
-        hasKeys && { title: 'Key', width: 'medium', cell: ({ key }) => <Snippet text={key} /> },
+        hasKeys && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
         hasResults && { title: 'Result', cell: ({ result }) => <Snippet text={result?.text} /> },
         state === 'claimed' && {

@@ -4,7 +4,7 @@ import type { JSX } from 'preact'
 import { type StepPage, timeTaken } from '../../../diagnosis/steps.js'
 import type { RunDetail } from '../../../http/dashboard/answers.js'
 import { confirmCancelRun } from '../../dialogs/confirm.js'
-import { Code, describeContent, Stored } from '../../parts/code.js'
+import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
 import { Action, Button } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, Facts, Heading } from '../../parts/layout.js'
@@ -60,7 +60,7 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
       />
       {status.stack && (
         <Card title="Stack">
-          <Code text={status.stack} />
+          <Stack stack={status.stack} />
         </Card>
       )}
       <div class="columns top">

@@ -119,7 +119,7 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
       columns={[
         { title: 'Run', cell: ({ id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
         { title: 'State', width: 'medium', cell: (run) => <State {...run} /> },
-        runs.some(({ key }) => key) && { title: 'Key', width: 'medium', cell: ({ key }) => <Snippet text={key} /> },
+        runs.some(({ key }) => key) && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
         { title: 'Took', width: 'narrow', look: 'number', cell: (run) => timeTaken(run) ?? <None /> },

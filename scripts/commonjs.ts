@@ -17,7 +17,7 @@ function append(path: string, text: string): void {
 
 /** The copy requires `rxjs` itself, so that a mock or a mapping of Jest holds for Millrace too. */
 async function toCommonJs(text: string): Promise<string> {
-  const { code } = await transform(text.replaceAll('from "#rxjs"', 'from "rxjs"'), {
+  const { code } = await transform(text.replaceAll('from "millrace/internal/rxjs"', 'from "rxjs"'), {
     format: 'cjs',
     banner: '"use strict";',
     // Jest refuses `import()` without a flag of Node.
@@ -34,12 +34,12 @@ async function copy(file: string): Promise<void> {
 }
 
 const files = readdirSync(join(ROOT, 'dist'), { recursive: true, encoding: 'utf8' })
-await Promise.all(files.filter((file) => /\.c?js$/.test(file) && !/^(rxjs|cli|joined.cli)\b/.test(file)).map(copy))
+await Promise.all(files.filter((file) => /\.c?js$/.test(file) && !/^(internal|cli|joined.cli)\b/.test(file)).map(copy))
 append('dist/commonjs/package.json', '{ "type": "commonjs", "sideEffects": false }\n')
 
 const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
-for (const entry of Object.values<string | Record<'require' | 'default', string>>(manifest.exports)) {
-  if (typeof entry === 'string') continue
+for (const entry of Object.values<string | { require?: string; default: string }>(manifest.exports)) {
+  if (typeof entry === 'string' || !entry.require) continue
   const original = posix.relative(posix.dirname(entry.require), entry.default)
   // With a second set of declarations, a `Queue` of one build would not be assignable to a `Queue` of the other.
   const types = `// @ts-ignore: with "module": "node16", CommonJS may not import an ES module.\nexport * from '${original}'\n`

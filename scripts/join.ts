@@ -50,7 +50,7 @@ const boundary: Plugin = {
     if (id === INLINED) return join(ROOT, 'node_modules', INLINED, 'es/index.js')
     if (/\.js(on)?$/.test(id) || !importer.startsWith(DIST)) return null
     if (id.startsWith('.')) return { id: join(dirname(importer), id), external: 'relative' }
-    return { id: id === 'rxjs' ? '#rxjs' : id, external: true }
+    return { id: id === 'rxjs' ? 'millrace/internal/rxjs' : id, external: true }
   },
   // Rolldown neither follows nor corrects an `import()` with attributes.
   transform: { filter: { code: JSON_ATTRIBUTES }, handler: (code) => code.replaceAll(JSON_ATTRIBUTES, '') },

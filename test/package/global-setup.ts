@@ -10,7 +10,7 @@
  *   editor.system.test.ts   what an editor shows of the published types
  *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
  *   joined.system.test.ts   what a program loads of the joined files, and its stacks
- *   rxjs.system.test.ts     with-rxjs.mjs: each version of RxJS, with each loader and bundler
+ *   rxjs.system.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
  *
@@ -18,6 +18,7 @@
  *
  *   git.release.test.ts     the install from a git URL
  *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
+ *   rxjs.release.test.ts    the earlier versions of RxJS
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
  *   orms/                   the manual's transactions, in the real ORMs
  */

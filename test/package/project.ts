@@ -5,7 +5,7 @@ import { expect, inject } from 'vitest'
 import { INSTALL, manifest, ROOT, type RunOptions, run } from './run.js'
 
 export const ENTRIES = Object.keys(manifest.exports)
-  .filter((path) => !path.endsWith('.json'))
+  .filter((path) => !/\.json$|\*/.test(path))
   .map((path) => manifest.name + path.slice(1))
 
 /** The entries that load without an optional package. */

@@ -33,6 +33,19 @@ it("passes its own tests with Nest's set-up of Jest", async () => {
   expect(JSON.parse(await project.run(...JEST))).toMatchObject({ success: true, numPassedTests: 2 })
 })
 
+it('works in the ES mode of Jest, where the project maps each name that begins with #', async () => {
+  project.write(
+    'mapped.test.mjs',
+    `import { Queue } from 'millrace'
+    import { memoryBackend } from 'millrace/memory'
+    import { Observable } from 'rxjs'
+    it('has one RxJS', () => expect(new Queue('q', { backend: memoryBackend() }).source()).toBeInstanceOf(Observable))`,
+  )
+  const config = { testRegex: 'mapped.test.mjs', transform: {}, moduleNameMapper: { '^#(.*)$': '<rootDir>/src/$1' } }
+  const jest = ['node', '--experimental-vm-modules', ...JEST, `--config=${JSON.stringify(config)}`]
+  expect(JSON.parse(await project.run(...jest))).toMatchObject({ success: true, numPassedTests: 1 })
+})
+
 it('each part of Millrace works in Jest without a configuration', async () => {
   const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres()])
   onTestFinished(async () => void (await Promise.all([redis.stop(), etcd.stop(), postgres.stop()])))

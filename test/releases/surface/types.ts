@@ -31,7 +31,7 @@ export function readTypes(root: string): Surface {
     const reader = new TypeReader(project.checker)
     const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
     for (const [subpath, targets] of Object.entries(exports)) {
-      if (subpath.endsWith('.json')) continue
+      if (subpath.endsWith('.json') || subpath.startsWith('./internal/')) continue
       const [, file] = /dist\/([^"]+)\.js"/.exec(JSON.stringify(targets)) ?? []
       const source = project.program.getSourceFile(join(root, 'src', `${file}.ts`))
       if (!source) throw new Error(`found no source file for the entry point ${subpath}`)

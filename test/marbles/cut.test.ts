@@ -250,6 +250,41 @@ describe('the signal of a source', () => {
   )
 })
 
+describe('another failure', () => {
+  const boom = (): never => {
+    throw new Error('boom')
+  }
+
+  it.each<[string, (rows: Rows) => Results]>([
+    ['an operator of RxJS', (rows) => pipe(rows, mergeMap(save, 1), rx.map(boom))],
+    ['its lanes', (rows) => pipe(rows, mergeMap(save, rx.concat(rx.of(1), rx.timer(15).pipe(rx.map(boom)))))],
+  ])('of one branch, in %s, completes no other branch', async (_, failing) => {
+    for (const [name, sink] of SINKS)
+      await marbles(async (helpers) => {
+        const { queue, published, counted } = await importOf(helpers)
+        const counting = (rows: Rows) =>
+          counted(
+            pipe(
+              rows,
+              mergeMap(() => true, 1),
+            ),
+          )
+        await expect(sink(pipe(queue.source(), broadcast([failing, counting])))).rejects.toThrow('boom')
+        await wait(100)
+        expect([published, queue.inspect().stats.claimed], name).toEqual([[], 0])
+      })
+  })
+
+  it('such as the close of the queue, reaches each subscriber of one flow', () =>
+    marbles(async (helpers) => {
+      const { queue, published, thenSwap } = await importOf(helpers)
+      const flow = thenSwap(pipe(queue.source(), mergeMap(save, 1)))
+      void wait(15).then(() => queue.close())
+      const ends = await Promise.allSettled([1, 2].map(() => rx.lastValueFrom(flow)))
+      expect([ends, published]).toMatchObject([Array(2).fill({ reason: { name: 'ClosedError' } }), []])
+    }))
+})
+
 describe('a sink', () => {
   it.each<[string, (signal: AbortSignal) => SinkOptions, number[], string[]]>([
     ['completes a count at its signal', (signal) => ({ signal }), [4], []],

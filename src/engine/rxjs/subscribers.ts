@@ -3,7 +3,6 @@
  */
 import { type Observer, Subscriber, type Subscription, type TeardownLogic } from 'rxjs'
 import type { Clock } from '../../contract/clock.js'
-import { CancelledError } from '../../contract/errors.js'
 import { isSubscriber } from '../async/subscriber.js'
 import { Scope, type ScopeOptions } from '../consumer/scope.js'
 
@@ -70,8 +69,7 @@ export class Refusals {
   endOf(subscriber: Link, { options }: Scope, clock: Clock): (error?: Error) => void {
     const isFirst = !this.#hasEmittedError || (options.isSink && !this.#failedSinks.has(options))
     return (error) => {
-      if (!error || (this.#hasEmittedError && !(isFirst && error instanceof CancelledError)))
-        return this.#complete(subscriber, clock)
+      if (!error || !isFirst) return this.#complete(subscriber, clock)
       this.#hasEmittedError = true
       this.#failedSinks.add(options)
       subscriber.error(error)

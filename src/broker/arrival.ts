@@ -2,7 +2,6 @@
 
 import type { Clock } from '../contract/clock.js'
 import type { Claim } from '../contract/driver.js'
-import { MillraceError } from '../contract/errors.js'
 import { fieldsOf } from './answers.js'
 import type { Broker, BrokerMessage } from './broker.js'
 
@@ -68,8 +67,8 @@ export class Arrival {
     try {
       if (isFailure && typeof broker.retry === 'function') return await broker.retry(message.receipt, wholeMs(delayMs))
     } catch (error) {
-      // An adapter for 0.5.0 may have a helper of that name, which cannot use a receipt. In an outage, `release` fails too.
-      if (error instanceof MillraceError) throw error
+      // An adapter for 0.5.0 may have a helper of that name, which cannot use a receipt. The `TypeError` of `fetch` has a cause.
+      if (!(error instanceof TypeError) || error.cause !== undefined) throw error
     }
     return broker.release(message.receipt, wholeMs(delayMs))
   }

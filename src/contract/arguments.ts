@@ -1,9 +1,8 @@
 /**
  * Checks how a program calls an operator: the order of the arguments, and the answers of its functions.
  */
-import { isAsyncFunction, isNativeError, isPromise } from 'node:util/types'
-import { BatchError } from './batch-error.js'
-import { InvalidOptionError, PipelineError, RetryAfter } from './errors.js'
+import { isAsyncFunction, isPromise } from 'node:util/types'
+import { InvalidOptionError, PipelineError } from './errors.js'
 import { callable, type Rule, record } from './options.js'
 
 const AT_ONCE = 'must answer at once, and not with a promise. Look the value up in a mapPayload before this operator'
@@ -46,10 +45,4 @@ export function unlessPromise<A>(answer: A, field: string): A {
   // Otherwise its rejection would end the process.
   answer.catch(() => {})
   throw new PipelineError(`${field} ${AT_ONCE}`)
-}
-
-/** Throws a `RetryAfter` or a `BatchError` that user code has returned by mistake. As a result, it would ack work that is not done. */
-export function unlessThrowable<R>(returned: R): R {
-  if (isNativeError(returned) && (returned instanceof RetryAfter || returned instanceof BatchError)) throw returned
-  return returned
 }

@@ -59,6 +59,6 @@ function areDeliveries(list: unknown): list is readonly unknown[] {
 function hasMisplacedList(cause: unknown, options: object): boolean {
   const isList = (value: unknown): boolean => areDeliveries(value) && value.length > 0
   if (Array.isArray(options) || options instanceof Set || isList([options])) return true
-  const fieldsOfCause = cause?.constructor === Object ? Object.values(cause) : []
-  return [cause, ...fieldsOfCause, ...Object.values(options)].some(isList)
+  const failedOfCause = cause?.constructor === Object && (cause as { failed?: unknown }).failed
+  return [cause, failedOfCause, ...Object.values(options)].some(isList)
 }

@@ -1,5 +1,5 @@
 import type { Observable } from 'rxjs'
-import { checkArguments, unlessThrowable } from '../contract/arguments.js'
+import { checkArguments } from '../contract/arguments.js'
 import { BatchError } from '../contract/batch-error.js'
 import type { Delivery } from '../contract/delivery.js'
 import { describeValue, InvalidOptionError, PipelineError } from '../contract/errors.js'
@@ -37,7 +37,7 @@ export function mapBatch<T, R>(
   const work = async (members: Delivery<T>[]): Promise<readonly unknown[]> => {
     const payloads = members.map(({ payload }) => payload)
     // The function may change its arrays.
-    const returned = unlessThrowable(await map(payloads, [...members]))
+    const returned = await map(payloads, [...members])
     const results = hasPromises(returned) ? await allOf(returned) : returned
     if (Array.isArray(results) && results.length === members.length) return results
     const found = Array.isArray(results) ? `${results.length} results` : describeValue(results)

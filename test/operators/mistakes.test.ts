@@ -27,11 +27,10 @@ import {
   rateLimit,
   retryInPlace,
   route,
-  run,
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
-import { of, mergeMap as rxMergeMap } from 'rxjs'
+import { of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 
 const work = () => {}
@@ -106,71 +105,27 @@ describe('a function that must answer at once', () => {
   )
 })
 
-describe('a RetryAfter that is returned counts as thrown', () => {
-  type Step = (answer: () => unknown) => Operator<Delivery<string>, unknown>
-  const then =
-    (step: Step): Step =>
-    (answer) =>
-    (source) =>
-      acks(step(answer)(source))
-  const STEPS: Record<string, Step> = {
-    'a handler': (answer) => mergeMap(answer, 1),
-    'an async handler': (answer) => mergeMap(async () => answer(), 1),
-    'an Observable': (answer) => mergeMap(() => of(answer()), 1),
-    'a generator': (answer) =>
-      mergeMap(async function* () {
-        yield 'begun'
-        return answer()
-      }, 1),
-    handle: (answer) => rxMergeMap(handle(answer), 1),
-    'a stage': then((answer) => mapPayload(answer, { concurrency: 1 })),
-    'mapPayload without options': then((answer) => mapPayload(answer)),
-    'an async filter': then((answer) => filter(async () => answer() as boolean, { otherwise: 'ack' })),
-    mapBatch: then(
-      (answer) => (source) =>
-        pipe(source, batch({ size: 1, withinMs: 0 }), mapBatch(answer as never, { concurrency: 1 })),
-    ),
-    'a split': then((answer) => flatMapPayload(answer as never)),
-    'the generator of a split': then((answer) =>
-      flatMapPayload(function* () {
-        yield 'row'
-        return answer()
-      }),
-    ),
+describe('a handler that returns its RetryAfter or BatchError, and does not throw it', () => {
+  async function warningsOf(handler, options = {}): Promise<string[]> {
+    const messages: string[] = []
+    const queue = await queueOf('q', { ...options, onWarning: ({ message }) => messages.push(message) })
+    expect(await consume(queue.source({ until: 'idle' }), handler)).toMatchObject({ acked: 1 })
+    return messages
   }
 
-  it.each(Object.entries(STEPS))('by %s', (_, step) =>
+  it.each([
+    ['RetryAfter', () => new RetryAfter(100), {}],
+    ['BatchError', async () => new BatchError('down'), { middleware: [{ work: (_, next) => next() }] }],
+  ])('gets a warning that names the %s', (name, handler, options) =>
     inTime(async () => {
-      const answer = vi.fn(() => ['done'] as unknown).mockReturnValueOnce(new RetryAfter(100))
-      const onFailure = vi.fn()
-      const { acked } = await run(step(answer)((await queueOf('q')).source({ until: 'idle' })), { onFailure })
-      expect([acked, answer.mock.calls.length, onFailure.mock.calls]).toEqual([1, 2, []])
+      expect(await warningsOf(handler, options)).toEqual([expect.stringContaining(`has returned a ${name}`)])
     }),
   )
 
-  it('by a handler inside a middleware', () =>
+  it('gets none if it has settled its message, or for a plain error', () =>
     inTime(async () => {
-      const answer = vi.fn().mockReturnValueOnce(new RetryAfter(100))
-      const queue = await queueOf('q', { middleware: [{ work: (_: unknown, next: () => unknown) => next() }] })
-      await consume(queue.source({ until: 'idle' }), answer)
-      expect(answer).toHaveBeenCalledTimes(2)
-    }))
-
-  it('but not by a handler that has settled its message, or whose error is a plain one', () =>
-    inTime(async () => {
-      const [limit, plain] = [new RetryAfter(100), new Error('a result')]
-      for (const handler of [({ ack }: Delivery<string>) => ack().then(() => limit), () => plain]) {
-        const results: unknown[] = []
-        const source = (await queueOf('q')).source({ until: 'idle' })
-        const { acked } = await run(
-          pipe(
-            source,
-            mergeMap(handler, 1),
-            concatMap((result) => void results.push(result)),
-          ),
-        )
-        expect([acked, results.length]).toEqual([1, 1])
-      }
+      expect(await warningsOf(({ ack }: Delivery<string>) => ack().then(() => new RetryAfter(100)))).toEqual([])
+      expect(await warningsOf(() => new Error('a result'))).toEqual([])
     }))
 })
 
@@ -193,21 +148,17 @@ describe('BatchError', () => {
       expect(new BatchError('down', options as never).failed).toBeUndefined()
   })
 
-  it.each([
-    ['returns it', (failed: Delivery<string>[]) => new BatchError(error, { failed })],
-    ['calls it wrongly', (failed: Delivery<string>[]) => Promise.reject(new BatchError(error, failed as never))],
-  ])('fails only the bad row if the handler %s', (_, end) =>
+  it('fails only the bad row if the handler calls it wrongly', () =>
     inTime(async () => {
       const queue = await queueOf('q', { maxDeliveries: 1, onWarning() {} })
       await queue.enqueueAll([{ payload: 'b' }, { payload: 'c' }])
       const save = (rows: Delivery<string>[]) => {
         const bad = rows.filter(({ payload }) => payload === 'b')
-        return bad.length > 0 && end(bad)
+        return bad.length > 0 && Promise.reject(new BatchError(error, bad as never))
       }
       const flow = pipe(queue.source(), batch({ size: 3, withinMs: 1 }), mergeMap(save, 1))
       expect(await drain(flow)).toMatchObject({ acked: 2, deadLettered: 1 })
-    }),
-  )
+    }))
 })
 
 describe("deadLetter with the message's own queue", () => {

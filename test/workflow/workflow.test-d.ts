@@ -74,5 +74,10 @@ it('a closure types its result, unless JSON cannot hold the result', () => {
 
 it('retry can be the callback of a map, and types that derive from it have its options', () => {
   expectTypeOf(['a'].map(child.retry.bind(child))).toEqualTypeOf<ReturnType<typeof child.retry>[]>()
-  expectTypeOf<Parameters<typeof child.retry>[1]>().toEqualTypeOf<RetryOptions | undefined>()
+  expectTypeOf<Parameters<typeof child.retry>[1]>().toExtend<RetryOptions | undefined>()
+  expectTypeOf<RetryOptions>().toExtend<Parameters<typeof child.retry>[1]>()
+  const double: Pick<typeof child, 'retry'> = {
+    retry: async (_, options) => (options?.repeat ? 'retrying' : 'unknown'),
+  }
+  expectTypeOf(double.retry).toBeFunction()
 })

@@ -20,15 +20,18 @@ export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Pro
 
 export const storeAlone: StoreCopy = async (target, message) => (await storeAll(target, [message]))[0] ?? 'enqueued'
 
-/** A store refuses a whole call, although it may have room for some of its messages. */
+/** A store refuses a whole call, although it may have room for some of its messages. And in one call, no message replaces another. */
 async function storeAllOrEach(
   target: AnyQueue,
   messages: readonly NewMessage[],
 ): Promise<readonly (EnqueueStatus | Promise<EnqueueStatus>)[]> {
+  const storeEach = (): Promise<EnqueueStatus>[] => messages.map((message) => storeAlone(target, message))
+  const replaces = messages.some(({ ifExists }) => ifExists === 'replace')
+  if (replaces && new Set(messages.map(({ id }) => id)).size < messages.length) return storeEach()
   try {
     return await storeAll(target, messages)
   } catch (error) {
     if (messages.length === 1 || error instanceof BackendUnavailableError) throw error
-    return messages.map((message) => storeAlone(target, message))
+    return storeEach()
   }
 }

@@ -1,9 +1,7 @@
 /**
  * Checks what the function of a split has returned, and reads it in a way that can be ended at any time.
  */
-
 import { isPromise } from 'node:util/types'
-import { unlessThrowable } from '../../contract/arguments.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 
 export type Items<R> = Iterable<R> | AsyncIterable<R>
@@ -17,15 +15,16 @@ export interface ItemReader {
 }
 
 export function readerOf(returned: unknown, operator: string | undefined): ItemReader {
-  const items = checked(unlessThrowable(returned), operator)
+  const items = checked(returned, operator)
   // The iterator of a Web Stream or a Node stream closes only after the item that it waits for.
   if (items instanceof ReadableStream) {
     const reader = items.getReader()
-    return {
-      isAsync: true,
-      next: () => reader.read() as Promise<IteratorResult<unknown>>,
-      close: () => reader.cancel(),
+    const next = async (): Promise<IteratorResult<unknown>> => {
+      const result = await reader.read()
+      if (result.done) reader.releaseLock()
+      return result as IteratorResult<unknown>
     }
+    return { isAsync: true, next, close: () => reader.cancel().finally(() => reader.releaseLock()) }
   }
   if (Symbol.asyncIterator in items) {
     const iterator = items[Symbol.asyncIterator]()

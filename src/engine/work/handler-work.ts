@@ -2,14 +2,16 @@
  * Runs a handler inside the middleware `work`, emits its values, and acks its messages when it has ended.
  */
 
+import { isNativeError } from 'node:util/types'
 import { isObservable, tap } from 'rxjs'
-import { unlessThrowable } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
-import { CancelledError } from '../../contract/errors.js'
+import { isBatchError } from '../../contract/batch-error.js'
+import { CancelledError, RetryAfter } from '../../contract/errors.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { ackWithResult, isAwaited } from '../claims/ack-with.js'
 import { ACK } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, warnIfShared, withOnly } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import type { Deliveries, Settle } from './recovery.js'
 import { allOf, hasPromises, type Stream, streamOf, takeValues } from './results.js'
@@ -72,7 +74,6 @@ export class HandlerWork<V, R> extends Work<V, R> {
     const given = limit ? deliveriesOf(input) : deliveries
     const call = this.#begin(input, given, limit)
     const result = await call.result
-    checkResult(result, given)
     if (hasPromises(result)) await this.#awaitPromises(result, call, given, limit)
     await this.#finish(deliveries, this.#endOf(call, given, limit), result)
   }
@@ -93,7 +94,6 @@ export class HandlerWork<V, R> extends Work<V, R> {
       try {
         const call = this.#begin(withOnly(input, left), left, limit)
         last = await call.result
-        checkResult(last, left)
         if (hasPromises(last)) await this.#awaitPromises(last, call, left, limit)
         end = this.#endOf(call, left, limit)
         if (end === 'cut') throw left.find(isAborted)?.abortReason
@@ -179,8 +179,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
     // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
     if (this.isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
-    if (isObservable(value) && deliveries[0]?.settled === false)
-      deliveries[0].held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
+    if (typeof value === 'object' && deliveries[0]?.settled === false) warnIfNotDone(value, deliveries[0].held)
     // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
     const acking = this.#ack(deliveries, value)
     this.observer.onValue(value)
@@ -201,7 +200,10 @@ export class HandlerWork<V, R> extends Work<V, R> {
   }
 }
 
-/** A handler that has settled its messages, or has none, may return any error as its result. */
-function checkResult(result: unknown, deliveries: Deliveries): void {
-  if (typeof result === 'object' && deliveries.some(({ settled }) => !settled)) unlessThrowable(result)
+/** Some results of a handler show that its work is not done, although its message is acked now. */
+function warnIfNotDone(result: unknown, { reporter }: HeldClaim): void {
+  if (isObservable(result)) reporter.emit({ type: 'acks-early', why: 'unawaited' })
+  if (!isNativeError(result) || !(result instanceof RetryAfter || isBatchError(result))) return
+  const message = `a handler has returned a ${result.name}, which acks its message. To try again, throw that error.`
+  reporter.emit({ type: 'backend-warning', code: 'MILLRACE_ACKS_EARLY', message })
 }

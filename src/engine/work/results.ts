@@ -1,10 +1,8 @@
 /**
  * Reads the values from what a handler returns: a stream, a promise or a plain value.
  */
-
 import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
-import { unlessThrowable } from '../../contract/arguments.js'
 import type { HandlerResult } from '../../contract/handler.js'
 import { isThenable } from '../async/deferred.js'
 
@@ -69,7 +67,6 @@ async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }:
   const isCut = (): boolean => signal.aborted && !mayGoOn(yields)
   while (!isCut()) {
     const iteration = await generator.next()
-    if (iteration.done) unlessThrowable(iteration.value)
     if (iteration.done) return !isCut()
     if (signal.aborted) yields += 1
     if (!isCut()) emit(iteration.value)

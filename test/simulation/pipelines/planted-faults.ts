@@ -37,7 +37,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/consumer/tail.ts',
     changes: { "to?.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
-    from: 219,
+    from: 122,
   },
   'silent-second-handler': {
     family,

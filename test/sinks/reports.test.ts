@@ -92,6 +92,14 @@ describe('the bottleneck is', () => {
       'enrich',
     ],
     ['the handler of full batches', 700, {}, () => [enrich(5, 8), hundreds(), save(500, 1)], 'step', 'save'],
+    [
+      'a handler whose prefetch a busy stage still fills',
+      300,
+      {},
+      () => [enrich(10, 1), save(20, 1, { prefetch: 200 })],
+      'step',
+      'save',
+    ],
     ['a slow branch', 300, {}, () => [branches()], 'step', 'save'],
     ['a stage inside mapParts', 100, {}, () => [mapParts(() => upTo(5), enrich(20, 2)), save(1, 1)], 'step', 'enrich'],
     [

@@ -11,6 +11,8 @@ import type { Reading } from './meter.js'
 
 /** With this load, a step cannot go much faster. */
 const SATURATED = 0.9
+/** Two loads that differ by no more than this count as equal. */
+const AS_BUSY = 0.02
 /** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
 const NEARLY_SATURATED = 0.8
 /** A share of the time that a remedy should not ignore. */
@@ -24,8 +26,7 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   const sources = readings.filter(({ step }) => step.kind === 'source')
   if (sources.length > 0 && sources.every(({ stopped }) => stopped >= NOTABLE)) return STOPPED
   const others = readings.filter(({ step }) => step.kind !== 'source')
-  const saturated = others.filter((reading) => loadOf(reading) >= SATURATED)
-  const busiest = highest(saturated, (reading) => (reading.meter.subject.waitsForLaterSteps ? 0 : loadOf(reading)))
+  const busiest = findSaturated(others)
   if (busiest) return slowStep(busiest)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
   const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
@@ -37,6 +38,15 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   if (isStarved) return starved(sources)
   const claiming = highest(sources, ({ step }) => step.working)?.step
   return claiming && claiming.working >= 0.5 ? slowStore(claiming, claiming.working) : SLOW_READER
+}
+
+/** A quicker step works all the time too while it fills a prefetch. So of two steps that are as busy, the later one is the slower. */
+function findSaturated(readings: readonly Reading[]): Reading | undefined {
+  const saturated = readings.filter((reading) => loadOf(reading) >= SATURATED)
+  const busiest = highest(saturated, (reading) => (reading.meter.subject.waitsForLaterSteps ? 0 : loadOf(reading)))
+  if (!busiest) return undefined
+  const later = saturated.slice(saturated.indexOf(busiest))
+  return later.findLast(({ step, fill }) => step.working * fill >= loadOf(busiest) - AS_BUSY) ?? busiest
 }
 
 function loadOf({ step, fill }: Reading): number {

@@ -16,7 +16,7 @@ export const PIPELINE_FAULTS = {
         "if (verdict && verdict.as !== 'released') this.#onVerdict(part, verdict)",
     },
     rule: 'no ack before the last stage has finished',
-    from: 13,
+    from: 11,
   },
   'router-without-bound': {
     family,
@@ -30,7 +30,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/stages/stage.ts',
     changes: { 'if (this.#isOrdered) this.#lastTurn =': 'if (!this.#isOrdered) this.#lastTurn =' },
     rule: 'an ordered stage keeps the order',
-    from: 7,
+    from: 77,
   },
   'silent-cut': {
     family,
@@ -44,7 +44,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/consumer/tail.ts',
     changes: { 'this.#mustWarn = !emitsEnds': '' },
     rule: 'a second handler warns before the first ack',
-    from: 15,
+    from: 33,
   },
   'idle-stage-before-a-batch': {
     family,
@@ -72,7 +72,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/broker/driver.ts',
     changes: { 'command.isRequested ?': 'command.delivered ?' },
     rule: 'on a broker, only a fault or a stop costs a delivery',
-    from: 44,
+    from: 135,
   },
   'results-out-of-order': {
     family,

@@ -62,4 +62,33 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test lists the keys of a queue on Redis, and the format has grown by two.',
     line: 'has two more keys',
   },
+  {
+    tests: {
+      a25fca29: [
+        ...['bufferTime and concatMap', 'toArray', 'an endless stream', 'the operators behind handle'].flatMap((tail) =>
+          ['source', 'both'].map((where) => `with the signal at the ${where} > a stop lets ${tail}`),
+        ),
+        'with the signal at the source > a stop warns if the grace ends first',
+        'a subscriber gets the last results, and then the error of the signal',
+        'the signal of one source still ends the flows that are merged with it',
+      ],
+    },
+    reason: 'A flow that fails must not complete first. Otherwise an abort passes for the end of the work.',
+    line: 'cut the operators behind the handler',
+  },
+  {
+    tests: { a25fca29: ['reads a large message only as fast as it is saved'] },
+    reason: 'The test counts the parts that are read ahead, and the next batch of each lane now fills meanwhile.',
+    line: 'holds one more batch for each lane',
+  },
+  {
+    tests: { a25fca29: ['keeps a split message while the lanes pause, and gives it back uncounted'] },
+    reason: 'The test allows no warning, but the finished parts of that message must run again.',
+    line: 'warns when a split message goes back uncounted',
+  },
+  {
+    tests: { a25fca29: ['the warning with an array of promises'] },
+    reason: 'The test expects a warning of an early ack, and the ack is early no more.',
+    line: 'The ack waits for an array of promises',
+  },
 ]

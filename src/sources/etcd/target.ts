@@ -20,7 +20,7 @@ import {
   unwrapped,
   wrongKind,
 } from '../backend/store-url.js'
-import { checkTlsFiles, tlsFilesOf } from '../backend/tls-files.js'
+import { BAD_IDENTITY, checkTlsFiles, isBadIdentity, tlsFilesOf } from '../backend/tls-files.js'
 import { EtcdClient } from './client/client.js'
 import { withProtoFiles } from './client/proto-files.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
@@ -49,7 +49,15 @@ const GRPC_ADDRESS = /^(?:unix|unix-abstract|dns|ipv4|ipv6):(?!\d+(?:$|,))/
 export function clientFactory(target: EtcdTarget): (clock: Clock) => EtcdClient {
   const { options, prefix } = readTarget(target)
   const { Etcd3 } = withProtoFiles(() => clientPackage('etcd', 'etcd3', requireEtcd3))
-  return (clock) => new EtcdClient((own) => new Etcd3(own), options, prefix, clock)
+  const connect = (own: IOptions): Etcd3 => {
+    try {
+      return new Etcd3(own)
+    } catch (error) {
+      if (!isBadIdentity(error as Error)) throw error
+      throw badTarget(`cannot be used: ${BAD_IDENTITY}: ${(error as Error).message}`, 'target.credentials')
+    }
+  }
+  return (clock) => new EtcdClient(connect, options, prefix, clock)
 }
 
 export function firstAddressOf(target: EtcdTarget): ServerAddress | undefined {

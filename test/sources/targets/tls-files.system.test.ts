@@ -117,3 +117,13 @@ it('a key in the options of a client that Node refuses is no outage', async () =
   const pool = rig.pool({ host: 'localhost', port: postgres.port, user: 'postgres', ssl: tls })
   await expectRefusal(rig.client(pool), /client's certificate or key/)
 })
+
+it('a key in the credentials for etcd that Node refuses causes an error that names them', async () => {
+  const pem = Buffer.from(certText)
+  const target = {
+    hosts: `https://localhost:${port}`,
+    credentials: { rootCertificate: pem, certChain: pem, privateKey: pem },
+  }
+  const read = async () => new Queue('mails', { backend: etcdBackend(target) }).stats()
+  await expect(read()).rejects.toMatchObject({ name: 'InvalidOptionError', field: 'target.credentials' })
+})

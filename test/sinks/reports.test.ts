@@ -13,11 +13,13 @@ import {
   mergeMap,
   oneAtATime,
   pipe,
+  Queue,
   RetryAfter,
   rateLimit,
   route,
   run,
 } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -215,6 +217,16 @@ describe('the bottleneck is', () => {
       })
       expect(kinds).toEqual(['round-trip'])
     }))
+
+  it('the process, if its handlers block the event loop', async () => {
+    await using queue = new Queue<number>('q', { backend: memoryBackend() })
+    await queue.enqueueAll(upTo(1_000).map((payload) => ({ payload })))
+    const block = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10)
+    const found = new AbortController()
+    const onReport = ({ bottleneck }) => bottleneck.kind === 'process' && found.abort()
+    await drain(pipe(queue.source(), mergeMap(block, 4)), { signal: found.signal, reportEveryMs: 100, onReport })
+    expect(found.signal.aborted).toBe(true)
+  })
 
   it('the body of a loop', () =>
     marbles(async (helpers) => {

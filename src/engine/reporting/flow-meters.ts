@@ -2,7 +2,7 @@
  * The meters of all steps before one sink. Makes a report of them at intervals.
  */
 import { performance as eventLoop } from 'node:perf_hooks'
-import { type Clock, every, type Timer } from '../../contract/clock.js'
+import { type Clock, every, REAL_CLOCK, type Timer } from '../../contract/clock.js'
 import type { FlowReport } from '../../contract/report.js'
 import { findBottleneck } from './bottleneck.js'
 import { callObserver } from './events.js'
@@ -57,11 +57,11 @@ export class FlowMeters {
     callObserver(() => this.#onReport({ ms, steps: readings.map(({ step }) => step), bottleneck }))
   }
 
-  /** The share of the time in which the event loop has run code. It says nothing about virtual time. */
+  /** The share of the time in which the event loop has run code. It says nothing about virtual time, or about fake timers. */
   #takeBusyShare(ms: number): number {
     const before = this.#loopTimes
     this.#loopTimes = eventLoop.eventLoopUtilization()
     const { active, idle, utilization } = eventLoop.eventLoopUtilization(this.#loopTimes, before)
-    return Math.abs(active + idle - ms) < ms / 50 ? utilization : 0
+    return this.#clock === REAL_CLOCK && Math.abs(active + idle - ms) < ms / 50 ? utilization : 0
   }
 }

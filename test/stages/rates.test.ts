@@ -189,6 +189,37 @@ describe('a batch whose members hold the next messages back', () => {
     }),
   )
 
+  describe.each([
+    ['alone', []],
+    ['behind a stage', [enrich()]],
+    ['behind oneAtATime', [oneAtATime({ by: ({ id }) => id })]],
+  ])("with whenHeldBack: 'wait', %s,", (_, stages) => {
+    async function setUp(helpers) {
+      const { queue } = await numbers(helpers, 0, { perKey: { concurrency: 1 } })
+      await queue.enqueueAll(upTo(3).map((payload) => ({ payload, key: 'busy' })))
+      const sizes: number[] = []
+      const gather = batch({ size: 100, withinMs: 5_000, whenHeldBack: 'wait' })
+      const count = mergeMap((all: unknown[]) => sizes.push(all.length), 1)
+      return { queue, sizes, flow: pipe(queue.source(), ...stages, gather, count) }
+    }
+
+    it('waits for the messages of other keys', () =>
+      marbles(async (helpers) => {
+        const { queue, sizes, flow } = await setUp(helpers)
+        const working = run(flow, { signal: stopAt(6_000) })
+        for (const n of upTo(9)) await wait(500).then(() => queue.enqueue(n, { key: `k${n}` }))
+        await working
+        expect(sizes).toEqual([10])
+      }))
+
+    it('still goes at once under drain', () =>
+      marbles(async (helpers) => {
+        const { sizes, flow } = await setUp(helpers)
+        await drain(flow, { signal: stopAt(1_000) })
+        expect(sizes).toEqual([1, 1, 1])
+      }))
+  })
+
   it('is not one that a rate holds back', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 100, { rate: { limit: 5, perMs: 100 }, limits: { maxClaimed: 50 } })

@@ -80,6 +80,15 @@ it('infers the payloads of cleanUp and bytesOf', () => {
   expectTypeOf(flow).toEqualTypeOf<Flow<Delivery<Event>[]>>()
 })
 
+it('shares the options of a batch between types of payload, if they have no `by`', () => {
+  const ofTexts: Omit<BatchOptions<string>, 'by'> = { size: 1, withinMs: 1 }
+  const ofAny: Omit<BatchOptions, 'by'> = ofTexts
+  expectTypeOf(pipe(files, batch(ofTexts))).toEqualTypeOf<Flow<Delivery<Event[]>[]>>()
+  expectTypeOf(pipe(files, batch({ ...ofAny, by: ({ payload }) => payload.length }))).toEqualTypeOf<
+    Flow<Delivery<Event[]>[]>
+  >()
+})
+
 it('keeps the payloads with options that name no type of payload', () => {
   const splitting: FlatMapPayloadOptions = { concurrency: 2 }
   const batching: Omit<BatchOptions, 'by'> = { size: 5, withinMs: 1 }

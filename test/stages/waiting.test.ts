@@ -51,6 +51,22 @@ describe('a branch whose messages cannot afford a crash', () => {
       expect(await working).toMatchObject({ acked: 300, released: 196 })
     }))
 
+  it('lets as many wait as the widest branch has lanes, if no message of the queue can', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 54, { maxDeliveries: 1 })
+      const [slow, fast] = [worker<number>(600), worker<number>(5)]
+      const branches = { slow: concatMap(slow), fast: mergeMap(fast, 16) }
+      const working = drain(
+        pipe(
+          queue.source(),
+          route(({ payload }) => (payload < 4 ? 'slow' : 'fast'), branches),
+        ),
+      )
+      await wait(100)
+      expect(fast.done.length).toBe(50)
+      expect(await working).toMatchObject({ acked: 54, released: 0 })
+    }))
+
   it('keeps their order, and the other branch keeps its rate', () =>
     marbles(async (helpers) => {
       const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }

@@ -65,9 +65,15 @@ export function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boole
   return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
 }
 
-function obstacleOf({ options, queue: { settings } }: HeldClaim): PrefetchObstacle | undefined {
-  if (options.autoAck) return 'autoAck'
+/** Not even a new message of this queue can afford a crash. */
+export function hasFewAttempts({ queue: { settings } }: HeldClaim): boolean {
+  return settings !== undefined && settings.maxDeliveries <= LOST_LEASES
+}
+
+function obstacleOf(held: HeldClaim): PrefetchObstacle | undefined {
+  const { settings } = held.queue
+  if (held.options.autoAck) return 'autoAck'
   if (settings?.rate) return 'rate'
   if (settings?.limits.maxClaimed) return 'maxClaimed'
-  return settings && settings.maxDeliveries <= LOST_LEASES ? 'maxDeliveries' : undefined
+  return hasFewAttempts(held) ? 'maxDeliveries' : undefined
 }

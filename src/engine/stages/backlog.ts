@@ -4,11 +4,15 @@
  * Usually the room of all branches is the only bound. But a crash costs each waiting message an attempt. So when a message must wait
  * that cannot afford a crash, the bound drops to the lanes of its branch, and the messages beyond it go back. The bound then grows by
  * one for each message that had no such trouble.
+ *
+ * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
+ * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import type { StepLanes } from '../consumer/demand.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
-import { canAffordCrash } from '../lanes/prefetch.js'
+import { canAffordCrash, hasFewAttempts } from '../lanes/prefetch.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Handover } from './handover.js'
 
@@ -21,6 +25,12 @@ export class Backlog implements ClaimThrottle {
   readonly #waiting = new Set<Claimant>()
   /** The consumers that ask this throttle. One before a `share` does not, and would claim a released message again at once. */
   readonly #consumers = new WeakSet<Reporter>()
+  readonly #steps: StepLanes[] = []
+
+  /** `step` is the first stage or handler of the branch. */
+  addBranch(step: StepLanes | undefined): void {
+    if (step) this.#steps.push(step)
+  }
 
   admit(claimant: Claimant, wanted: number): number {
     const admitted = Math.min(wanted, this.#room)
@@ -38,7 +48,7 @@ export class Backlog implements ClaimThrottle {
     if (held.isSeen || !this.#consumers.has(held.reporter)) return void branch.put(delivery)
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
-    if (isAtRisk) this.#max = branch.lanes
+    if (isAtRisk) this.#max = Math.max(branch.lanes, hasFewAttempts(held) ? this.#mostLanes : 0)
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
     const waiting = branch.put(delivery)
     if (waiting === undefined) return this.#onLeft(isAtRisk)
@@ -47,6 +57,13 @@ export class Backlog implements ClaimThrottle {
       this.#size -= 1
       this.#onLeft(isAtRisk)
     })
+  }
+
+  get #mostLanes(): number {
+    return Math.max(
+      0,
+      ...this.#steps.map(({ concurrency: lanes }) => (typeof lanes === 'number' ? lanes : lanes.value)),
+    )
   }
 
   get #room(): number {

@@ -126,7 +126,7 @@ export class Rejoin implements Feeder {
   #passEndOn(): void {
     if (this.#open.size > 0) return
     if (this.#state === 'ending') this.handover.complete()
-    else if (this.#upstream.isExhausted) this.handover.onExhausted()
+    else if (this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
   }
 }
 

@@ -12,7 +12,7 @@ import { assertDelivery, type DeliveryHandle } from '../../engine/claims/deliver
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
-import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
+import { areEnding, areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { Capacity, letsBatchesFill } from '../../engine/lanes/capacity.js'
 import { RECHECK_MS, Recheck } from '../../engine/lanes/recheck.js'
@@ -23,6 +23,7 @@ export interface BatchLimits<T> extends Measures<T> {
   readonly size: number
   readonly withinMs: number
   readonly bytes: number
+  readonly waitsWhenHeldBack: boolean
 }
 
 /** The deliveries of one key. */
@@ -105,13 +106,17 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
   /** Lets the batches go if no more messages can come before. Waits a moment for those that are on their way here. */
   onExhausted(): void {
-    if (this.#lastCall || !areExhausted(this.#claimants)) return
+    if (this.#lastCall || !this.#mustGo) return
     this.#lastCall = this.#clock.after(0, () => {
       this.#lastCall = undefined
-      if (!areExhausted(this.#claimants)) return
+      if (!this.#mustGo) return
       for (const batch of this.#batches) makeDue(batch)
       this.#serve()
     })
+  }
+
+  get #mustGo(): boolean {
+    return this.#limits.waitsWhenHeldBack ? areEnding(this.#claimants) : areExhausted(this.#claimants)
   }
 
   /** For how many batches it gathers messages. */

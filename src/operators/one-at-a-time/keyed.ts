@@ -79,7 +79,7 @@ export class Keyed<T> implements Feeder {
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
     const isFull = room > 0 && wanted <= 0 && this.#requests === 0
     this.#meter?.enter(room > 0 && this.#waiting.size > 0 ? 'limited' : undefined)
-    if (this.#isQuiet() || isFull || this.#upstream.isExhausted) this.handover.onExhausted()
+    if (this.#isQuiet() || isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
     if (this.#state !== 'source-ended' || this.#requests + this.#waiting.size > 0) return
     this.#state = 'ended'
     this.handover.complete()

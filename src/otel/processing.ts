@@ -21,6 +21,7 @@ import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { failedPartOf } from '../engine/claims/place.js'
 import {
   attributesOf,
   describeSpan,
@@ -177,14 +178,22 @@ class Processing {
 
   end(outcome?: string): void {
     if (this.#state === 'ended') return
+    const hasFailed = this.#state === 'failed'
     this.#state = 'ended'
     if (this.#lanes) this.#lanes.busy -= 1
     const durationMs = performance.now() - this.startedAt
-    const ownMs = this.isHandler ? durationMs : timeWithoutStages(this.claims[0] as HeldClaim, durationMs)
+    const held = this.claims[0] as HeldClaim
+    let ownMs = this.isHandler ? durationMs : timeWithoutStages(held, durationMs)
+    // Alerts count the errors of this metric. So a failure before the handler counts too, with no time.
+    if (hasFailed && !hasReachedHandler(failedPartOf(held))) ownMs ??= 0
     if (ownMs !== undefined) instruments().processDuration.record(ownMs / 1_000, this.#labels)
     if (outcome) this.#span.setAttribute(OUTCOME, outcome)
     this.#span.end(this.#startTime && this.#startTime + durationMs)
   }
+}
+
+function hasReachedHandler({ step }: HeldClaim): boolean {
+  return step !== undefined && step.stage === undefined
 }
 
 /** The time of a message in a loop or with a subscriber. `undefined` if it has ended in a stage, or a handler has its own time. */

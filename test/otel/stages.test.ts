@@ -70,7 +70,25 @@ it('gives the span of a handler its name and its part, and that of mapBatch the 
 
 it.each([
   ['a split', (source) => drain(pipe(source, rows(), lookUp(), save())), [['save', undefined, 0.01]]],
-  ['a stage that fails', (source) => drain(pipe(source, lookUp(1), save()), quiet), []],
+  ['a stage that fails', (source) => drain(pipe(source, lookUp(1), save()), quiet), [[undefined, 'RangeError', 0]]],
+  [
+    'a stage that fails at a part',
+    (source) => drain(pipe(source, rows(), lookUp(0), save()), quiet),
+    [[undefined, 'RangeError', 0]],
+  ],
+  [
+    'a split whose handler fails',
+    (source) =>
+      drain(
+        pipe(
+          source,
+          rows(),
+          mergeMap(() => pass(10).then(() => Promise.reject(new TypeError())), 1),
+        ),
+        quiet,
+      ),
+    [[undefined, 'TypeError', 0.01]],
+  ],
   [
     'a stage before a loop',
     async (source) => {

@@ -25,6 +25,6 @@ export function indexesOf(held: HeldClaim, until?: HeldClaim): number[] {
   return held.isItem ? [...indexes, held.index] : indexes
 }
 
-function failedPartOf(held: HeldClaim): HeldClaim {
+export function failedPartOf(held: HeldClaim): HeldClaim {
   return held.failedPart ? failedPartOf(held.failedPart) : held
 }

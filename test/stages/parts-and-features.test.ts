@@ -122,6 +122,25 @@ describe('a circuit', () => {
       expect(types).toEqual(['circuit-opened', 'circuit-opened', 'circuit-closed'])
     }),
   )
+
+  const dropAll = () => filter(() => false, { otherwise: 'ack' })
+  it.each([
+    ['a stage before a filter', (check) => [mapPayload(check, { concurrency: 1 }), dropAll()]],
+    ['a split that finds nothing', (check) => [flatMapPayload(check)]],
+    ['a stage of parts', (check) => [rows(1), mapPayload(check, { concurrency: 1 }), dropAll()]],
+    ['an async filter', (check) => [download(), filter(() => check().then(() => false), { otherwise: 'ack' })]],
+  ])('that %s has opened closes when a trial has passed that step', (_, operatorsOf) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 4, { maxDeliveries: 1 })
+      const source = queue.source()
+      const types = eventsOf(source)
+      const breaker = circuitBreaker({ failures: 1, windowMs: 1_000, halfOpenAfterMs: 500 })
+      const errors = [new Error('down')]
+      const check = async () => (errors.length > 0 ? Promise.reject(errors.pop()) : [])
+      await drain(source.pipe(breaker, ...operatorsOf(check), concatMap(worker(1))), quiet)
+      expect(types).toEqual(['circuit-opened', 'circuit-closed'])
+    }),
+  )
 })
 
 describe('the bytes of a batch of parts', () => {

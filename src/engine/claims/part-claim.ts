@@ -19,6 +19,7 @@ export interface Siblings {
   /** The parts that have not ended, or whose handlers have not. */
   readonly live: Set<HeldClaim>
   readonly hasVerdict: boolean
+  readonly hasDonePart: boolean
   readonly areCopies: boolean
   /** Without `verdict` the part is done. Returns a promise only for the last part. It fulfils when the parent has ended. */
   onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined
@@ -26,6 +27,8 @@ export interface Siblings {
 }
 
 export class PartClaim extends HeldClaim {
+  /** An async `filter`, or an async `mapPayload` without lanes, works on the part. */
+  isInCall = false
   readonly #siblings: Siblings
   #done: Deferred<void> | undefined
 
@@ -42,6 +45,17 @@ export class PartClaim extends HeldClaim {
   /** It is an item of a split, and no copy for a branch. */
   get isItem(): boolean {
     return this.index >= 0 && !this.#siblings.areCopies
+  }
+
+  /** Neither this part nor a sibling is done, is at work, or has passed a call since the split. */
+  get areAllUntouched(): boolean {
+    const { hasDonePart, live } = this.#siblings
+    return !hasDonePart && [...live].every((part) => part instanceof PartClaim && part.#isUntouched)
+  }
+
+  /** The splitting itself has the index -1, and counts as the first call of each part. */
+  get #isUntouched(): boolean {
+    return this.index < 0 || (this.isStaged && !this.isInCall && this.callsPassed === 1)
   }
 
   override get wouldRepeatParts(): boolean {

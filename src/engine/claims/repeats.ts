@@ -16,17 +16,19 @@ type Returning = HeldClaim & { readonly lease: Lease }
 export function warnIfRepeating(held: Returning, command: Command): void {
   const isUncounted = command.kind === 'release' || (command.kind === 'requeue' && !command.countAttempt)
   if (!isUncounted || held.isStopping || held.abortReason) return
-  const isCooldown = command.kind === 'release' ? command.restMs !== undefined : command.isWait === true
-  const lostWork = describeLostWork(held, isCooldown)
+  const lostWork = describeLostWork(held, command)
   if (!lostWork) return
   const message = `message ${describeName(held.claim.id)} goes back uncounted, and may repeat for ever. ${lostWork}`
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }
 
-function describeLostWork(held: Returning, isCooldown: boolean): string | undefined {
+function describeLostWork(held: Returning, command: Command): string | undefined {
   const { claim, lease } = held
   if (lease.partsDone > 0)
     return `Its ${lease.partsDone} finished parts will run again. To keep them, store the parts as messages with toQueue.`
+  // User code that requeues a whole message wants it to begin anew, as in polling.
+  if (command.kind === 'requeue' && !command.isWait) return undefined
+  const isCooldown = command.kind !== 'release' || command.restMs !== undefined
   if (isCooldown && held.stagesPassed > 0)
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
   const returns = claim.deliveryCount - claim.attempt

@@ -43,6 +43,7 @@ export class Parts implements Siblings, Split {
   readonly splitting: HeldClaim
   readonly areCopies: boolean
   wasHandled = false
+  hasDonePart = false
   failedPart: HeldClaim | undefined
   /** Called when the first part has ended without being done. */
   onVerdict: (() => void) | undefined
@@ -97,6 +98,7 @@ export class Parts implements Siblings, Split {
   onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined {
     const isSplitting = part === this.splitting
     this.wasHandled ||= !isSplitting && part.wasHandled
+    this.hasDonePart ||= !isSplitting && !verdict
     if (verdict) this.#onVerdict(part, verdict)
     else this.#onDone(isSplitting || part.isSplit)
     this.#unsettled -= 1

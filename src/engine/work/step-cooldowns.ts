@@ -3,6 +3,8 @@
  *
  * A whole message goes back to its queue, which then cools down. A part cannot: the finished parts of its message would be repeated, and
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
+ *
+ * That wait only protects work. If no part of a message has any to lose, the message goes back after all, and leaves the lanes to other keys.
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { Clock, Timer } from '../../contract/clock.js'
@@ -10,17 +12,25 @@ import type { RetryAfter } from '../../contract/errors.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import { fail } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import { PartClaim } from '../claims/part-claim.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
+
+interface Cooldown {
+  readonly end: number
+  /** The user has asked that all messages stay. */
+  readonly inPlace: boolean
+}
 
 /** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
 const MIN_COOLDOWN_MS = 10
 const NEVER = Number.POSITIVE_INFINITY
 
 export class StepCooldowns {
-  /** When each cooldown ends, by queue and key. */
-  readonly #ends = new Map<string, number>()
+  /** By queue and key. */
+  readonly #cooldowns = new Map<string, Cooldown>()
   readonly #waitedMs = new WeakMap<HeldClaim, number>()
   /** In the order in which the waits began. One timer serves them all. */
   readonly #waiting = new Map<Deferred<void>, Deliveries>()
@@ -31,8 +41,8 @@ export class StepCooldowns {
   tryBegin(deliveries: Deliveries, error: unknown): boolean {
     const cooldownMs = cooldownMsOf(error)
     if (cooldownMs === undefined) return false
-    const { inPlace = false } = error as RetryAfter
-    const waiter = deliveries.find(({ held }) => inPlace || held.wouldRepeatParts)?.held
+    const { inPlace } = error as RetryAfter
+    const waiter = deliveries.find(({ held }) => inPlace ?? held.wouldRepeatParts)?.held
     if (!waiter) return false
     const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs)
     const waitedMs = (this.#waitedMs.get(waiter) ?? 0) + ms
@@ -40,7 +50,8 @@ export class StepCooldowns {
     this.#waitedMs.set(waiter, waitedMs)
     for (const { held } of deliveries) {
       const name = nameOf(held.queue.name, cooldownKeyOf(held))
-      this.#ends.set(name, Math.max(this.#ends.get(name) ?? 0, held.queue.clock.now() + ms))
+      const end = Math.max(this.#cooldowns.get(name)?.end ?? 0, held.queue.clock.now() + ms)
+      this.#cooldowns.set(name, { end, inPlace: inPlace ?? false })
     }
     return true
   }
@@ -50,7 +61,7 @@ export class StepCooldowns {
    * releases them, and ends the wait. The waits end in the order in which they began.
    */
   waitFor(deliveries: Deliveries): Promise<void> | undefined {
-    const clock = this.#ends.size > 0 ? deliveries[0]?.held.queue.clock : undefined
+    const clock = this.#cooldowns.size > 0 ? deliveries[0]?.held.queue.clock : undefined
     if (!clock) return undefined
     const now = clock.now()
     const end = Math.max(now, this.#endFor(deliveries))
@@ -68,8 +79,22 @@ export class StepCooldowns {
     this.#waiting.set(woken, deliveries)
     this.#wakeAt(end, clock)
     void Promise.all(deliveries.map(({ held }) => held.whenOver())).then(() => this.#wake(woken))
+    this.#sendBackIfNothingIsLost(deliveries, clock)
     await woken.promise
     for (const { held } of unseen) held.endWait()
+  }
+
+  /** Each part that begins to wait asks again. So a message goes back when its last part at work has met the limit too. */
+  #sendBackIfNothingIsLost(deliveries: Deliveries, clock: Clock): void {
+    for (const delivery of new Map(deliveries.map((each) => [each.root, each])).values()) {
+      const { held } = delivery
+      const cooldown = this.#cooldowns.get(nameOf(held.queue.name, cooldownKeyOf(held)))
+      const cooldownMs = cooldown && !cooldown.inPlace ? Math.ceil(cooldown.end - clock.now()) : 0
+      if (cooldownMs <= 0 || !shouldGoBack(delivery)) continue
+      fail(delivery, undefined, { kind: 'release', cooldownMs }).catch((error) => held.reporter.onError(error))
+      // The other members of a batch need not wait for this key.
+      void held.whenOver().then(() => this.#wakeDue(clock))
+    }
   }
 
   #wakeAt(at: number, clock: Clock): void {
@@ -102,13 +127,20 @@ export class StepCooldowns {
     let end = -NEVER
     for (const { held } of deliveries.filter(({ held }) => held.isHeld))
       for (const key of [undefined, held.claim.key])
-        end = Math.max(end, this.#ends.get(nameOf(held.queue.name, key)) ?? end)
+        end = Math.max(end, this.#cooldowns.get(nameOf(held.queue.name, key))?.end ?? end)
     return end
   }
 
   #forgetEnded(now: number): void {
-    for (const [name, end] of this.#ends) if (end <= now) this.#ends.delete(name)
+    for (const [name, { end }] of this.#cooldowns) if (end <= now) this.#cooldowns.delete(name)
   }
+}
+
+/** Only other keys are worth a repeat of the calls before the split. A store that cannot cool down would hand out the next message. */
+function shouldGoBack({ held, root }: DeliveryHandle<unknown>): boolean {
+  if (!(held instanceof PartClaim) || held.parent !== root || !root.isHeld || root.wouldRepeatParts) return false
+  if (!root.queue.backend.features.claimLimits) return false
+  return (cooldownKeyOf(root) !== undefined || root.callsPassed === 0) && held.areAllUntouched
 }
 
 function nameOf(queue: string, key: string | undefined): string {

@@ -56,6 +56,19 @@ function drawScenario(random: Random): PipelineScenario {
   }
 }
 
+/** Lets one worker read one queue through `oneAtATime`, so that the order of each key shows. Pauses send its messages back. */
+function inKeyOrder(scenario: PipelineScenario, random: Random): PipelineScenario {
+  const { pipeline, incidents } = scenario
+  const keyed: Step = { kind: 'keyed', name: 'keyed', keyCount: 1 + random.span(4), lookAhead: random.pick([0, 2, 100]) }
+  return {
+    ...scenario,
+    pipeline: { ...pipeline, inputs: [{ queue: 'a', steps: [] }], steps: [keyed, ...pipeline.steps] },
+    ...(scenario.keys && { keys: undefined, settings: undefined }),
+    hasSecondWorker: undefined,
+    incidents: incidents.map((incident) => ({ ...incident, kind: random.pick(['pause', 'pause', 'queue pause']) })),
+  }
+}
+
 /** A `merge` of queues, before lanes that take longer than a claim. */
 function drawMerge(random: Random, lanes: number, shares: readonly Input['options'][]): Pipeline {
   const work = { ms: 20 + random.below(40) }
@@ -114,7 +127,9 @@ function drawRush(random: Random): PipelineScenario {
 
 function drawAny(random: Random): PipelineScenario {
   if (random.chance(0.02)) return random.pick([drawBacklog, drawRush])(random)
-  return random.chance(0.15) ? drawChain(random) : drawScenario(random)
+  if (random.chance(0.15)) return drawChain(random)
+  const scenario = drawScenario(random)
+  return random.chance(0.05) ? inKeyOrder(scenario, random) : scenario
 }
 
 const SHAPE: Shape<PipelineScenario> = {

@@ -47,7 +47,7 @@ export const PIPELINE_FAULTS = {
     from: 33,
   },
   'idle-stage-before-a-batch': {
-    family,
+    family: 'chains',
     file: 'src/operators/batch/batches.ts',
     changes: { 'if (!this.#fillsAhead) return demand': 'return demand' },
     rule: 'a chain runs at the rate of its slowest step',

@@ -41,7 +41,7 @@ export class Reporter {
     return this.#hasDoneParts || acked + requeued + deadLettered > 0
   }
 
-  /** When the last message was settled or has left a stage, or its handler has reported progress. */
+  /** When the last message was settled or has left a stage, or its handler has reported progress. A release does not count. */
   get progressedAt(): number {
     return this.#progressedAt
   }
@@ -93,7 +93,8 @@ export class Reporter {
 
   onSettled(id: string, as: SettledAs, isAfterStop: boolean): void {
     const counts = this.#counts
-    this.#progressedAt = this.warnings.clock.now()
+    // Messages that go back from their wait would else keep alive the hung message that they wait for.
+    if (as !== 'released') this.#progressedAt = this.warnings.clock.now()
     if (as === 'acked') counts.acked += 1
     else if (as === 'requeued') counts.requeued += 1
     else if (as === 'dead-lettered') counts.deadLettered += 1

@@ -21,6 +21,7 @@ import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { type Feeder, Handover } from '../../engine/stages/handover.js'
 import { Upstream } from '../../engine/stages/upstream.js'
 import { WaitingClaims } from '../waiting-claims.js'
+import { OpenClaims } from './open-claims.js'
 
 /** If no delivery has gone on for so long while others wait, a batch goes as it is. They probably wait for its members. */
 const QUIET_MS = 20
@@ -51,6 +52,7 @@ export class Keyed<T> implements Feeder {
   readonly #atRisk = new Set<HeldClaim>()
   /** The claims that follow a released one, until the store has them. No later message may overtake them. */
   readonly #goingBack = new Set<HeldClaim>()
+  readonly #openClaims = new OpenClaims()
   readonly #clock: Clock
   readonly #alarm: Alarm
   #passedAt = Number.NEGATIVE_INFINITY
@@ -69,7 +71,7 @@ export class Keyed<T> implements Feeder {
     })
     this.handover = new Handover(flow.clock, this.#upstream.throttlesBehind, this)
     this.#meter = scope.addMeter(plan.subject)
-    this.source = flow.read(this.#upstream.scope.with({ meter: this.#meter }))
+    this.source = flow.read(this.#upstream.scope.with({ meter: this.#meter }).throttledBy(this.#openClaims))
   }
 
   onChange(): void {
@@ -160,11 +162,20 @@ export class Keyed<T> implements Feeder {
     const place = { held, onFirst }
     lines.set(key, line)
     line.push(place)
-    void held.whenDone().then(() => this.#leaveLine(key, line, place))
+    void held.whenDone().then(() => this.#onDone(held, () => this.#leaveLine(key, line, place)))
     if (line.length === 1) return this.#passOn(delivery)
     this.#waiting.add(held)
     if (!held.parent && !canAffordCrash(held)) this.#atRisk.add(held)
     if (this.#goingBack.size > 0 && line.some((other) => this.#goingBack.has(other.held))) this.#sendBack([place])
+  }
+
+  /** A released message keeps its place while a claim is on its way. That claim may bring a later message, which must go back too. */
+  #onDone(held: HeldClaim, leaveLine: () => void): void {
+    const mayBeOvertaken = held.endedAs === 'released' && !held.parent && !held.queue.backend.features.longPolls
+    const answering = mayBeOvertaken ? this.#openClaims.whenAnswered() : undefined
+    if (answering === undefined) return leaveLine()
+    this.#goingBack.add(held)
+    void answering.then(() => this.#clock.yieldToEventLoop()).then(leaveLine)
   }
 
   #leaveLine(key: unknown, line: Place[], place: Place): void {

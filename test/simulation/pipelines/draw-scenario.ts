@@ -59,7 +59,12 @@ function drawScenario(random: Random): PipelineScenario {
 /** Lets one worker read one queue through `oneAtATime`, so that the order of each key shows. Pauses send its messages back. */
 function inKeyOrder(scenario: PipelineScenario, random: Random): PipelineScenario {
   const { pipeline, incidents } = scenario
-  const keyed: Step = { kind: 'keyed', name: 'keyed', keyCount: 1 + random.span(4), lookAhead: random.pick([0, 2, 100]) }
+  const keyed: Step = {
+    kind: 'keyed',
+    name: 'keyed',
+    keyCount: 1 + random.span(4),
+    lookAhead: random.pick([0, 2, 100]),
+  }
   return {
     ...scenario,
     pipeline: { ...pipeline, inputs: [{ queue: 'a', steps: [] }], steps: [keyed, ...pipeline.steps] },

@@ -69,7 +69,10 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
     const first = steps.find((step) => !keepsOrder(step))
     // The keys of the queue and a second process would change the order.
     if (first?.kind !== 'keyed' || inputs.length > 1 || scenario.keys || workers.length > 1 || !isCalm) return
-    const failed = claims.flatMap(({ granted, isAtFault, isSentBack }) => (isAtFault || isSentBack ? granted.id : []))
+    const failed = claims.flatMap(({ granted, isAtFault, isSentBack, overQuota }) =>
+      // A broker has no old position to which a `RetryAfter` could send a message.
+      isAtFault || isSentBack || (scenario.isBroker && overQuota.size > 0) ? granted.id : [],
+    )
     const lasts = new Map<number, string>()
     for (const { id } of journal.all('settled').filter(({ as, id }) => as === 'ack' && !failed.includes(id))) {
       const last = lasts.get(keyOf(id, first.keyCount))

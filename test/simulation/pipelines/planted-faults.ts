@@ -23,7 +23,7 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/stages/router.ts',
     changes: { 'room += inlet?.room ?? 0': 'room += Math.max(0, inlet?.room ?? 0)' },
     rule: 'a flow claims no more than its capacity',
-    from: 170,
+    from: 4,
   },
   'stage-out-of-order': {
     family,
@@ -51,14 +51,14 @@ export const PIPELINE_FAULTS = {
     file: 'src/operators/batch/batches.ts',
     changes: { 'if (!this.#fillsAhead) return demand': 'return demand' },
     rule: 'a chain runs at the rate of its slowest step',
-    from: 65,
+    from: 71,
   },
   'silent-repeats': {
     family,
     file: 'src/engine/claims/repeats.ts',
     changes: { 'if (!lostWork) return': 'return' },
     rule: 'each message ends, or a warning says why not',
-    from: 351,
+    from: 1_253,
   },
   'part-does-not-wait': {
     family,
@@ -92,10 +92,10 @@ export const PIPELINE_FAULTS = {
     changes: { 'if (line.length === 1)': 'if (line.length <= 2)' },
     rule: 'oneAtATime lets the deliveries of a key pass one by one, in their order',
   },
-  'release-loses-its-turn': {
+  'newest-of-a-key-first': {
     family,
     file: 'src/operators/one-at-a-time/keyed.ts',
-    changes: { "if (held.endedAs === 'released' && !held.parent)": 'if (false)' },
+    changes: { 'line.push(place)': 'line.splice(1, 0, place)' },
     rule: 'behind oneAtATime, the messages of a key end in the order of their queue, unless one fails',
   },
   'merge-without-ageing': {

@@ -303,6 +303,18 @@ describe('without keys, a message whose first part meets a limit', () => {
     }),
   )
 
+  it('begins no other branch while it goes back', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 1)
+      const errors = [new RetryAfter(500)]
+      const check = mapPayload(async () => errors.length === 0 || Promise.reject(errors.pop()))
+      const begun: string[] = []
+      const branches = [(all) => pipe(all, check, mergeMap(worker(1), 2)), mergeMap(({ id }) => begun.push(id), 2)]
+      void wait(100).then(() => queue.enqueue(1, { id: '1' }))
+      const { acked } = await run(pipe(queue.source(), broadcast(branches)), { signal: stopAt(1_000) })
+      expect([acked, begun, seen.warnings]).toEqual([2, ['0', '1'], []])
+    }))
+
   it('stays while an async filter works on its other parts', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)

@@ -12,7 +12,6 @@ import type { RetryAfter } from '../../contract/errors.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-import { fail } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { PartClaim } from '../claims/part-claim.js'
 
@@ -89,9 +88,10 @@ export class StepCooldowns {
     for (const delivery of new Map(deliveries.map((each) => [each.root, each])).values()) {
       const { held } = delivery
       const cooldown = this.#cooldowns.get(nameOf(held.queue.name, cooldownKeyOf(held)))
-      const cooldownMs = cooldown && !cooldown.inPlace ? Math.ceil(cooldown.end - clock.now()) : 0
-      if (cooldownMs <= 0 || !shouldGoBack(delivery)) continue
-      fail(delivery, undefined, { kind: 'release', cooldownMs }).catch((error) => held.reporter.onError(error))
+      const restMs = cooldown && !cooldown.inPlace ? Math.ceil(cooldown.end - clock.now()) : 0
+      if (restMs <= 0 || !shouldGoBack(delivery)) continue
+      // Settles in this tick. Otherwise a sibling could begin its work meanwhile.
+      held.settle({ kind: 'release', delivered: true, restMs }).catch((error) => held.reporter.onError(error))
       // The other members of a batch need not wait for this key.
       void held.whenOver().then(() => this.#wakeDue(clock))
     }

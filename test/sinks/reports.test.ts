@@ -221,6 +221,7 @@ describe('the bottleneck is', () => {
   it('the process, if its handlers block the event loop', async () => {
     await using queue = new Queue<number>('q', { backend: memoryBackend() })
     await queue.enqueueAll(upTo(1_000).map((payload) => ({ payload })))
+    // biome-ignore lint/plugin: the pause is the handler's work, and bounds nothing
     const block = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10)
     const found = new AbortController()
     const onReport = ({ bottleneck }) => bottleneck.kind === 'process' && found.abort()

@@ -1,5 +1,6 @@
 /**
- * The lanes or the loop that request the messages of a part of a flow. An operator that has lanes replaces the whole value for the operators before it.
+ * The lanes or the loop that request the messages of a part of a flow. An operator that has lanes replaces the whole
+ * value for the operators before it.
  */
 import type { BehaviorSubject, Observable } from 'rxjs'
 import type { Meter } from '../reporting/meter.js'

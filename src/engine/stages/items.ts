@@ -24,7 +24,8 @@ export function readerOf(returned: unknown, operator: string | undefined): ItemR
       if (result.done) reader.releaseLock()
       return result as IteratorResult<unknown>
     }
-    return { isAsync: true, next, close: () => reader.cancel().finally(() => reader.releaseLock()) }
+    const close = (): unknown => items.locked && reader.cancel().finally(() => reader.releaseLock())
+    return { isAsync: true, next, close }
   }
   if (Symbol.asyncIterator in items) {
     const iterator = items[Symbol.asyncIterator]()

@@ -77,6 +77,11 @@ export const DIFFERENCES: readonly Difference[] = [
     line: 'cut the operators behind the handler',
   },
   {
+    tests: { a25fca29: ['does not take a delivery in a long delay for dropped'] },
+    reason: 'The delay outlasts the sweep, so the sweep has never seen the handler, and proves nothing.',
+    line: 'fails if no message reaches the handler',
+  },
+  {
     tests: { a25fca29: ['reads a large message only as fast as it is saved'] },
     reason: 'The test counts the parts that are read ahead, and the next batch of each lane now fills meanwhile.',
     line: 'holds one more batch for each lane',

@@ -102,6 +102,14 @@ describe('the bottleneck is', () => {
       'step',
       'save',
     ],
+    [
+      'a slow handler behind an ordered stage',
+      300,
+      {},
+      () => [enrich(5, 8), oneAtATime(), save(50, 4)],
+      'step',
+      'save',
+    ],
     ['a slow branch', 300, {}, () => [branches()], 'step', 'save'],
     ['a stage inside mapParts', 100, {}, () => [mapParts(() => upTo(5), enrich(20, 2)), save(1, 1)], 'step', 'enrich'],
     [
@@ -216,6 +224,17 @@ describe('the bottleneck is', () => {
         onReport: ({ bottleneck }) => kinds.push(bottleneck.kind),
       })
       expect(kinds).toEqual(['round-trip'])
+    }))
+
+  it('an ordered stage, if its results wait for a slow call before them', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 300)
+      const uneven = mapPayload((n: number) => wait(n % 13 ? 10 : 400).then(() => n), {
+        concurrency: 8,
+        name: 'enrich',
+      })
+      const { bottleneck } = await reportOf(pipe(queue.source(), uneven, oneAtATime(), save(1, 4)))
+      expect(bottleneck).toMatchObject({ step: { name: 'enrich' }, sentence: expect.stringMatching(/in order/) })
     }))
 
   it('the process, if its handlers block the event loop', async () => {

@@ -28,6 +28,10 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   const others = readings.filter(({ step }) => step.kind !== 'source')
   const busiest = findSaturated(others)
   if (busiest) return slowStep(busiest)
+  const ordered = others.find(
+    (reading) => reading.ordering >= NOTABLE && loadOf(reading) + reading.ordering >= NEARLY_SATURATED,
+  )
+  if (ordered) return slowOrder(ordered)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
   const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
   const isStarved = sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)
@@ -84,6 +88,11 @@ function slowStep({ step, meter }: Reading, storeShare = 0): Bottleneck {
   const prefetch =
     storeShare >= NOTABLE ? ` A prefetch would save the ${percent(storeShare)} that it waits for the store.` : ''
   return { kind: 'step', step, sentence, remedy: `Give it more lanes, or make its calls quicker.${prefetch}` }
+}
+
+function slowOrder({ step, ordering }: Reading): Bottleneck {
+  const sentence = `${describeName(step.name)} keeps its results in order, so they wait for a slower call ${percent(ordering)} of the time.`
+  return { kind: 'step', step, sentence, remedy: 'Give it more lanes. If you need no order, set ordered: false.' }
 }
 
 function slowStore(step: StepReport, share: number): Bottleneck {

@@ -7,7 +7,8 @@ import type { StepReport } from '../../contract/report.js'
 /** The state of a lane. `'settling'`: the store has not confirmed the settlement yet. A lane in none of these states waits for input. */
 export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
 
-type Counts = Record<LaneState | 'lanes', number>
+/** `'ordering'`: a lane is held up, because an earlier call has no result yet. */
+type Counts = Record<LaneState | 'lanes' | 'ordering', number>
 
 export interface Subject extends Pick<StepReport, 'name' | 'kind'> {
   /** For a limit: what the user can do about it. */
@@ -22,6 +23,8 @@ export interface Reading {
   readonly step: StepReport
   /** The part of `step.waiting` in which the lanes wait for an ack. */
   readonly settling: number
+  /** The part of `step.heldUp` in which results wait for those of earlier calls. */
+  readonly ordering: number
   /** How full its batches were, from 0 to 1. A lane that works on half a batch could do twice as much. */
   readonly fill: number
   /** For a source: the share of the time since its stop. */
@@ -40,6 +43,8 @@ export class Meter {
   #spent: Counts = noCounts()
   #spentUntil: number
   readonly #onlyLane = new LaneTimer(this)
+  /** The calls of an ordered stage, from the oldest one that has no result yet. */
+  readonly #inOrder: { hasResult: boolean }[] = []
   #finished = 0
   #batches = { count: 0, fill: 0 }
 
@@ -87,6 +92,19 @@ export class Meter {
     if (to) this.#lanes[to] += 1
   }
 
+  /** A call of an ordered stage begins. Returns the function to call at its first result, and at its end. */
+  beginInOrder(): () => void {
+    const call = { hasResult: false }
+    this.#inOrder.push(call)
+    return () => {
+      if (call.hasResult) return
+      this.#addUp()
+      call.hasResult = true
+      while (this.#inOrder[0]?.hasResult) this.#inOrder.shift()
+      this.#lanes.ordering = this.#inOrder.filter(({ hasResult }) => hasResult).length
+    }
+  }
+
   onFinished(count: number): void {
     this.#finished += count
   }
@@ -103,17 +121,25 @@ export class Meter {
     const spent = this.#spent
     // After the concurrency has dropped, more handlers may run than there are lanes.
     const all = Math.max(spent.lanes, spent.working + spent.heldUp + spent.limited)
-    const shareOf = (state: LaneState): number => (all > 0 ? spent[state] / all : 0)
+    const shareOf = (state: keyof Counts): number => (all > 0 ? spent[state] / all : 0)
     const [working, heldUp, limited] = [shareOf('working'), shareOf('heldUp'), all > 0 ? shareOf('limited') : 1]
     const waiting = Math.max(0, 1 - working - heldUp - limited)
     const perSecond = (1_000 * this.#finished) / ms
     const fill = this.#batches.count > 0 ? this.#batches.fill / this.#batches.count : 1
     const settling = Math.min(waiting, shareOf('settling'))
+    const ordering = Math.min(heldUp, shareOf('ordering'))
     this.#spent = noCounts()
     this.#finished = 0
     this.#batches = { count: 0, fill: 0 }
     const step = { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }
-    return { meter: this, step, settling, fill, stopped: Math.max(0, this.#spentUntil - this.#stoppedAt) / ms }
+    return {
+      meter: this,
+      step,
+      settling,
+      ordering,
+      fill,
+      stopped: Math.max(0, this.#spentUntil - this.#stoppedAt) / ms,
+    }
   }
 
   #addUp(): void {
@@ -126,6 +152,7 @@ export class Meter {
     spent.settling += lanes.settling * ms
     spent.heldUp += lanes.heldUp * ms
     spent.limited += lanes.limited * ms
+    spent.ordering += lanes.ordering * ms
   }
 }
 
@@ -151,5 +178,5 @@ export class LaneTimer {
 }
 
 function noCounts(): Counts {
-  return { lanes: 0, working: 0, settling: 0, heldUp: 0, limited: 0 }
+  return { lanes: 0, working: 0, settling: 0, heldUp: 0, limited: 0, ordering: 0 }
 }

@@ -2,7 +2,7 @@
  * A queue that knows the type of its handler's result.
  */
 import type { Delivery } from '../contract/delivery.js'
-import type { Summary } from '../contract/events.js'
+import type { SinkSummary } from '../contract/events.js'
 import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
@@ -35,7 +35,7 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   override async work<Resumable extends boolean = false>(
     handler: TaskHandler<I, O, Resumable>,
     options: ConsumeOptions & { readonly resumable?: Resumable } = {},
-  ): Promise<Summary> {
+  ): Promise<SinkSummary> {
     const checked = checkOptions<ConsumeOptions>(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }

@@ -319,6 +319,34 @@ describe('a sink', () => {
     expect(run(rx.EMPTY, { whenStopped: 'kill' as never })).rejects.toThrow('run.whenStopped'))
 })
 
+describe.each<[string, (stopIn: AbortSignal) => SinkOptions]>([
+  ['a killSignal', (killSignal) => ({ killSignal })],
+  ['a signal with cut', (signal) => ({ signal, whenStopped: 'cut' })],
+  ['source.stop() with cut', () => ({ whenStopped: 'cut' })],
+])('%s', (_, optionsOf) => {
+  it.each<[string, (results: Results) => Results]>([
+    ['shareReplay and retry', rx.pipe(rx.shareReplay(1), rx.retry())],
+    ['share and retry', rx.pipe(rx.share(), rx.retry())],
+    [
+      'share and catchError',
+      rx.pipe(
+        rx.share(),
+        rx.catchError(() => rx.EMPTY),
+      ),
+    ],
+  ])('ends the work, and completes nothing behind %s', (_, shared) =>
+    marbles(async (helpers) => {
+      const { queue, seen, published, counted } = await importOf(helpers)
+      const [source, options] = [queue.source(), optionsOf(stopAt(25))]
+      if (!options.signal && !options.killSignal) void wait(25).then(() => source.stop())
+      const { stopped } = await drain(counted(shared(pipe(source, mergeMap(save, 2)))), options)
+      const acked = seen.acks.length
+      await wait(1_000)
+      expect([stopped, published, seen.acks.length, acked < 10]).toEqual([true, [], acked, true])
+    }),
+  )
+})
+
 describe('the summary', () => {
   it('says that a flow was stopped before it began', async () => {
     expect((await run(rx.NEVER, { signal: AbortSignal.abort() })).stopped).toBe(true)

@@ -64,29 +64,14 @@ describe('what follows a handler', () => {
       expect([helpers.scheduler.now(), seen.warnings]).toEqual([210, ['MILLRACE_RESULTS_CUT']])
     }))
 
-  it.each([
-    ['source', (queue, signal) => queue.source({ signal })],
-    ['merge', (queue, signal) => merge([queue.source()], { signal })],
-  ])('the signal of the sink lets the operators finish, although the %s has it too', (_, sourceOf) =>
-    marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 150)
-      const { saved, save } = saver(25)
-      const signal = stopAt(55)
-      const { acked, stopped } = await run(pipe(sourceOf(queue, signal), mergeMap(enrich, 2), inBatches(save)), {
-        signal,
-      })
-      expect([saved.length, stopped, seen.warnings]).toEqual([acked, true, []])
-    }),
-  )
-
-  describe('the signal of the source', () => {
+  describe.each(['source', 'source and the sink'])('the signal of the %s', (where) => {
     it.each(tails)('warns if and only if it loses results in %s', (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
         const signal = stopAt(55)
         const flow = tailOf(pipe(queue.source({ signal }), mergeMap(enrich, 2)), save)
-        const { acked } = await run(flow)
+        const { acked } = await run(flow, where === 'source' ? {} : { signal })
         const expected = name === 'a second handler' ? [false, []] : [true, ['MILLRACE_RESULTS_CUT']]
         expect([saved.length < acked, unusual(seen.warnings)]).toEqual(expected)
       }),

@@ -17,7 +17,7 @@
  */
 import type { Hint } from '../../contract/driver.js'
 import { CancelledError, type CancelPhase } from '../../contract/errors.js'
-import type { Failure, Released } from '../../contract/events.js'
+import type { Failure, Released, Summary } from '../../contract/events.js'
 import { Channel } from '../async/channel.js'
 import { deferred } from '../async/deferred.js'
 import type { Reader, Result } from '../async/reader.js'
@@ -29,7 +29,7 @@ import type { Context, StoreClaim } from '../claims/store-claim.js'
 import { Workload } from '../claims/workload.js'
 import type { EventSink } from '../reporting/events.js'
 import type { Meter } from '../reporting/meter.js'
-import { type Counts, Reporter } from '../reporting/reporter.js'
+import { Reporter } from '../reporting/reporter.js'
 import type { Member } from '../store/hints.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
@@ -117,7 +117,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.#wasStopped
   }
 
-  get summary(): Counts {
+  get summary(): Summary {
     return this.#context.reporter.summary
   }
 

@@ -6,9 +6,7 @@ import { type Failure, NOTHING_RELEASED, type OwnEvent, type SettledAs, type Sum
 import { callObserver, type EventSink } from './events.js'
 import type { Warnings } from './warnings.js'
 
-export type Counts = Omit<Summary, 'stopped'>
-
-export const NOTHING_DONE: Counts = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
+export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
 
 /** Adds up summaries, number by number. */
 export function addUp<N extends string>(nothing: Record<N, number>, accounts: readonly Record<N, number>[]) {
@@ -18,7 +16,7 @@ export function addUp<N extends string>(nothing: Record<N, number>, accounts: re
 }
 
 export class Reporter {
-  readonly #counts: { -readonly [K in keyof Counts]: number } = { ...NOTHING_DONE }
+  readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
   #progressedAt: number
   #hasWarnedOfReturn = false
   #hasDoneParts = false
@@ -31,7 +29,7 @@ export class Reporter {
     this.#progressedAt = warnings.clock.now()
   }
 
-  get summary(): Counts {
+  get summary(): Summary {
     return this.#counts
   }
 

@@ -18,7 +18,7 @@ import type { Observable } from 'rxjs'
 import { inBackground } from '../../contract/background.js'
 import type { Backend } from '../../contract/driver.js'
 import { describeValue, InvalidOptionError, LimitError, UnsupportedError } from '../../contract/errors.js'
-import type { Released, Summary } from '../../contract/events.js'
+import type { Released, SinkSummary } from '../../contract/events.js'
 import type { SinkOptions } from '../../contract/flow.js'
 import { SCHEDULES, WORKFLOW } from '../../contract/names.js'
 import {
@@ -241,7 +241,7 @@ export class Schedules implements AsyncDisposable {
    * A slot that cannot be sent goes to `onFailure`, and holds up no other schedule. The worker tries again after up to 10 s,
    * and after 100 tries once a minute. A `DecodeError` means that the stored schedule is unreadable: call `set` to repair it.
    */
-  async work(options: SinkOptions = {}): Promise<Summary> {
+  async work(options: SinkOptions = {}): Promise<SinkSummary> {
     const checked = checkOptions(options, 'work', sinkOptions)
     const handle = async (timer: unknown) => {
       // Otherwise middleware would write the trace of this call into each slot.

@@ -65,8 +65,8 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: {
       a25fca29: [
-        ...['bufferTime and concatMap', 'toArray', 'an endless stream', 'the operators behind handle'].map(
-          (tail) => `with the signal at the source > a stop lets ${tail}`,
+        ...['bufferTime and concatMap', 'toArray', 'an endless stream', 'the operators behind handle'].flatMap((tail) =>
+          ['source', 'both'].map((where) => `with the signal at the ${where} > a stop lets ${tail}`),
         ),
         'with the signal at the source > a stop warns if the grace ends first',
         'a subscriber gets the last results, and then the error of the signal',

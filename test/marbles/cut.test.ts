@@ -347,6 +347,14 @@ describe.each<[string, (stopIn: AbortSignal) => SinkOptions]>([
   )
 })
 
+it('a killSignal ends the other subscribers of a share, as source.stop() does', () =>
+  marbles(async (helpers) => {
+    const { queue } = await importOf(helpers)
+    const results = pipe(queue.source(), mergeMap(save, 1), rx.share())
+    const killed = run(results, { killSignal: stopAt(25) })
+    expect(await rx.lastValueFrom(results.pipe(rx.count()))).toBe((await killed).acked)
+  }))
+
 describe('the summary', () => {
   it('says that a flow was stopped before it began', async () => {
     expect((await run(rx.NEVER, { signal: AbortSignal.abort() })).stopped).toBe(true)

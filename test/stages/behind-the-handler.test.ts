@@ -6,7 +6,6 @@ import {
   drain,
   flatMapPayload,
   handle,
-  merge,
   mergeMap,
   mergeMapSettled,
   pipe,

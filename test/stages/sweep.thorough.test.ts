@@ -214,7 +214,15 @@ describe('cancelSweep', () => {
   })
 
   it.each<[string, Scenario]>([
-    ['a long delay', (source) => pipe(source, rx.delay(100_000), mergeMap(enrich, 2))],
+    [
+      'a long delay',
+      (source) =>
+        pipe(
+          source,
+          rx.mergeMap((each, index) => rx.of(each).pipe(rx.delay(index === 0 ? 0 : 100_000))),
+          mergeMap(enrich, 2),
+        ),
+    ],
     ['bufferCount', (source) => pipe(source, rx.bufferCount(3), rx.concatMap(handle(() => {})))],
   ])('does not take a delivery in %s for dropped', async (_, scenario) => {
     expect((await sweep(scenario, { frames: 4, source: { credit: 3 }, ways: ['stop'] })).runs).toBeGreaterThan(0)

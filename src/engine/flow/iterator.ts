@@ -87,7 +87,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     const oldest = errorOf && unsettled.shift()
     const failing = oldest?.fail(errorOf?.(oldest.id))
     this.#leave()
-    if (failing) await failing.catch(() => {})
+    // A stop would release the message before its policies have decided. Once they have, the stop waits for the settlement.
+    const failed = failing?.catch(() => {})
+    if (oldest?.held.isHeld) await failed
     // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
     const returning = this.#reader?.return()
     for (const { held } of unsettled.toReversed()) held.release()

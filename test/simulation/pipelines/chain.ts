@@ -66,7 +66,7 @@ export function shapeOf(chain: Chain): string {
   if (mindsRoundTrips && (!claimsAhead || hasKeys)) return 'quick steps without prefetch'
   if ((hasSplit || hasMapBatch) && !claimsAhead) return 'a split or mapBatch without prefetch'
   if (ratedBatchOf(chain)) return 'a rate right before a batch'
-  if (ratesOf(pipeline.steps).some(({ countsMembers }) => countsMembers)) return 'a rateLimit on the members of batches'
+  if (ratesOf(chain).some(({ countsMembers }) => countsMembers)) return 'a rateLimit on the members of batches'
   return 'plain'
 }
 
@@ -83,13 +83,14 @@ function boundsOf(chain: Chain): Bound[] {
     ...stationsOf(pipeline.steps).map(
       ({ name, ms, width }): Bound => ({ names: [name], kind: 'step', rate: width / ms }),
     ),
-    ...operatorBoundsOf(pipeline.steps),
+    ...operatorBoundsOf(chain),
   ]
 }
 
 /** The bounds that `rateLimit` and `oneAtATime` set. */
-function operatorBoundsOf(steps: Steps): Bound[] {
-  const ofRates = ratesOf(steps).map(({ rate, caller, parts, costOfPart }): Bound => {
+function operatorBoundsOf(chain: Chain): Bound[] {
+  const { steps } = chain.pipeline
+  const ofRates = ratesOf(chain).map(({ rate, caller, parts, costOfPart }): Bound => {
     return { names: [rate.name, caller.name], kind: 'limit', rate: rate.limit / rate.perMs / costOfPart / parts }
   })
   const ofKeys = steps.flatMap((step, index): Bound[] => {
@@ -100,14 +101,19 @@ function operatorBoundsOf(steps: Steps): Bound[] {
 }
 
 /** Each `rateLimit`, with the step whose calls it paces. */
-function ratesOf(steps: Steps) {
-  return withParts(steps).flatMap(([caller, parts], index, all) => {
+function ratesOf(chain: Chain) {
+  return withParts(chain.pipeline.steps).flatMap(([caller, parts], index, all) => {
     if (!('work' in caller)) return []
     const [before, batch] = [all[index - 1]?.[0], batchOf(caller)]
     return [before, batch?.rate].flatMap((rate) => {
       if (rate?.kind !== 'rate') return []
       const size = batch?.size ?? 1
-      const costOfPart = rate.cost?.max ?? (rate === before ? 1 : 1 / size)
+      // A batch has no more members than may be claimed, and one for each key of a `oneAtATime` before it.
+      const keys = all
+        .slice(0, index)
+        .map(([step, ofKeyed]) => (step.kind === 'keyed' ? step.keyCount / ofKeyed : NO_LIMIT))
+      const members = Math.min(size, parts * Math.min(maxClaimsOf(chain), ...keys))
+      const costOfPart = rate.cost?.max ?? (rate === before ? 1 : 1 / members)
       return { rate, caller, parts, costOfPart, countsMembers: size > 1 && costOfPart >= 1 }
     })
   })

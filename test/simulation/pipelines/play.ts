@@ -17,6 +17,7 @@
 import { Queue } from 'millrace'
 import type { MemoryBackend } from '../../../src/sources/memory/backend.js'
 import { sleep } from '../../workload/actor.js'
+import { allStepsOf, batchOf } from '../../workload/pipelines/pipeline.js'
 import { compile, type Main, sourceOf } from '../../workload/pipelines/source.js'
 import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
@@ -56,6 +57,7 @@ export class PipelinePlay {
   readonly #repeats = new Map<string, number>()
   #mostRepeats = 0
   #beats = 0
+  #longestPauseMs: number | undefined
   #busyAt = 0
   #isDone = false
   #isOver = false
@@ -127,7 +129,17 @@ export class PipelinePlay {
   }
 
   get #quietMs(): number {
-    return world.elapsedMs - this.#busyAt
+    this.#longestPauseMs ??= this.#findLongestPauseMs()
+    return world.elapsedMs - this.#busyAt - this.#longestPauseMs
+  }
+
+  /** A costly batch uses up many windows of its `rateLimit`, and nothing moves in the pause that follows. */
+  #findLongestPauseMs(): number {
+    const pauses = allStepsOf(this.scenario.pipeline).map((step) => {
+      const { size = 0, rate } = batchOf(step) ?? {}
+      return rate?.cost ? (size * rate.cost.max * rate.perMs) / rate.limit : 0
+    })
+    return Math.max(0, ...pauses)
   }
 
   get #isCircling(): boolean {

@@ -38,7 +38,10 @@ export class WaitingClaims {
   }
 
   delete(held: HeldClaim): void {
-    if (this.#since.delete(held) && held.isHeld && !held.isStaged) held.endWait()
+    if (this.#since.delete(held) && held.isHeld && !held.isStaged) {
+      held.endWait()
+      held.reporter.onMoved()
+    }
     if (this.#since.size > 0) return
     this.#timer?.stop()
     this.#timer = undefined

@@ -1,5 +1,5 @@
 /** A source that has been idle, or has begun no message, is a case of its own at a stop and for the watch on stalls. */
-import { mergeMap, pipe, run } from 'millrace'
+import { mergeMap, pipe, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -14,6 +14,14 @@ it('the time in which a source was idle does not count as a stall', () =>
     await wait(3_000)
     subscription.unsubscribe()
     expect([seen.acks.length, seen.warnings]).toEqual([1, []])
+  }))
+
+it('the wait for a rateLimit does not count as a stall', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const flow = pipe(queue.source({ leaseMs: 3_000, until: 'empty' }), rateLimit({ limit: 1, perMs: 9_000 }))
+    await rx.lastValueFrom(flow.pipe(rx.mergeMap(({ ack }) => wait(2_500).then(() => ack()))))
+    expect([seen.acks.length, seen.warnings.includes('MILLRACE_STALLED')]).toEqual([2, false])
   }))
 
 it('a message that waits for a lane behind rx.merge goes back at once when the flow is left', () =>

@@ -264,13 +264,23 @@ describe('the process warns when finished work goes back uncounted', () => {
       ],
     ],
     [
+      'a retry in place that finds the limit used up by its own failed call',
+      (calls = { count: 0 }) => [
+        retryInPlace({ times: 2, baseMs: 1 }),
+        mergeMap(() => Promise.reject(++calls.count % 2 ? new Error('poison') : new RetryAfter(50)), 1),
+      ],
+    ],
+    [
       'a handler that finds the limit used up by an earlier step',
       () => [mapPayload(() => wait(1)), mergeMap(() => Promise.reject(new RetryAfter(50)), 1)],
     ],
   ])('after %s', (_, operatorsOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 1)
-      await run(queue.source({ leaseMs: 500, maxLeaseMs: 1_000 }).pipe(...operatorsOf()), { signal: stopAt(1_200) })
+      await run(queue.source({ leaseMs: 500, maxLeaseMs: 1_000 }).pipe(...operatorsOf()), {
+        signal: stopAt(1_200),
+        ...quiet,
+      })
       expect([seen.warnings, queue.inspect().messages]).toMatchObject([['MILLRACE_STALLED'], [{ attempt: 1 }]])
     }),
   )

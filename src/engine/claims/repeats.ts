@@ -33,5 +33,5 @@ function describeLostWork(held: Returning, command: Command): string | undefined
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
   const returns = claim.deliveryCount - claim.attempt
   if (held.callsPassed === 0 || held.mayGoBack || returns < QUIET_RETURNS) return undefined
-  return `Its earlier steps have run ${returns + 1} times. ${WAIT_IN_PLACE}`
+  return `Its earlier calls have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

@@ -89,6 +89,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.#leave()
     // A stop would release the message before its policies have decided. Once they have, the stop waits for the settlement.
     const failed = failing?.catch(() => {})
+    if (oldest?.held.isHeld) await Promise.race([failed, oldest.held.queue.clock.yieldToEventLoop()])
     if (oldest?.held.isHeld) await failed
     // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
     const returning = this.#reader?.return()

@@ -73,6 +73,8 @@ export class Recovery {
 
   async #carryOut(decision: Decision, { unsettled, blamed, error, callNumber }: FailedCall): Promise<void> {
     if (decision.kind === 'again') {
+      // The failed call may have used up a quota. If a `RetryAfter` then ends each retry, the message never uses up an attempt.
+      for (const { held } of unsettled) held.onCallPassed()
       await reportAndPause(unsettled, error, decision.delayMs)
       await this.#runAgain(unsettled, Number(callNumber) + 1)
     } else if (unsettled.length === 1 || decision.kind === 'release')

@@ -68,6 +68,8 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
   *'an ordered stage keeps the order'({ workers, scenario }) {
     for (const [stage, next] of orderedPairs(scenario.pipeline.steps))
       for (const worker of workers) {
+        // A cooldown holds for one queue, so the messages of another queue begin meanwhile.
+        if (scenario.pipeline.inputs.length > 1 && worker.entries.some(({ type }) => type === 'over quota')) continue
         const entered = beginningsOf(worker, stage)
         const left = beginningsOf(worker, next).map((item) => item.replace(new RegExp(`/${stage}(\\.\\d+)?#`), '#'))
         // A `broadcast` before the stage can send one payload twice, and `retryInPlace` repeats a call.

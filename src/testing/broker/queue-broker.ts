@@ -2,6 +2,7 @@
 import type { Broker, DeliveryLimit } from '../../broker/broker.js'
 import { Alarm } from '../../contract/clock.js'
 import type { Claim, ClaimReply } from '../../contract/driver.js'
+import { SettlementUnknownError } from '../../contract/errors.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
 import { ACK, type Command, RELEASE } from '../../engine/claims/commands.js'
@@ -18,7 +19,7 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
   const claim = (max: number, leaseMs: number): Promise<ClaimReply> =>
     queue.request((driver, token) => driver.claim({ token, max, leaseMs, take: false, consumer: 'broker' }))
   const settle = async ({ id, token }: Claim, command: Command): Promise<boolean> =>
-    (await queue.settlements.settle({ ...command, id, token })).state !== 'stale'
+    (await queue.settlements.settle({ ...command, id, token }).catch(asOutage)).state !== 'stale'
 
   /** Ends a message that has gone back after its last delivery. The store deletes a cancelled message when its claim ends. */
   async function giveUp(receipt: Claim, command: Command): Promise<boolean> {
@@ -78,4 +79,9 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
       return result?.state !== 'stale'
     },
   }
+}
+
+/** A real client reports an outage. The source would take another error of Millrace for a refusal, and end. */
+function asOutage(error: unknown): never {
+  throw error instanceof SettlementUnknownError ? error.cause : error
 }

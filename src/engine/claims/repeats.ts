@@ -13,6 +13,13 @@ const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wa
 
 type Returning = HeldClaim & { readonly lease: Lease }
 
+const retried = new WeakSet<HeldClaim>()
+
+/** A call has failed, and runs again in place. If a `RetryAfter` always ends that retry, the message never uses up an attempt. */
+export function noteRetry(held: HeldClaim): void {
+  retried.add(held)
+}
+
 export function warnIfRepeating(held: Returning, command: Command): void {
   const isUncounted = command.kind === 'release' || (command.kind === 'requeue' && !command.countAttempt)
   if (!isUncounted || held.isStopping || held.abortReason) return
@@ -32,6 +39,6 @@ function describeLostWork(held: Returning, command: Command): string | undefined
   if (isCooldown && held.stagesPassed > 0)
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
   const returns = claim.deliveryCount - claim.attempt
-  if (held.callsPassed === 0 || held.mayGoBack || returns < QUIET_RETURNS) return undefined
+  if ((held.callsPassed === 0 && !retried.has(held)) || held.mayGoBack || returns < QUIET_RETURNS) return undefined
   return `Its earlier calls have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

@@ -5,6 +5,7 @@
  * message that fails alone counts an attempt. A large batch of n runs in groups of √n first. One bad row in 500 then costs 47 calls,
  * and no row runs more than three times. Halving would need 19 calls, but repeat a row ten times, and double the calls in an outage.
  */
+
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
@@ -13,6 +14,7 @@ import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
+import { noteRetry } from '../claims/repeats.js'
 import type { StepCooldowns } from './step-cooldowns.js'
 
 export type Deliveries = readonly DeliveryHandle<unknown>[]
@@ -73,8 +75,7 @@ export class Recovery {
 
   async #carryOut(decision: Decision, { unsettled, blamed, error, callNumber }: FailedCall): Promise<void> {
     if (decision.kind === 'again') {
-      // The failed call may have used up a quota. If a `RetryAfter` then ends each retry, the message never uses up an attempt.
-      for (const { held } of unsettled) held.onCallPassed()
+      for (const { held } of unsettled) noteRetry(held)
       await reportAndPause(unsettled, error, decision.delayMs)
       await this.#runAgain(unsettled, Number(callNumber) + 1)
     } else if (unsettled.length === 1 || decision.kind === 'release')

@@ -143,7 +143,7 @@ describe('BatchError', () => {
     expect(() => new BatchError(...(given as [unknown]))).toThrow('The call is new BatchError(error, { failed })')
   })
 
-  it('takes a cause as any error does, and an absent list', () => {
+  it('accepts options without a list of failed deliveries', () => {
     for (const options of [{ cause: error }, { failed: undefined }, {}])
       expect(new BatchError('down', options as never).failed).toBeUndefined()
   })

@@ -4,7 +4,8 @@
  * A whole message goes back to its queue, which then cools down. A part cannot: the finished parts of its message would be repeated, and
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
  *
- * That wait only protects work. If no part of a message has any to lose, the message goes back after all, and leaves the lanes to other keys.
+ * A part waits only to protect finished work. If its message has done no work yet, the message goes back, and leaves the lanes to
+ * other keys.
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { Clock, Timer } from '../../contract/clock.js'

@@ -10,8 +10,8 @@ import { pause } from '../support/real-time.js'
 import { startEtcdCluster } from '../support/servers/etcd-cluster.js'
 import { postgresUrl } from '../support/servers/postgres/server.js'
 import { startPostgresService } from '../support/servers/postgres/service.js'
-import { startCluster } from '../support/servers/redis-cluster.js'
-import { isReplica, untilFollowing } from '../support/servers/redis-replica.js'
+import { startCluster, swapRoles } from '../support/servers/redis-cluster.js'
+import { untilFollowing } from '../support/servers/redis-replica.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
@@ -108,12 +108,7 @@ async function cluster(): Promise<Deployment> {
   await whole()
 
   async function failOver(): Promise<void> {
-    // The replica gives up after 5 s, such as when a master does not know its role yet.
-    await until('the replica is promoted', async () => {
-      await replica.command('CLUSTER', 'FAILOVER').catch(() => {})
-      await pause(500)
-      return isReplica(master)
-    })
+    await swapRoles(master, replica, servers)
     ;[master, replica] = [replica, master]
     await whole()
   }

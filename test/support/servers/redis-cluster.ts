@@ -1,8 +1,11 @@
 import { until } from '../wait.js'
+import { isReplica } from './redis-replica.js'
 import { type RedisServer, startRedis } from './redis-server.js'
 
 const HOST = '127.0.0.1'
 const SLOTS = 16_384
+/** A replica gives up a planned failover after 5 s. */
+const FAILOVER_AGAIN_MS = 6_000
 
 export interface RedisClusterOptions {
   /** Whether one dead master stops all keys, as is Redis' default, or only its own keys. */
@@ -52,6 +55,28 @@ export async function startCluster(options: RedisClusterOptions = {}): Promise<R
     ready,
     stop,
   }
+}
+
+/** Makes a master and its replica swap their roles. `nodes` are all nodes of the cluster. */
+export async function swapRoles(
+  master: RedisServer,
+  replica: RedisServer,
+  nodes: readonly RedisServer[],
+): Promise<void> {
+  await until('the replica is in touch', () => isReplica(replica))
+  // A master votes only for a replica that it knows.
+  const role = new RegExp(`slave\\S* ${await master.command('CLUSTER', 'MYID')}`)
+  for (const node of nodes)
+    await until('each node knows the replica', async () => role.test(String(await node.command('CLUSTER', 'NODES'))))
+  let askedAt = 0
+  await until('the old master is a replica', async () => {
+    // A second command would void an election that runs, and the master would pause its clients again.
+    if (Date.now() - askedAt > FAILOVER_AGAIN_MS) {
+      askedAt = Date.now()
+      await replica.command('CLUSTER', 'FAILOVER').catch(() => {})
+    }
+    return isReplica(master)
+  })
 }
 
 /** The first slot of each node, and behind the last one the end. */

@@ -4,7 +4,7 @@ import { Redis as Redis6 } from 'ioredis6'
 import { describe, it } from 'vitest'
 import { block } from '../../../support/real-time.js'
 import { scaled } from '../../../support/scale.js'
-import { startCluster } from '../../../support/servers/redis-cluster.js'
+import { startCluster, swapRoles } from '../../../support/servers/redis-cluster.js'
 import { isReplica } from '../../../support/servers/redis-replica.js'
 import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
@@ -153,18 +153,13 @@ describe.concurrent('no confirmed message is lost', () => {
     const id = String(await master.command('CLUSTER', 'MYID'))
     await expect.poll(() => replica.command('CLUSTER', 'REPLICATE', id)).toBe('OK')
     await until('the replica is in touch', () => isReplica(replica))
-    for (const node of cluster.servers)
-      await expect.poll(() => node.command('CLUSTER', 'NODES')).toContain(`slave ${id}`)
     const load = underLoad(rig.queue(rig.backend(new Cluster([...cluster.nodes], { lazyConnect: true })), {}, 'moving'))
     for (const [from, to] of [
       [master, replica],
       [replica, master],
     ] as const) {
       await load.goesOn()
-      await until('the old master is a replica', async () => {
-        await to.command('CLUSTER', 'FAILOVER').catch(() => {})
-        return isReplica(from)
-      })
+      await swapRoles(from, to, [...cluster.servers, replica])
     }
     await load.goesOn()
     expect(await load.end()).toMatchObject(NOTHING_WRONG)

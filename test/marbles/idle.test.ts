@@ -1,5 +1,5 @@
 /** A source that has been idle, or has begun no message, is a case of its own at a stop and for the watch on stalls. */
-import { mergeMap, pipe, rateLimit, run } from 'millrace'
+import { filter, handle, mergeMap, pipe, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -22,6 +22,20 @@ it('the wait for a rateLimit does not count as a stall', () =>
     const flow = pipe(queue.source({ leaseMs: 3_000, until: 'empty' }), rateLimit({ limit: 1, perMs: 9_000 }))
     await rx.lastValueFrom(flow.pipe(rx.mergeMap(({ ack }) => wait(2_500).then(() => ack()))))
     expect([seen.acks.length, seen.warnings.includes('MILLRACE_STALLED')]).toEqual([2, false])
+  }))
+
+it('the call of an async filter behind rx.merge does not count as a stall', () =>
+  marbles(async (helpers) => {
+    const [first, second] = [await numbers(helpers, 1), await numbers(helpers, 1)]
+    const { acked } = await run(
+      pipe(
+        rx.merge(first.queue.source({ until: 'empty' }), second.queue.source({ until: 'empty' })),
+        filter(() => wait(900).then(() => true), { otherwise: 'ack' }),
+        rx.concatMap(handle(() => {})),
+        rx.bufferTime(100),
+      ),
+    )
+    expect([acked, first.seen.warnings, second.seen.warnings]).toEqual([2, [], []])
   }))
 
 it('a message that waits for a lane behind rx.merge goes back at once when the flow is left', () =>

@@ -179,6 +179,14 @@ describe('the bottleneck is', () => {
       'limit',
       'rateLimit',
     ],
+    [
+      'the rate of the queue, although its bursts wait for one key',
+      300,
+      { rate: { limit: 10, perMs: 500 } },
+      () => [oneKey(), save(46, 4)],
+      'limit',
+      undefined,
+    ],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],
   ])('%s', (_, count, options, operatorsOf, kind, name) =>

@@ -35,6 +35,9 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
   const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
   const isStarved = sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)
+  // A queue that holds messages back all the time gives them in bursts. These wait for a limit that would allow more.
+  if (slowest?.step.kind === 'limit' && isStarved && sources.every(({ step }) => step.limited >= SATURATED))
+    return starved(sources)
   if (slowest && loadOf(slowest) + storeShareOf(slowest) >= (isStarved ? NEARLY_SATURATED : 0.5)) {
     const storeShare = storeShareOf(slowest)
     return loadOf(slowest) >= storeShare ? slowStep(slowest, storeShare) : slowStore(slowest.step, storeShare)

@@ -13,9 +13,10 @@ type Write = (delivery: Delivery<number>) => Promise<unknown>
 type Pipe = (rows: Rows, write: Write, signal?: AbortSignal) => Promise<void>
 
 /** A message that loses an attempt is dead. */
-async function queueOf({ testQueue }: MarbleHelpers, count: number) {
+async function queueOf({ testQueue }: MarbleHelpers, count: number, latencies = {}) {
   const warnings: MillraceWarning[] = []
-  const queue = testQueue<number>('', undefined, { maxDeliveries: 1, onWarning: (warning) => warnings.push(warning) })
+  const onWarning = (warning: MillraceWarning) => warnings.push(warning)
+  const queue = testQueue<number>('', undefined, { maxDeliveries: 1, latencies, onWarning })
   await queue.enqueueAll(Array.from({ length: count }, (_, payload) => ({ payload, id: String(payload) })))
   const dead = async (): Promise<string[]> => {
     const ids: string[] = []
@@ -91,6 +92,16 @@ describe.each(PIPES)('a stream of %s', (_name, play) => {
       expect(stats()).toMatchObject({ ackedTotal: 2, ready: count - 3, claimed: 0 })
     }),
   )
+
+  it('stops its source without waiting until the store has recorded the failure of its writer', () =>
+    marbles(async (helpers) => {
+      const { queue, dead } = await queueOf(helpers, 2, { settle: { request: 20, reply: 20 } })
+      const refuse = () => frames(5).then(() => Promise.reject(new Error('no')))
+      await expect(play(queue.source(), refuse)).rejects.toThrow('no')
+      await frames(100)
+      expect(await dead()).toEqual(['0'])
+      expect(queue.claimsOf('1')).toMatchObject([{ unsubscribedFrame: 25 }])
+    }))
 
   it.each([undefined, 'SIGTERM'])('counts no attempt at an abort with the reason %s', async (reason) => {
     for (const frame of [0, 1, 5, 7, 12])

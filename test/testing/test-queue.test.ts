@@ -124,3 +124,12 @@ describe('a test queue', () => {
       expect(scheduler.frame).toBe(26)
     }))
 })
+
+it('a queue that plays a broker outlasts an outage that hides the answer to an ack', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('ab|', undefined, { broker: {}, onWarning() {} })
+    const outage = queue.backend.inject({ verb: 'settle', kind: 'fail-request', times: 1_000 })
+    void frames(6_000).then(() => outage.remove())
+    await run(pipe(queue.source(), mergeMap(takes(1), 1)))
+    expect(queue.inspect().stats).toMatchObject({ ready: 0, claimed: 0, ackedTotal: 2 })
+  }))

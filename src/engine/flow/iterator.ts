@@ -85,12 +85,10 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async #giveBack(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
     const unsettled = [...this.#given].filter(({ settled }) => !settled)
     const oldest = errorOf && unsettled.shift()
-    const failing = oldest?.fail(errorOf?.(oldest.id))
+    const deciding = oldest && failUntilDecided(oldest, errorOf?.(oldest.id))
     this.#leave()
-    // A stop would release the message before its policies have decided. Once they have, the stop waits for the settlement.
-    const failed = failing?.catch(() => {})
-    if (oldest?.held.isHeld) await Promise.race([failed, oldest.held.queue.clock.yieldToEventLoop()])
-    if (oldest?.held.isHeld) await failed
+    // A stop would release the message before its policies have decided.
+    if (oldest?.held.isHeld) await deciding
     // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
     const returning = this.#reader?.return()
     for (const { held } of unsettled.toReversed()) held.release()
@@ -154,4 +152,12 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     if (this.#settlesIn === 'background') return
     this.#settlesIn = delivery.held.isInLoop ? 'body' : 'background'
   }
+}
+
+/** Fails a delivery. If its policies decide within this turn, fulfils without waiting for the store. Never rejects. */
+async function failUntilDecided(delivery: DeliveryHandle<unknown>, error: unknown): Promise<void> {
+  const { held } = delivery
+  const failed = delivery.fail(error).catch(() => {})
+  if (held.isHeld) await Promise.race([failed, held.queue.clock.yieldToEventLoop()])
+  if (held.isHeld) await failed
 }

@@ -24,7 +24,8 @@ const STARVED = 0.1
 export function findBottleneck(readings: readonly Reading[], busyShare: number): Bottleneck {
   if (busyShare >= SATURATED) return busyProcess(busyShare)
   const sources = readings.filter(({ step }) => step.kind === 'source')
-  if (sources.length > 0 && sources.every(({ stopped }) => stopped >= NOTABLE)) return STOPPED
+  const allSources = (test: (source: Reading) => boolean): boolean => sources.length > 0 && sources.every(test)
+  if (allSources(({ stopped }) => stopped >= NOTABLE)) return STOPPED
   const others = readings.filter(({ step }) => step.kind !== 'source')
   const busiest = findSaturated(others)
   if (busiest) return slowStep(busiest)
@@ -33,11 +34,11 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   )
   if (ordered) return slowOrder(ordered)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
-  const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
-  const isStarved = sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)
-  // A queue that holds messages back all the time gives them in bursts. These wait for a limit that would allow more.
-  if (slowest?.step.kind === 'limit' && isStarved && sources.every(({ step }) => step.limited >= SATURATED))
-    return starved(sources)
+  // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
+  const hasBursts = allSources(({ step }) => step.limited >= SATURATED)
+  const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
+  const slowest = highest(suspects, (reading) => loadOf(reading) + storeShareOf(reading))
+  const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
   if (slowest && loadOf(slowest) + storeShareOf(slowest) >= (isStarved ? NEARLY_SATURATED : 0.5)) {
     const storeShare = storeShareOf(slowest)
     return loadOf(slowest) >= storeShare ? slowStep(slowest, storeShare) : slowStore(slowest.step, storeShare)

@@ -1,5 +1,6 @@
 /** Ends the output of a run with the time of each slow file, project and check, the missing servers, the failed tests, and the line `12 passed, 0 failed`. */
 
+import { stripVTControlCharacters } from 'node:util'
 import type { Reporter, SerializedError, TestModule } from 'vitest/node'
 import { MISSING_SERVERS } from './missing-servers.js'
 
@@ -72,8 +73,11 @@ function failuresIn(module: TestModule): string[] {
   ]
 }
 
+/** The message of an assertion cuts its values short. So the line also shows what was received and not expected. */
 function failureOf(where: string, [error]: readonly SerializedError[] = []): string {
-  return `FAILED ${where}: ${String(error?.message).split('\n', 1)[0]}`
+  const added = stripVTControlCharacters(String(error?.diff ?? '')).matchAll(/^\+ (?!Received$) *(.*)$/gm)
+  const received = [...added].map(([, line]) => line).join(' ')
+  return `FAILED ${where}: ${String(error?.message).split('\n', 1)[0]}${received && ` (got ${received.slice(0, 400)})`}`
 }
 
 function timeOf(part: string, ms = 0): string {

@@ -6,7 +6,7 @@ import { describeValue, InvalidOptionError, PipelineError } from '../contract/er
 import type { Flow } from '../contract/flow.js'
 import { checkOptions } from '../contract/options.js'
 import { type DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
-import { type Lane, stageOperator } from '../engine/stages/stage.js'
+import { type Lane, type Leaving, stageOperator } from '../engine/stages/stage.js'
 import { StageWork } from '../engine/stages/stage-work.js'
 import type { Deliveries } from '../engine/work/recovery.js'
 import { allOf, hasPromises } from '../engine/work/results.js'
@@ -17,7 +17,7 @@ export interface MapBatchOptions extends MapPayloadOptions {}
 
 /**
  * A stage behind `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
- * goes on alone, with its result as the payload.
+ * goes on alone, with its result as the payload. Meanwhile the lane makes its next call, so the stage holds up to two batches for each lane.
  *
  * If `map` fails, it runs again with fewer members, as the handler of a batch does, and a `BatchError` shortens that search. To fail
  * only one member, call `fail` on its delivery: its result is then ignored. A wrong number of results fails all members.
@@ -47,9 +47,9 @@ export function mapBatch<T, R>(
       ),
     )
   }
-  const mapInLane = async (batch: readonly DeliveryHandle<T>[], lane: Lane): Promise<void> => {
+  const mapInLane = async (batch: readonly DeliveryHandle<T>[], lane: Lane): Promise<Leaving> => {
     const members = batch.flatMap((delivery) => lane.enter(delivery) ?? [])
-    if (members.length === 0) return
+    if (members.length === 0) return []
     const byClaim = new Map(batch.map((delivery) => [delivery.held, delivery]))
     const leaving: (Promise<void> | undefined)[] = []
     const onResult = (results: readonly unknown[], called: Deliveries): void => {
@@ -60,8 +60,7 @@ export function mapBatch<T, R>(
       }
     }
     await new StageWork<Delivery<T>[], readonly unknown[]>(members, { timeoutMs, work, onResult }, lane).run(members)
-    lane.timer?.enter('heldUp')
-    await Promise.all(leaving)
+    return leaving
   }
   return stageOperator({
     operator: 'mapBatch',

@@ -40,12 +40,8 @@ describe('mapBatch', () => {
       const results: boolean[] = []
       const save = mergeMap(({ id, payload }) => results.push(payload === 2 * Number(id)), 1)
       const { acked } = await drain(pipe(queue.source(), tens(), mapBatch(double, { concurrency: 2 }), save))
-      expect([acked, double.sizes, results, seen.mostClaims]).toEqual([
-        45,
-        [10, 10, 10, 10, 5],
-        upTo(45).map(() => true),
-        20,
-      ])
+      expect([acked, double.sizes, results]).toEqual([45, [10, 10, 10, 10, 5], upTo(45).map(() => true)])
+      expect(seen.mostClaims).toBeLessThanOrEqual(41)
     }))
 
   it('works while the stage before it and the handler after it work', () =>
@@ -63,6 +59,20 @@ describe('mapBatch', () => {
       // The stage and the handler can each do 200 a second, and the first batch takes 150 ms.
       expect(save.done.length).toBeGreaterThan(0.95 * 200 * 1.85)
     }))
+
+  it.each([{}, { ordered: true }, { prefetch: 1 }])(
+    'makes its next call while the results of the last one leave: %j',
+    (options) =>
+      marbles(async (helpers) => {
+        const { queue, seen } = await numbers(helpers, 500)
+        const save = worker<number>(10)
+        const embed = mapBatch(doubling(), { concurrency: 1, ...options })
+        await run(pipe(queue.source(), tens(), embed, mergeMap(save, 1)), { signal: stopAt(2_100) })
+        // Both steps can do 100 a second. The lane has one batch at work, and one whose results leave.
+        expect(save.done.length).toBeGreaterThan(0.95 * 200)
+        expect(seen.mostClaims).toBeLessThanOrEqual(10 * (2 + (options.prefetch ?? 0)) + 1)
+      }),
+  )
 
   it('keeps the order of the batches with ordered', () =>
     marbles(async (helpers) => {

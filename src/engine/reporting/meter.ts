@@ -32,7 +32,7 @@ export interface Reading {
 }
 
 export class Meter {
-  /** For a source: the stage or the handler whose lanes request its messages. */
+  /** For a source or a stage: the stage or the handler whose lanes request its messages. */
   feeds: Meter | undefined
   #hasEnded = false
   #stoppedAt = Number.POSITIVE_INFINITY

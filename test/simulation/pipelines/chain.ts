@@ -54,7 +54,6 @@ export function shapeOf(chain: Chain): string {
   const hasStage = stations.length > 1
   const hasBatch = steps.some(batchOf)
   const hasSplit = steps.some(({ kind }) => kind === 'split')
-  const hasMapBatch = steps.some((step) => step.kind === 'map' && step.batch)
   const limitsClaims = maxClaimsOf(chain) < NO_LIMIT
   const hasKeys = steps.some(({ kind }) => kind === 'keyed')
   const claimsAhead = options?.prefetch !== undefined && !limitsClaims && !settings?.rate
@@ -64,7 +63,7 @@ export function shapeOf(chain: Chain): string {
   if (!work.isSteady) return 'uneven times'
   if ((limitsClaims || hasKeys) && splitsClaims && (hasBatch || hasSplit)) return 'few claims for batches or parts'
   if (mindsRoundTrips && (!claimsAhead || hasKeys)) return 'quick steps without prefetch'
-  if ((hasSplit || hasMapBatch) && !claimsAhead) return 'a split or mapBatch without prefetch'
+  if (hasSplit && !claimsAhead) return 'a split without prefetch'
   if (ratedBatchOf(chain)) return 'a rate right before a batch'
   if (ratesOf(chain).some(({ countsMembers }) => countsMembers)) return 'a rateLimit on the members of batches'
   return 'plain'

@@ -176,10 +176,15 @@ function roomIn(step: Step, sources: number): number {
   if (step.kind === 'keyed') return step.lookAhead
   if (!('work' in step)) return 0
   const waiting = step.kind === 'handler' && step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
-  const own = ((lanesOf(step) ?? 0) + waiting) * (batchOf(step)?.size ?? 1)
+  const own = (heldByLanes(step) + waiting) * (batchOf(step)?.size ?? 1)
   if (step.kind !== 'split' || !step.through) return own
   // The end of `mapParts` takes one part at a time. As many messages as were open may wait behind it.
   return 2 * (own + roomOf(step.through, 1) + rejoined(step.through, 1) + 1)
+}
+
+/** A lane of `mapBatch` makes its next call while its last results leave. */
+function heldByLanes(step: Step): number {
+  return (lanesOf(step) ?? 0) * (step.kind === 'map' && step.batch ? 2 : 1)
 }
 
 /** The items of `wanted` that `present` lacks, or has less often. */

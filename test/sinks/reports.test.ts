@@ -73,6 +73,26 @@ it('reports the rate and the shares of each step, and draws them', () =>
     ])
   }))
 
+describe('the remedy is a prefetch if two steps take turns', () => {
+  const read = (ms: number) => flatMapPayload(() => wait(ms).then(() => upTo(10)), { name: 'read' })
+
+  it.each([
+    [40, 'save'],
+    [70, 'read'],
+  ])('with a split of %i ms', (ms, slowest) =>
+    marbles(async (helpers) => {
+      const [plain, buffered] = [await numbers(helpers, 100), await numbers(helpers, 100)]
+      const before = await reportOf(pipe(plain.queue.source(), read(ms), save(5, 1)))
+      const after = await reportOf(pipe(buffered.queue.source(), read(ms), save(5, 1, { prefetch: 10 })))
+      expect([before.bottleneck.step.name, before.bottleneck.remedy]).toEqual([
+        slowest,
+        '"read" and "save" take turns, and each waits for the other. Give "save" a prefetch, or a larger one.',
+      ])
+      expect(after.bottleneck).toMatchObject({ step: { name: slowest, working: expect.closeTo(1) } })
+    }),
+  )
+})
+
 describe('the bottleneck is', () => {
   const refusing = () => {
     let calls = 0
@@ -184,6 +204,14 @@ describe('the bottleneck is', () => {
       300,
       { rate: { limit: 10, perMs: 500 } },
       () => [oneKey(), save(46, 4)],
+      'limit',
+      undefined,
+    ],
+    [
+      'a RetryAfter on a broker',
+      20,
+      { broker: {} },
+      () => [mergeMap(() => Promise.reject(new RetryAfter(9_000)), 2)],
       'limit',
       undefined,
     ],

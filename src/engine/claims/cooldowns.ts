@@ -19,6 +19,8 @@ interface Cooldown {
 }
 
 export class Cooldowns {
+  /** A store that cannot cool down delays only the message itself. The last such delay ends at this time. */
+  delayedUntil = Number.NEGATIVE_INFINITY
   /** The cooldowns that the store has not confirmed, by their causes. */
   readonly #unconfirmed = new Map<CoolingClaim, (other: CoolingClaim) => void>()
   /** Made at the first cooldown, so that other consumers pay for no look-up. */
@@ -39,6 +41,10 @@ export class Cooldowns {
     }
     for (const claim of this.claims) coolDown(claim)
     this.#unconfirmed.set(cause, coolDown)
+  }
+
+  onDelayed({ queue }: CoolingClaim, ms: number): void {
+    this.delayedUntil = Math.max(this.delayedUntil, queue.clock.now() + ms)
   }
 
   /** A message that has passed the limited step goes on. Otherwise each call that the limit allows could be work in vain. */

@@ -182,8 +182,7 @@ export class StoreClaim extends HeldClaim {
 
   protected async send(command: Command): Promise<Settlement> {
     const isAfterStop = this.isStopping
-    if (command.kind === 'release' && command.restMs) this.#workload.cooldowns.begin(this, command.restMs)
-    if (command.kind !== 'ack') warnIfRepeating(this, command)
+    if (command.kind !== 'ack') this.#beforeReturn(command)
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(
@@ -218,6 +217,13 @@ export class StoreClaim extends HeldClaim {
     this.#requestTimer?.stop()
     this.#ackWatch?.enter('stale')
     this.#workload.onClaimEnded(this, isLast)
+  }
+
+  #beforeReturn(command: Command): void {
+    const { cooldowns } = this.#workload
+    if (command.kind === 'release' && command.restMs) cooldowns.begin(this, command.restMs)
+    if (command.kind === 'requeue' && command.isWait) cooldowns.onDelayed(this, command.delayMs)
+    warnIfRepeating(this, command)
   }
 
   /** No release can undo the ack in an open transaction. After a later rollback, the end of the lease brings the message back. */

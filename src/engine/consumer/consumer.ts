@@ -92,7 +92,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const claimant = new Claimant(throttles, this.#readers, waiter)
     this.#quarantine = new Quarantine(context, claimant)
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
-    this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter))
+    this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter, context))
     this.#until = new Until(context, this.#calls, downstream, () => void this.stop({ isEnd: true }))
     const freeLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
     this.#loop = new ClaimLoop(context, this.#calls, this.#until, freeLanes, {

@@ -5,13 +5,17 @@
  * that is always busy with small batches would look too slow.
  */
 import type { ClaimReply } from '../../contract/driver.js'
+import type { Context } from '../claims/store-claim.js'
 import type { Meter } from '../reporting/meter.js'
 
 export class SourceMeter {
   #queue: 'backlog' | 'empty' | 'limited' = 'backlog'
   #claims = 0
 
-  constructor(readonly meter: Meter) {
+  constructor(
+    readonly meter: Meter,
+    readonly context: Context,
+  ) {
     this.#update()
   }
 
@@ -39,6 +43,12 @@ export class SourceMeter {
 
   #update(): void {
     if (this.#queue === 'backlog') this.meter.enter(this.#claims > 0 ? 'working' : 'heldUp')
-    else this.meter.enter(this.#queue === 'limited' ? 'limited' : undefined)
+    else this.meter.enter(this.#queue === 'limited' || this.#isDelaying ? 'limited' : undefined)
+  }
+
+  /** A broker looks empty while its messages wait out a `RetryAfter`. */
+  get #isDelaying(): boolean {
+    const { queue, workload } = this.context
+    return queue.clock.now() < workload.cooldowns.delayedUntil
   }
 }

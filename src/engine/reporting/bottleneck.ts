@@ -19,6 +19,8 @@ const NEARLY_SATURATED = 0.8
 const NOTABLE = 0.2
 /** A source that finds nothing for less than this share of the time has a backlog. */
 const STARVED = 0.1
+/** Lanes that wait for this share of the time could do more. */
+const IDLE = 0.1
 
 /** `busyShare` is that of the event loop. */
 export function findBottleneck(readings: readonly Reading[], busyShare: number): Bottleneck {
@@ -33,16 +35,12 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
     (reading) => reading.ordering >= NOTABLE && loadOf(reading) + reading.ordering >= NEARLY_SATURATED,
   )
   if (ordered) return slowOrder(ordered)
-  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
+  const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
   // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
   const hasBursts = allSources(({ step }) => step.limited >= SATURATED)
   const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
-  const slowest = highest(suspects, (reading) => loadOf(reading) + storeShareOf(reading))
-  const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
-  if (slowest && loadOf(slowest) + storeShareOf(slowest) >= (isStarved ? NEARLY_SATURATED : 0.5)) {
-    const storeShare = storeShareOf(slowest)
-    return loadOf(slowest) >= storeShare ? slowStep(slowest, storeShare) : slowStore(slowest.step, storeShare)
-  }
+  const pacing = findPacing(suspects, sources, isStarved)
+  if (pacing) return pacing
   if (isStarved) return starved(sources)
   const claiming = highest(sources, ({ step }) => step.working)?.step
   return claiming && claiming.working >= 0.5 ? slowStore(claiming, claiming.working) : SLOW_READER
@@ -55,6 +53,21 @@ function findSaturated(readings: readonly Reading[]): Reading | undefined {
   if (!busiest) return undefined
   const later = saturated.slice(saturated.indexOf(busiest))
   return later.findLast(({ step, fill }) => step.working * fill >= loadOf(busiest) - AS_BUSY) ?? busiest
+}
+
+/** No step is saturated. One may still set the pace, together with the store or with its neighbour. */
+function findPacing(
+  readings: readonly Reading[],
+  sources: readonly Reading[],
+  isStarved: boolean,
+): Bottleneck | undefined {
+  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
+  const slowest = highest(readings, (reading) => loadOf(reading) + storeShareOf(reading))
+  if (!slowest) return undefined
+  const storeShare = storeShareOf(slowest)
+  if (loadOf(slowest) + storeShare < (isStarved ? NEARLY_SATURATED : 0.5)) return undefined
+  if (loadOf(slowest) < storeShare) return slowStore(slowest.step, storeShare)
+  return slowStep(slowest, storeShare, isStarved ? undefined : remedyForTurns(slowest, readings))
 }
 
 function loadOf({ step, fill }: Reading): number {
@@ -71,7 +84,7 @@ function highest(readings: readonly Reading[], scoreOf: (reading: Reading) => nu
   return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
 }
 
-function slowStep({ step, meter }: Reading, storeShare = 0): Bottleneck {
+function slowStep({ step, meter }: Reading, storeShare = 0, remedy?: string): Bottleneck {
   const name = describeName(step.name)
   if (step.kind === 'limit') {
     const sentence = `${name} holds messages back ${percent(step.limited)} of the time.`
@@ -91,7 +104,23 @@ function slowStep({ step, meter }: Reading, storeShare = 0): Bottleneck {
   const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`
   const prefetch =
     storeShare >= NOTABLE ? ` A prefetch would save the ${percent(storeShare)} that it waits for the store.` : ''
-  return { kind: 'step', step, sentence, remedy: `Give it more lanes, or make its calls quicker.${prefetch}` }
+  return { kind: 'step', step, sentence, remedy: remedy ?? `Give it more lanes, or make its calls quicker.${prefetch}` }
+}
+
+/** A stage and the next step take turns if each of them waits for the other. A prefetch lets work wait between them instead. */
+function remedyForTurns(slowest: Reading, readings: readonly Reading[]): string | undefined {
+  const pairs = readings.flatMap((stage) =>
+    readings.filter(({ meter }) => meter === stage.meter.feeds).map((next) => [stage, next] as const),
+  )
+  const pair = pairs.find(
+    ([stage, next]) =>
+      (stage === slowest || next === slowest) &&
+      stage.step.working >= NOTABLE &&
+      Math.min(stage.step.heldUp - stage.ordering, next.step.waiting - next.settling) >= IDLE,
+  )
+  if (!pair) return undefined
+  const [first, second] = pair.map(({ step }) => describeName(step.name))
+  return `${first} and ${second} take turns, and each waits for the other. Give ${second} a prefetch, or a larger one.`
 }
 
 function slowOrder({ step, ordering }: Reading): Bottleneck {

@@ -216,7 +216,7 @@ export type WarningCode =
   | 'MILLRACE_SQLITE_VERSION'
   /**
    * Your code has got a message and does not settle it (event `stalled`). Or a message goes back without a counted attempt, so its
-   * finished parts or stages may repeat for ever.
+   * finished parts or stages run again, perhaps for ever.
    *
    * Intended: `ignoreWarnings`.
    */

@@ -1,6 +1,7 @@
 /** Mistakes for which the user must get a true hint. */
-import { concatMap, consume, merge, pipe, Queue } from 'millrace'
+import { concatMap, consume, mapPayload, merge, mergeMap, pipe, Queue, run } from 'millrace'
 import { marbles } from 'millrace/testing'
+import { BehaviorSubject } from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
@@ -40,6 +41,28 @@ describe('a loop', () => {
     expect(await warningsOf((delivery) => delivery.payload !== 4 && delivery.ack(), { credit: 5 })).toEqual([])
   })
 })
+
+it.each([
+  ['warns if a stage must run again', 15, 0, ['MILLRACE_STALLED']],
+  ['is silent if one lane is left', 15, 1, []],
+  ['is silent if no stage has begun', 150, 0, []],
+])('a pause of the handler %s', (_, pauseAt, lanesLeft, warnings) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 4)
+    const lanes = new BehaviorSubject(2)
+    const stage = mapPayload(() => wait(10), { concurrency: 4 })
+    void wait(pauseAt).then(() => lanes.next(lanesLeft))
+    await run(
+      pipe(
+        queue.source(),
+        stage,
+        mergeMap(() => wait(20), lanes),
+      ),
+      { signal: stopAt(200) },
+    )
+    expect(seen.warnings).toEqual(warnings)
+  }),
+)
 
 it('a resumable job that yields after the abort is not said to be done', () =>
   marbles(async ({ testQueue }) => {

@@ -102,6 +102,10 @@ export function warnsOfRepeats({ message }: Entry<'warned'>): boolean {
   return message.includes('may repeat for ever')
 }
 
+export function warnsOfPause({ message }: Entry<'warned'>): boolean {
+  return message.includes('its handler is paused')
+}
+
 function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payload: string): void {
   const { type, step } = entry
   if (!claim) throw new Error(`${step} has got ${payload} with a fence that the store never gave`)

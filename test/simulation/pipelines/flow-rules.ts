@@ -1,7 +1,7 @@
 /** What must hold for the messages of each pipeline. */
 import { capacityOf, missing } from '../../workload/pipelines/model.js'
 import { batchOf, innerOf, lanesOf, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
-import { type Claim, type Life, type Rule, warnsOfRepeats } from './facts.js'
+import { type Claim, type Life, type Rule, warnsOfPause, warnsOfRepeats } from './facts.js'
 
 /** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
 const SHARE_TOLERANCE = 0.06
@@ -97,7 +97,7 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
 
   *'no warning blames a sound pipeline'({ journal, isCalm }) {
     for (const warning of isCalm ? journal.all('warned') : [])
-      if (REPROACHES.includes(warning.code) && !warnsOfRepeats(warning)) yield warning.message
+      if (REPROACHES.includes(warning.code) && !warnsOfRepeats(warning) && !warnsOfPause(warning)) yield warning.message
   },
 }
 

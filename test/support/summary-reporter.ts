@@ -75,7 +75,7 @@ function failuresIn(module: TestModule): string[] {
 
 /** The message of an assertion cuts its values short. So the line also shows what was received and not expected. */
 function failureOf(where: string, [error]: readonly SerializedError[] = []): string {
-  const added = stripVTControlCharacters(String(error?.diff ?? '')).matchAll(/^\+ (?!Received$) *(.*)$/gm)
+  const added = stripVTControlCharacters(String(error?.['diff'] ?? '')).matchAll(/^\+ (?!Received$) *(.*)$/gm)
   const received = [...added].map(([, line]) => line).join(' ')
   return `FAILED ${where}: ${String(error?.message).split('\n', 1)[0]}${received && ` (got ${received.slice(0, 400)})`}`
 }

@@ -41,7 +41,7 @@ describe('mapBatch', () => {
       const save = mergeMap(({ id, payload }) => results.push(payload === 2 * Number(id)), 1)
       const { acked } = await drain(pipe(queue.source(), tens(), mapBatch(double, { concurrency: 2 }), save))
       expect([acked, double.sizes, results]).toEqual([45, [10, 10, 10, 10, 5], upTo(45).map(() => true)])
-      expect(seen.mostClaims).toBeLessThanOrEqual(41)
+      expect(seen.mostClaims).toBe(39)
     }))
 
   it('works while the stage before it and the handler after it work', () =>
@@ -73,6 +73,13 @@ describe('mapBatch', () => {
         expect(seen.mostClaims).toBeLessThanOrEqual(10 * (2 + (options.prefetch ?? 0)) + 1)
       }),
   )
+
+  it('holds two batches for each lane before a slow handler', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 100)
+      await drain(pipe(queue.source(), tens(), mapBatch(doubling(), { concurrency: 2 }), mergeMap(worker(500), 8)))
+      expect(seen.mostClaims).toBe(2 * 2 * 10 + 8)
+    }))
 
   it('keeps the order of the batches with ordered', () =>
     marbles(async (helpers) => {

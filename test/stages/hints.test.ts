@@ -43,24 +43,27 @@ describe('a loop', () => {
 })
 
 it.each([
-  ['warns if a stage must run again', 15, 0, ['MILLRACE_STALLED']],
-  ['is silent if one lane is left', 15, 1, []],
-  ['is silent if no stage has begun', 150, 0, []],
-])('a pause of the handler %s', (_, pauseAt, lanesLeft, warnings) =>
+  ['warns if a stage must run again', 10, 0, ['MILLRACE_STALLED'], 4],
+  ['is silent if one lane is left', 10, 1, [], 0],
+  ['is silent for the prefetched messages of a stage', 100, 0, [], 4],
+])('a pause of the handler %s', (_, stageMs, lanesLeft, warnings, ready) =>
   marbles(async (helpers) => {
-    const { queue, seen } = await numbers(helpers, 4)
+    const { queue, seen } = await numbers(helpers, 6)
     const lanes = new BehaviorSubject(2)
-    const stage = mapPayload(() => wait(10), { concurrency: 4 })
-    void wait(pauseAt).then(() => lanes.next(lanesLeft))
-    await run(
+    const stage = mapPayload(() => wait(stageMs), { concurrency: 2, prefetch: 4 })
+    const working = run(
       pipe(
         queue.source(),
         stage,
         mergeMap(() => wait(20), lanes),
       ),
-      { signal: stopAt(200) },
+      { signal: stopAt(50) },
     )
-    expect(seen.warnings).toEqual(warnings)
+    await wait(15)
+    lanes.next(lanesLeft)
+    await wait(10)
+    expect([seen.warnings, queue.inspect().stats.ready]).toEqual([warnings, ready])
+    await working
   }),
 )
 

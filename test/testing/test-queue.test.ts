@@ -125,7 +125,7 @@ describe('a test queue', () => {
     }))
 })
 
-it('a queue that plays a broker outlasts an outage that hides the answer to an ack', () =>
+it('a queue that plays a broker outlasts an outage that is longer than the wait for an ack', () =>
   marbles(async ({ testQueue }) => {
     const queue = testQueue('ab|', undefined, { broker: {}, onWarning() {} })
     const outage = queue.backend.inject({ verb: 'settle', kind: 'fail-request', times: 1_000 })

@@ -95,9 +95,12 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
     }
   },
 
-  *'no warning blames a sound pipeline'({ journal, isCalm }) {
-    for (const warning of isCalm ? journal.all('warned') : [])
-      if (REPROACHES.includes(warning.code) && !warnsOfRepeats(warning) && !warnsOfPause(warning)) yield warning.message
+  *'no warning blames a sound pipeline'({ journal, isCalm, scenario }) {
+    const hasPause = scenario.incidents.some(({ kind }) => kind === 'pause')
+    for (const warning of isCalm ? journal.all('warned') : []) {
+      const isDue = warnsOfRepeats(warning) || (hasPause && warnsOfPause(warning))
+      if (REPROACHES.includes(warning.code) && !isDue) yield warning.message
+    }
   },
 }
 

@@ -68,6 +68,8 @@ describe('access', () => {
     await tab.press('Cancel')
     await tab.confirm('Cancel message')
     await tab.sees('“ready-1” is cancelled')
+    // A live page tries again by itself, and could take the button "Try again" away before the press.
+    await tab.press(/Pause live updates/)
     // The page must hide its data and its notices by itself, because the server may be out of reach.
     await tab.page.context().setOffline(true)
     onTestFinished(() => tab.page.context().setOffline(false))
@@ -279,6 +281,7 @@ describe("users' text", () => {
     await tab.go('')
     await tab.follow('..')
     await tab.press('Pause queue')
+    await tab.sees('“..” is paused')
     await expectStats(dots, { paused: true })
   })
 })
@@ -309,6 +312,8 @@ describe('accessibility', () => {
     await tab.lists(focused, ['Close'])
     await keyboard.press('Escape')
     await tab.lists(focused, ['Purge all'])
+    // Chromium tells the page of the close only with its next frame. That would close a dialog that has opened meanwhile.
+    await tab.page.locator('dialog').waitFor({ state: 'detached' })
 
     await tabTo(tab, tab.get('button', 'Requeue all'))
     await keyboard.press('Space')

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { inspect } from 'node:util'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
@@ -124,7 +125,7 @@ it('watches through a restart of Redis, and says that it was away', async () => 
   const complaint = once(child.stderr, 'data')
   await server.kill()
   expect(String(await complaint)).toContain('cannot be reached')
-  const table = Promise.race([once(child.stdout, 'data'), once(child, 'exit')])
+  const table = Promise.race([once(createInterface(child.stdout), 'line'), once(child, 'exit')])
   await server.restart()
-  expect(String(await table)).toBe('The store has no queues.\n')
+  expect(String(await table)).toBe('The store has no queues.')
 })

@@ -89,6 +89,14 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
   }
 }
 
+/**
+ * Keeps these sentinels from undoing the failover of another one, until `hurry`. A sentinel demotes a promoted replica again if no
+ * leader has announced it within four periods of greetings. The leader would then wait for that replica for ever.
+ */
+export async function holdBack(sentinels: readonly RedisServer[]): Promise<void> {
+  await Promise.all(sentinels.map((sentinel) => setPace(sentinel, { 'publish-period': 60_000 })))
+}
+
 /** Asks a sentinel for a failover until it agrees. A sentinel refuses while its picture of the replica is out of date. */
 export function beginFailover(leader: RedisServer): Promise<void> {
   const agrees = async () => (await leader.command('SENTINEL', 'FAILOVER', NAME).catch(() => {})) === 'OK'
@@ -140,8 +148,11 @@ function watched(
       await setLimits(PATIENT)
     },
     switchOver: async (leader) => {
+      const others = sentinels.filter((sentinel) => sentinel !== leader)
+      await holdBack(others)
       await beginFailover(leader)
       await promoted()
+      await Promise.all(others.map(hurry))
       await rejoined()
     },
     refusePromotion: async () => {
@@ -167,10 +178,13 @@ function configFor(master: RedisServer, options: RedisSentinelOptions): string {
   ].join('\n')
 }
 
-async function hurry(sentinel: RedisServer): Promise<void> {
-  const pace = Object.entries(PACE).flat()
+function hurry(sentinel: RedisServer): Promise<void> {
+  return setPace(sentinel, PACE)
+}
+
+async function setPace(sentinel: RedisServer, pace: Partial<typeof PACE>): Promise<void> {
   // Redis 6 rejects this. Its sentinels then take some seconds more.
-  await sentinel.command('SENTINEL', 'DEBUG', ...pace).catch(() => {})
+  await sentinel.command('SENTINEL', 'DEBUG', ...Object.entries(pace).flat()).catch(() => {})
 }
 
 async function isMaster(server: RedisServer, sentinels: readonly RedisServer[]): Promise<boolean> {

@@ -2,7 +2,7 @@
 import { Cluster } from 'ioredis'
 import { describe, it } from 'vitest'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
-import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { beginFailover, holdBack, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
@@ -59,7 +59,8 @@ describe.concurrent('a frozen member', () => {
     const deployment = await rig.use(startSentinel({ sentinels: 3 }))
     const load = underLoad(rig.queue(rig.backend(deployment.options)))
     await load.goesOn()
-    const [frozen, leader] = deployment.sentinels as [RedisServer, RedisServer]
+    const [frozen, leader, third] = deployment.sentinels as [RedisServer, RedisServer, RedisServer]
+    await holdBack([third])
     frozen.freeze()
     await beginFailover(leader)
     await expect.poll(() => deployment.master.command('INFO', 'replication')).toContain('role:slave')

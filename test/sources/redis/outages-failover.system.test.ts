@@ -117,8 +117,8 @@ it('behind Sentinel, a call whose master dies after its reply is confirmed by th
   // The request goes out. Its reply and the end of the connection arrive before the event loop polls.
   await new Promise((resolve) => process.nextTick(resolve))
   block(200)
+  sentinel.master.killAndBlock()
   const failingOver = sentinel.failover()
-  block(200)
   expect(await enqueued).toEqual({ id: 'a', status: 'enqueued' })
   expect(String(await next.command('INFO', 'replication'))).toContain('role:master')
   await failingOver

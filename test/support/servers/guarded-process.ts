@@ -59,6 +59,8 @@ export interface GuardedProcess {
   output(): string
   /** Does nothing when the server is gone. */
   signal(signal: NodeJS.Signals): void
+  /** Blocks the event loop until the server is gone, and so has closed its connections. Kill it first. */
+  blockUntilGone(): void
 }
 
 /**
@@ -101,6 +103,9 @@ export async function spawnGuarded(
     signal: (signal) => {
       if (exitCode === undefined) signalTo(pid, signal)
     },
+    blockUntilGone: () => {
+      while (exitCode === undefined && exists(pid)) block(1)
+    },
   }
 }
 
@@ -120,6 +125,14 @@ function signalTo(pid: number, signal: NodeJS.Signals): void {
   } catch (error) {
     // The server is gone, but its exit event has not arrived yet.
     if (!['ESRCH', 'ENOENT'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+  }
+}
+
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch {
+    return false
   }
 }
 

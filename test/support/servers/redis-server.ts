@@ -82,6 +82,12 @@ export class RedisServer {
     await this.#process?.exited
   }
 
+  /** Kills the server, and blocks the event loop until it is gone. So the next poll finds all its connections closed. */
+  killAndBlock(): void {
+    void this.kill()
+    this.#process?.blockUntilGone()
+  }
+
   /** Starts it again on the same port and data, having killed it if it runs. Fulfils when it answers. */
   async restart(): Promise<void> {
     await this.kill()

@@ -3,7 +3,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { bytes, mergeMap, pipe, run } from 'millrace'
 import { upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { type Clock, REAL_CLOCK } from '../../../src/contract/clock.js'
 import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { clientFactory } from '../../../src/sources/etcd/target.js'
 import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
@@ -16,15 +16,16 @@ const auth = { username: ROOT.name, password: ROOT.password }
 const { server, rig } = await startRig()
 
 /** Opens a backend whose first call goes to the first host. */
-function beginningAtFirst(hosts: string[], options = {}): EtcdBackend {
-  const backend = new EtcdBackend(clientFactory({ hosts, ...options }), { ...REAL_CLOCK, random: () => 0 })
+function beginningAtFirst(hosts: string[], options = {}, clock: Partial<Clock> = {}): EtcdBackend {
+  const backend = new EtcdBackend(clientFactory({ hosts, ...options }), { ...REAL_CLOCK, random: () => 0, ...clock })
   onTestFinished(() => backend.close())
   return backend
 }
 
 describe('a cluster with passwords whose first host is frozen', () => {
   it('takes messages, lists its queues, and can be upgraded', async () => {
-    const cluster = await rig.use(startEtcdCluster())
+    // An election could drop a change of the users, and the gateway repeats no request.
+    const cluster = await rig.use(startEtcdCluster(5_000))
     const frozen = await cluster.follower()
     await turnAuthOn((await cluster.leader()).gateway)
     frozen.freeze()
@@ -40,10 +41,10 @@ describe('a cluster with passwords whose first host is frozen', () => {
 })
 
 describe('when the member in use falls silent,', () => {
-  async function silenced() {
+  async function silenced(clock?: Partial<Clock>) {
     const line = await rig.use(startTcpProxy(server.port))
     // A call tries each host once. A stall may end the second try too.
-    return { line, client: beginningAtFirst([urlOf(line), server.url, server.url]).openClient() }
+    return { line, client: beginningAtFirst([urlOf(line), server.url, server.url], {}, clock).openClient() }
   }
 
   it('another one grants, renews and revokes a lease', async () => {
@@ -56,7 +57,9 @@ describe('when the member in use falls silent,', () => {
   })
 
   it.each(['before', 'after'])('a watch moves to another one, %s its start', async (when) => {
-    const { line, client } = await silenced()
+    // A watch whose start timed out would begin on the other member, and never move. Calls keep their deadlines without timers.
+    const withoutTimers = { after: () => ({ stop: () => {} }) }
+    const { line, client } = await silenced(when === 'after' ? withoutTimers : {})
     const seen: string[] = []
     const listener = {
       onStart: () => seen.push('start'),

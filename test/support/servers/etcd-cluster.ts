@@ -27,10 +27,14 @@ export interface EtcdCluster {
   stop(): Promise<void>
 }
 
-/** Starts a cluster of three. Fulfils when each member answers requests. */
-export async function startEtcdCluster(): Promise<EtcdCluster> {
+/**
+ * Starts a cluster of three. Fulfils when each member answers requests.
+ *
+ * @param electionTimeoutMs The network of the members runs in this process. So a longer stall of it causes an election.
+ */
+export async function startEtcdCluster(electionTimeoutMs = PACE.electionTimeoutMs): Promise<EtcdCluster> {
   const network = new EtcdPeerNetwork()
-  const servers = await members(network)
+  const servers = await members(network, electionTimeoutMs)
   const stop = async () => {
     await Promise.all(servers.map((server) => server.stop()))
     await network.stop()
@@ -54,7 +58,7 @@ export async function startEtcdCluster(): Promise<EtcdCluster> {
   }
 }
 
-async function members(network: EtcdPeerNetwork): Promise<EtcdServer[]> {
+async function members(network: EtcdPeerNetwork, electionTimeoutMs: number): Promise<EtcdServer[]> {
   const reservations = await Promise.all(Array.from({ length: SIZE }, reserveEtcdPorts))
   const named = await Promise.all(
     reservations.map(async (reservation, index) => {
@@ -67,7 +71,7 @@ async function members(network: EtcdPeerNetwork): Promise<EtcdServer[]> {
   const token = randomUUID()
   return named.map(
     ({ reservation, name, peerUrl }) =>
-      new EtcdServer({ ...PACE, membership: { token, name, peerUrl, initialCluster } }, reservation),
+      new EtcdServer({ ...PACE, electionTimeoutMs, membership: { token, name, peerUrl, initialCluster } }, reservation),
   )
 }
 

@@ -20,6 +20,7 @@ const RUNS = scaled(40)
 const BATCH = 5_000
 /** Less than the payloads of 100,000 messages. */
 const HEAP = '--max-old-space-size=48'
+const KILLER = new URL('children/kill-copy.mjs', import.meta.url)
 
 const payloadOf = (index: number) => String(index).padEnd(1_000, '.')
 const runIds = Array.from({ length: RUNS }, (_, index) => `run-${index}`)
@@ -57,13 +58,10 @@ it('each message arrives once and in order, and each sleeping run ends right', {
   })
   await old.close()
 
-  const copy = () => start(process.execPath, [HEAP, program, 'copy', source.url, target.url])
+  const copy = (...flags: string[]) =>
+    start(process.execPath, [HEAP, ...flags, program, 'copy', source.url, target.url])
   for (const killsAt of [0, 0.3, 0.6]) {
-    const { child, ended } = copy()
-    child.stderr.on('data', (text) => {
-      const [, done = '0'] = /(\d+) of \d+ messages copied/.exec(text) ?? []
-      if (Number(done) > killsAt * MESSAGES) child.kill('SIGKILL')
-    })
+    const { ended } = copy(`--import=${KILLER}?after=${killsAt * MESSAGES}`)
     expect(await ended).toMatchObject({ code: 'SIGKILL', out: '' })
   }
   const backend = target.backend()

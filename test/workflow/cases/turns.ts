@@ -119,7 +119,7 @@ export const turns: Record<string, Case> = {
     expect([most, await ticketsOf(tree)]).toEqual([1, NO_TICKETS])
   },
 
-  async 'two workflows whose runs wait for children in each other go on'({ flow, ticketsOf }) {
+  async 'two workflows whose runs wait for children in each other go on'({ flow, statsOf, ticketsOf }) {
     const callerOf = (other: () => Workflow<boolean, unknown>) => async (run: Run, isParent: boolean) =>
       isParent && run.waitFor('go').then(() => run.step('child', other(), false))
     const limits = { maxRunning: 1 }
@@ -134,6 +134,9 @@ export const turns: Record<string, Case> = {
     for (const each of [left, right]) await each.start(true, { id: 'r' }).then(() => untilStep(each, 'go'))
     for (const each of [left, right]) await each.send('r', 'go')
     for (const each of [left, right]) expect(await statesOf(each, 'r')).toEqual(['done'])
+    // A further activation frees the place of a run that has ended.
+    for (const each of [left, right])
+      await until(() => statsOf(each).then(({ ready, claimed }) => ready + claimed === 0))
     expect([await ticketsOf(left), await ticketsOf(right)]).toEqual([NO_TICKETS, NO_TICKETS])
   },
 

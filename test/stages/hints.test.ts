@@ -67,6 +67,19 @@ it.each([
   }),
 )
 
+it('the warning of a pause does not hide a stall of the same minute', () =>
+  marbles(async ({ testQueue }) => {
+    const events: string[] = []
+    const queue = testQueue('(ab)', undefined, { onWarning: ({ event }) => events.push(event.type) })
+    const lanes = new BehaviorSubject(1)
+    const stage = mapPayload(() => wait(10), { concurrency: 2 })
+    const handler = mergeMap(() => wait(20), lanes)
+    void wait(15).then(() => lanes.next(0))
+    await run(pipe(queue.source(), stage, handler), { signal: stopAt(100) })
+    await run(queue.source({ graceMs: 0 }), { signal: stopAt(1_000) })
+    expect(events).toEqual(['backend-warning', 'stalled'])
+  }))
+
 it('a resumable job that yields after the abort is not said to be done', () =>
   marbles(async ({ testQueue }) => {
     const texts: string[] = []

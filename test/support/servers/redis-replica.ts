@@ -1,5 +1,6 @@
 /** How far a replica of Redis has come. */
 import { randomUUID } from 'node:crypto'
+import { HANG_MS } from '../real-time.js'
 import { until } from '../wait.js'
 import type { RedisServer } from './redis-server.js'
 
@@ -19,4 +20,18 @@ export async function untilFollowing(replica: RedisServer, master: RedisServer, 
   // A replica in a cluster would redirect EXISTS to its master.
   await until('the replica follows', async () => String(await replica.command('KEYS', probe).catch(String)) === probe)
   await master.command('DEL', probe)
+}
+
+/** Holds the master's writes back, and acts when the replica has all earlier ones. The writes go on after the act. */
+export async function withoutLag(replica: RedisServer, master: RedisServer, act: () => Promise<void>): Promise<void> {
+  await master.command('CLIENT', 'PAUSE', HANG_MS, 'WRITE')
+  const written = await offsetOf(master)
+  await until('the replica has all writes', async () => (await offsetOf(replica)) >= written)
+  await act()
+  await master.command('CLIENT', 'UNPAUSE')
+}
+
+async function offsetOf(server: RedisServer): Promise<number> {
+  const info = String(await server.command('INFO', 'replication').catch(() => ''))
+  return Number(/master_repl_offset:(\d+)/.exec(info)?.[1])
 }

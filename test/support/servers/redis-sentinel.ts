@@ -1,6 +1,6 @@
 import type { RedisOptions } from 'ioredis'
 import { until } from '../wait.js'
-import { untilFollowing } from './redis-replica.js'
+import { untilFollowing, withoutLag } from './redis-replica.js'
 import { type RedisServer, startRedis } from './redis-server.js'
 
 const HOST = '127.0.0.1'
@@ -40,7 +40,11 @@ export interface RedisSentinel {
   readonly replica: RedisServer
   /** Kills or freezes the master. Fulfils when the replica is the new master, and all sentinels know it. */
   failover(how?: 'kill' | 'freeze'): Promise<void>
-  /** Asks a sentinel for a failover. Fulfils when the former master is a replica in touch with the new one. */
+  /**
+   * Asks a sentinel for a failover. Fulfils when the former master is a replica in touch with the new one.
+   *
+   * A sentinel also promotes a replica that lags, which loses writes. So this replica has all writes from before the announcement.
+   */
   switchOver(leader: RedisServer): Promise<void>
   /** Makes the replica refuse its promotion, so that a failover begins and fails. */
   refusePromotion(): Promise<void>
@@ -103,6 +107,14 @@ export function beginFailover(leader: RedisServer): Promise<void> {
   return until('the failover begins', agrees)
 }
 
+/** A sentinel announces its failover at its next tick, when it leaves the first state. */
+async function announceFailover(leader: RedisServer): Promise<void> {
+  await beginFailover(leader)
+  const stateOfFailover = async () =>
+    fieldsOf([await leader.command('SENTINEL', 'MASTER', NAME)])[0]?.['failover-state']
+  await until('the failover is announced', async () => (await stateOfFailover()) !== 'wait_start')
+}
+
 function watched(
   first: RedisServer,
   second: RedisServer,
@@ -150,7 +162,7 @@ function watched(
     switchOver: async (leader) => {
       const others = sentinels.filter((sentinel) => sentinel !== leader)
       await holdBack(others)
-      await beginFailover(leader)
+      await withoutLag(replica, master, () => announceFailover(leader))
       await promoted()
       await Promise.all(others.map(hurry))
       await rejoined()

@@ -21,6 +21,7 @@ import {
 import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { startTcpProxy } from '../support/servers/tcp-proxy.js'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
 import { runsPage } from './pages.system.js'
@@ -132,6 +133,27 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       const summary = await consume(sourceOf({ until: 'empty' }), work, { ...quietly, retry: () => 2 * BUSY_MS })
       expect([summary.acked, subscribes.mock.calls.length]).toEqual([3, 1])
       expect(warnings).toContain('MILLRACE_BLOCKED')
+    })
+
+    it('does not take a silent server for an empty queue', async () => {
+      const { name } = await declare(numbers(3))
+      const network = await startTcpProxy(port)
+      onTestFinished(() => network.stop())
+      const far = await clients.connectAmqp(`amqp://127.0.0.1:${network.port}`, { noDelay: true })
+      far.on('error', () => {})
+      const adapter = rabbitMq(far, name)
+      let [isSilent, silentWaits] = [false, 0]
+      const receive: typeof adapter.receive = async (max, terms) => {
+        const messages = await adapter.receive(max, terms)
+        if (terms.waitMs > 0 && messages.length === 0 && isSilent && ++silentWaits === 2) network.resume()
+        return messages
+      }
+      const silence = () => {
+        if (!isSilent) network.hold()
+        isSilent = true
+      }
+      const source = brokerSource(name, { ...adapter, receive }, { until: 'empty' })
+      expect(await consume(source, silence)).toMatchObject({ acked: 3 })
     })
 
     it('fills a batch that is larger than the prefetch', async () => {

@@ -96,6 +96,15 @@ it('does not take a fetch that closes its channel for an empty queue', () =>
     await adapter.close?.()
   }))
 
+it('pings once with its own prefetch, and then sends nothing while it is idle', () =>
+  onFakeClock(async () => {
+    const channel = channelOf()
+    const source = brokerSource('q', rabbitMq({ createChannel: async () => channel }, 'q', { prefetch: 7 }))
+    void pass(60_000).then(() => source.stop())
+    await consume(source, () => {})
+    expect(channel.prefetch.mock.calls).toEqual([[7], [7]])
+  }))
+
 describe('the prefetch', () => {
   /** Each subscription pushes its whole prefetch once. */
   function pushingChannel(more = {}) {
@@ -139,7 +148,7 @@ describe('the prefetch', () => {
           mergeMap(() => {}, 1, { prefetch: 10 }),
         ),
       )
-      expect(channel.prefetch.mock.calls).toEqual([[11]])
+      expect([channel.prefetch.mock.calls[0], channel.consume.mock.calls.length]).toEqual([[11], 1])
     }))
 
   it('is cancelled from the newest subscription to the oldest, so that none takes over', () =>

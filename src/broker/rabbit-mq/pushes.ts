@@ -17,6 +17,8 @@ export class Pushes {
   /** The last subscription, until its first push. It is a `'standby'` if a fetch has got a message in its place. */
   #added: 'silent' | 'standby' | undefined
   #adding: Promise<void> | undefined
+  /** The channel's prefetch for its next subscription. */
+  #asked = 0
 
   /** `onMessage` gets `null` if RabbitMQ cancels a subscription. */
   constructor(
@@ -67,6 +69,11 @@ export class Pushes {
     return message
   }
 
+  /** Fulfils when RabbitMQ has answered a call that changes nothing. Unlike `checkQueue`, this call needs no permission. */
+  async ping(): Promise<void> {
+    await this.amqp.prefetch(this.#asked)
+  }
+
   /** Cancels the newest subscription first. Otherwise it could take over from the single active one. */
   async cancel(): Promise<void> {
     if (this.#adding !== undefined) await this.#adding
@@ -79,6 +86,7 @@ export class Pushes {
   }
 
   async #subscribe(prefetch: number, onMessage: Pushes['onMessage']): Promise<void> {
+    this.#asked = prefetch
     await this.amqp.prefetch(prefetch)
     this.#tags.push((await this.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag)
   }

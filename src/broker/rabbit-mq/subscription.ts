@@ -33,6 +33,9 @@ export class Subscription {
   #pushes: Pushes
   #fetcher: Promise<RabbitChannel> | 'refused' | undefined
   #fetching: Promise<string | undefined> | undefined
+  #pinging: Promise<void> | undefined
+  /** A whole wait has shown an empty queue, and no message has come since. An idle worker sends no pings. */
+  #isIdle = false
   #change: Deferred<void> | undefined
 
   constructor(
@@ -61,14 +64,13 @@ export class Subscription {
     // The stop of an earlier consumer has cancelled the subscription, and its drain keeps the channel open.
     if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
     else void this.join(signal)
-    const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
-    while (this.#mustWait(signal) && clock.now() < endsAt) {
-      if (this.#isFull) await this.#awaitFetch(terms)
-      if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
-    }
+    const mustPing = waitMs > 0 && wasSubscribed && !this.#isIdle && this.#mustWait(signal)
+    const isSilent = mustPing && !(await this.#answersPing(terms))
+    if (!isSilent) await this.#awaitMessage(terms)
     if (this.channel.closedBy) throw this.channel.closedBy
     // Only a whole wait shows that the queue is empty.
-    if (!wasSubscribed) terms.onWaiting?.()
+    if (!wasSubscribed || isSilent) terms.onWaiting?.()
+    else if (mustPing) this.#isIdle = !signal.aborted && this.channel.unsettled === 0
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
   }
 
@@ -141,6 +143,29 @@ export class Subscription {
     pushes.cancel().then(giveBack, () => {})
   }
 
+  async #awaitMessage(terms: ReceiveTerms): Promise<void> {
+    const { waitMs, signal } = terms
+    const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
+    while (this.#mustWait(signal) && clock.now() < endsAt) {
+      if (this.#isFull) await this.#awaitFetch(terms)
+      if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
+    }
+  }
+
+  /** A silent server pushes as little as an empty queue. So a wait begins only when RabbitMQ has answered behind the earlier acks. */
+  async #answersPing({ waitMs, signal }: ReceiveTerms): Promise<boolean> {
+    const onAnswer = (): void => {
+      this.#pinging = undefined
+      this.#onChange()
+    }
+    // A failure closes the channel.
+    this.#pinging ??= this.#pushes.ping().then(onAnswer, onAnswer)
+    const endsAt = clock.now() + waitMs
+    while (this.#pinging !== undefined && this.#mustWait(signal) && clock.now() < endsAt)
+      await this.#awaitChange(endsAt - clock.now())
+    return this.#pinging === undefined
+  }
+
   /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */
   async #awaitFetch({ leaseMs, waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
     this.#fetching ??= this.#fetch(leaseMs, waitMs > 0).finally(() => {
@@ -194,6 +219,7 @@ export class Subscription {
   #onArrived(channel: RabbitChannel, message: AmqpMessage): void {
     channel.onArrived(message)
     this.#arrived.push({ channel, message })
+    this.#isIdle = false
     this.#onChange()
   }
 

@@ -103,7 +103,8 @@ describe('eight consumers of one queue', () => {
     for (const id of ids) await producer.enqueue(id, { id })
     const effects = await sharing
     expect(effects.doubled).toEqual([])
-    expect(proxy.count(isTxn) / ids.length).toBeLessThan(6)
+    // A message costs 3 to 4 transactions, and over 6 if stalls of etcd end turns early. Without turns it costs more than 11.
+    expect(proxy.count(isTxn) / ids.length).toBeLessThan(9)
     await expectStats(producer, { ackedTotal: ids.length, ready: 0, claimed: 0 })
   })
 })

@@ -7,9 +7,13 @@
 
 export const HOLDS_ALL = `current_setting('server_encoding') IN ('UTF8', 'SQL_ASCII')`
 
-/** Tries each sequence of bytes. All other encodings of a server have one byte for a character, or are a form of EUC. */
+/**
+ * Tries each sequence of bytes. All other encodings of a server have one byte for a character, or are a form of EUC.
+ *
+ * `held` is a text, because the server would copy an array for each character, which takes seconds in EUC.
+ */
 export const LIST_CHARACTERS = `DO $$
-DECLARE own name := getdatabaseencoding(); bytes bytea; held text[] := '{}';
+DECLARE own name := getdatabaseencoding(); bytes bytea; held text := '';
 BEGIN
   FOR bytes IN SELECT decode(prefix || to_hex(last), 'hex') FROM generate_series(128, 255) last, (
       SELECT '' UNION ALL SELECT plane || to_hex(first)
@@ -21,7 +25,7 @@ BEGIN
     EXCEPTION WHEN data_exception THEN
     END;
   END LOOP;
-  PERFORM set_config('millrace.characters', array_to_string(held, ''), true);
+  PERFORM set_config('millrace.characters', held, true);
 END $$;
 SELECT current_setting('millrace.characters')`
 

@@ -96,13 +96,18 @@ it('does not take a fetch that closes its channel for an empty queue', () =>
     await adapter.close?.()
   }))
 
-it('pings once with its own prefetch, and then sends nothing while it is idle', () =>
+it('pings with its own prefetch when the messages end, and sends nothing while it is idle', () =>
   onFakeClock(async () => {
     const channel = channelOf()
     const source = brokerSource('q', rabbitMq({ createChannel: async () => channel }, 'q', { prefetch: 7 }))
-    void pass(60_000).then(() => source.stop())
-    await consume(source, () => {})
+    const working = consume(source, () => {})
+    await pass(60_000)
     expect(channel.prefetch.mock.calls).toEqual([[7], [7]])
+    const [, push] = channel.consume.mock.lastCall
+    push(messageOf('1'))
+    await pass(60_000)
+    expect(channel.prefetch.mock.calls).toEqual([[7], [7], [7]])
+    await Promise.all([source.stop(), working])
   }))
 
 describe('the prefetch', () => {
@@ -148,7 +153,8 @@ describe('the prefetch', () => {
           mergeMap(() => {}, 1, { prefetch: 10 }),
         ),
       )
-      expect([channel.prefetch.mock.calls[0], channel.consume.mock.calls.length]).toEqual([[11], 1])
+      // The second call is the ping.
+      expect(channel.prefetch.mock.calls).toEqual([[11], [11]])
     }))
 
   it('is cancelled from the newest subscription to the oldest, so that none takes over', () =>

@@ -11,7 +11,7 @@ import { startEtcdCluster } from '../support/servers/etcd-cluster.js'
 import { postgresUrl } from '../support/servers/postgres/server.js'
 import { startPostgresService } from '../support/servers/postgres/service.js'
 import { startCluster, swapRoles } from '../support/servers/redis-cluster.js'
-import { untilFollowing } from '../support/servers/redis-replica.js'
+import { numberInInfo, untilFollowing } from '../support/servers/redis-replica.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
@@ -186,11 +186,12 @@ async function restart(servers: readonly Pick<RedisServer, 'kill' | 'restart'>[]
 
 /** Fulfils when the replica follows each write of the master, and both have their data in their append-only files. */
 async function caughtUp(master: RedisServer, replica: RedisServer): Promise<void> {
-  const fieldOf = async (server: RedisServer, name: string) =>
-    Number(new RegExp(`${name}:(\\d+)`).exec(String(await server.command('INFO').catch(String)))?.[1])
   await untilFollowing(replica, master, HASH_TAG)
   for (const field of ['aof_rewrite_scheduled', 'aof_rewrite_in_progress'])
-    await until(`${field} is over`, async () => (await fieldOf(master, field)) + (await fieldOf(replica, field)) === 0)
+    await until(
+      `${field} is over`,
+      async () => (await numberInInfo(master, field)) + (await numberInInfo(replica, field)) === 0,
+    )
 }
 
 /** Sentinels and nodes of a cluster name the real ports. The map leads a client to its proxies instead. */

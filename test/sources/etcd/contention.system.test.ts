@@ -1,6 +1,7 @@
 /** Many consumers of one queue, each with a client of its own, like separate processes. */
 import { mergeMap, pipe, type Queue, run } from 'millrace'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WaitList } from '../../../src/sources/etcd/wait-list.js'
 import { expectStats } from '../../support/queues.js'
 import { Effects } from '../../support/rig.js'
 import { scaled } from '../../support/scale.js'
@@ -91,6 +92,8 @@ describe('eight consumers of one queue', () => {
   )
 
   it('that wait get each message once, and do not all try to claim it', async () => {
+    // A turn lasts 0.1 s at most. A stall of etcd would end all turns, and the consumers would rightly race.
+    vi.spyOn(WaitList.prototype, 'turnMs', 'get').mockReturnValue(2_000)
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
     const ids = idsOf(scaled(120))
@@ -103,8 +106,7 @@ describe('eight consumers of one queue', () => {
     for (const id of ids) await producer.enqueue(id, { id })
     const effects = await sharing
     expect(effects.doubled).toEqual([])
-    // A message costs 3 to 4 transactions, and over 6 if stalls of etcd end turns early. Without turns it costs more than 11.
-    expect(proxy.count(isTxn) / ids.length).toBeLessThan(9)
+    expect(proxy.count(isTxn) / ids.length).toBeLessThan(6)
     await expectStats(producer, { ackedTotal: ids.length, ready: 0, claimed: 0 })
   })
 })

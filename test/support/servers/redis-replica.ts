@@ -24,6 +24,7 @@ export async function untilFollowing(replica: RedisServer, master: RedisServer, 
 
 /** Holds the master's writes back, and acts when the replica has all earlier ones. The writes go on after the act. */
 export async function withoutLag(replica: RedisServer, master: RedisServer, act: () => Promise<void>): Promise<void> {
+  const offsetOf = (server: RedisServer) => numberInInfo(server, 'master_repl_offset')
   await master.command('CLIENT', 'PAUSE', HANG_MS, 'WRITE')
   const written = await offsetOf(master)
   await until('the replica has all writes', async () => (await offsetOf(replica)) >= written)
@@ -31,7 +32,8 @@ export async function withoutLag(replica: RedisServer, master: RedisServer, act:
   await master.command('CLIENT', 'UNPAUSE')
 }
 
-async function offsetOf(server: RedisServer): Promise<number> {
-  const info = String(await server.command('INFO', 'replication').catch(() => ''))
-  return Number(/master_repl_offset:(\d+)/.exec(info)?.[1])
+/** A number of the server's `INFO`, or `NaN` while the server does not answer. */
+export async function numberInInfo(server: RedisServer, name: string): Promise<number> {
+  const info = String(await server.command('INFO').catch(() => ''))
+  return Number(new RegExp(`${name}:(\\d+)`).exec(info)?.[1])
 }

@@ -110,9 +110,7 @@ export function beginFailover(leader: RedisServer): Promise<void> {
 /** A sentinel announces its failover at its next tick, when it leaves the first state. */
 async function announceFailover(leader: RedisServer): Promise<void> {
   await beginFailover(leader)
-  const stateOfFailover = async () =>
-    fieldsOf([await leader.command('SENTINEL', 'MASTER', NAME)])[0]?.['failover-state']
-  await until('the failover is announced', async () => (await stateOfFailover()) !== 'wait_start')
+  await until('the failover is announced', async () => (await stateOf(leader))?.['failover-state'] !== 'wait_start')
 }
 
 function watched(

@@ -1,6 +1,7 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
+import { maskFolders } from '../stores/folders.js'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
 import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_GENERATIONS, WITH_TURNS } from '../versions.js'
 import { Process } from './process.js'
@@ -16,7 +17,7 @@ async function write(release: string, store: Store, ...tasks: [string, ...unknow
 }
 
 async function keep(store: Store, name: string, kind: Kind): Promise<void> {
-  const text = await store.dump()
+  const text = maskFolders(await store.dump())
   expect(text).toContain('millrace')
   if (!existsSync(fileOf(name, kind))) writeFileSync(fileOf(name, kind), text)
 }

@@ -1,7 +1,7 @@
 /** The commits of the releases, by what they can store. The table of the changelog gives their versions. */
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29']
+export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29', '45f73e93']
 /** The releases that have closures, a history of messages, and PostgreSQL. */
 export const WITH_CLOSURES = SAME_FORMAT.slice(2)
 /** The releases that have turns of runs, cursors, bounds, and one wake-up for each message. */
@@ -9,6 +9,8 @@ export const WITH_TURNS = SAME_FORMAT.slice(3)
 export const WITHOUT_TURNS = SAME_FORMAT.slice(0, 3)
 /** The releases that number the starts of a run, refuse late values, and repeat steps in a retry. On PostgreSQL they have posts. */
 export const WITH_GENERATIONS = SAME_FORMAT.slice(4)
+/** The releases whose record of a run has the `previousTag` of the start before it. */
+export const WITH_PREVIOUS_TAG = SAME_FORMAT.slice(5)
 export const NEWEST = SAME_FORMAT.at(-1) as string
 export const TODAY = 'today'
 

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { openDesk } from '../live/children/fill-again.js'
 import { reach } from '../live/children/fill-shop.js'
-import { WITH_GENERATIONS } from '../versions.js'
+import { WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../versions.js'
 import { startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
@@ -32,6 +32,15 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     expect(await cases.outcome('third-start')).toEqual(done(['third', 'old value']))
     expect(await cases.outcome('longest-delay')).toEqual(done('first'))
   })
+
+  if (WITH_PREVIOUS_TAG.includes(release))
+    it('a second start recognises the repeat of a post that came before it began', async () => {
+      const { cases } = await open()
+      expect(await cases.post('early-post', 'vote', 'old value', { id: 'ballot' })).toBe('duplicate')
+      await cases.post('early-post', 'vote', 'new value')
+      await cases.send('early-post', 'second')
+      expect(await cases.outcome('early-post')).toEqual(done(['old value', 'new value']))
+    })
 
   it('the next wait gets a late value only if the first wait has kept it', async () => {
     const { cases } = await open()

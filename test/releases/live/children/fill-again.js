@@ -30,11 +30,19 @@ async function shipping(run, { worker, world }) {
   return workers
 }
 
+/** Receives a value, and then waits under the name of its input. The second start returns that value and the next. */
+async function collecting(run, { input }) {
+  const value = await run.receive('vote')
+  await run.waitFor(input)
+  return input === 'first' ? null : [value, await run.receive('vote')]
+}
+
 const FUNCTIONS = {
   'value-for-second': voting,
   'value-for-first': voting,
   'second-cancelled': voting,
   'third-start': voting,
+  'early-post': collecting,
   'longest-delay': (_, { input }) => input,
   'late-refused': asking('refuse'),
   'late-kept': asking('keep'),
@@ -65,7 +73,7 @@ export function openDesk({ Task, Workflow }, backend, worker, leaseMs) {
 export async function fillAgain(library, backend) {
   const desk = openDesk(library, backend, 'old', 4 * SOON_MS)
   const stop = desk.work()
-  await Promise.all([fillStarts, fillLateValues, fillRetries, fillCursor].map((fill) => fill(desk)))
+  await Promise.all([fillStarts, fillEarlyPost, fillLateValues, fillRetries, fillCursor].map((fill) => fill(desk)))
   await stop()
   await fillUnseen(desk)
 }
@@ -79,6 +87,18 @@ async function fillStarts({ cases }) {
   }
   await cases.send('value-for-second', 'vote', 'old value')
   await cases.start('first', { id: 'longest-delay', delayMs: CENTURY_MS / 10, maxDelayMs: 4 * SOON_MS })
+}
+
+/** The second start gets a value whose id the first start still holds. */
+async function fillEarlyPost({ cases }) {
+  const id = 'early-post'
+  await cases.start('first', { id })
+  await cases.post(id, 'vote', 'for the first', { id: 'ballot' })
+  await reach(cases, id, 'first')
+  await cases.start('second', { id, ifExists: 'again' })
+  await cases.post(id, 'vote', 'old value', { id: 'ballot' })
+  await cases.send(id, 'first')
+  await reach(cases, id, 'second')
 }
 
 async function fillLateValues({ cases }) {

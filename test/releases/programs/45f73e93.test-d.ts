@@ -1,0 +1,69 @@
+/** Types as a user of the release 45f73e93 wrote them, where later options, parameters and kinds of items could get in their way. */
+import {
+  batch,
+  broadcast,
+  type Delivery,
+  type Enqueued,
+  type EnqueueOptions,
+  type Flow,
+  type ForwardTarget,
+  flatMapPayload,
+  type MapPartsOptions,
+  type MappedParts,
+  mapBatch,
+  mapParts,
+  mapPayload,
+  mergeMap,
+  oneAtATime,
+  pipe,
+  type Queue,
+  rateLimit,
+  type ToQueueOptions,
+  toQueue,
+} from 'millrace'
+import { expectTypeOf, it } from 'vitest'
+
+declare const words: Queue<string>
+
+it('a split keeps the type of its items, also of generic ones and of those with a cursor', () => {
+  const flatten = <T>(lists: Flow<Delivery<T[]>>): Flow<Delivery<T>> => flatMapPayload((list: T[]) => list)(lists)
+  const letters = mapPayload((word: string) => [...word])
+  expectTypeOf(pipe(words.source(), letters, flatten)).toEqualTypeOf<Flow<Delivery<string>>>()
+  const pages = flatMapPayload((cursor: string) => [{ cursor }], { cleanUp: (cursor) => cursor.length })
+  expectTypeOf(pipe(words.source(), pages)).toEqualTypeOf<Flow<Delivery<{ cursor: string }>>>()
+})
+
+it('mapParts gives the whole and the results, and a program may extend its options', () => {
+  interface Chunking extends MapPartsOptions {
+    readonly separator: string
+  }
+  const options: Chunking = { separator: ' ', maxResults: 10 }
+  const measure = mapPayload((part: string) => part.length)
+  const lengths = mapParts((text: string) => text.split(options.separator), measure, options)
+  expectTypeOf(pipe(words.source(), lengths)).toEqualTypeOf<Flow<Delivery<MappedParts<string, number>>>>()
+})
+
+it('mapBatch passes errors on as results, and its function may have a third parameter of its own', () => {
+  const parse = (texts: string[], _: Delivery<string>[], radix = 10): (number | Error)[] =>
+    texts.map((text) => Number.parseInt(text, radix) || new Error(text))
+  const parsed = pipe(words.source(), batch({ size: 2, withinMs: 1 }), mapBatch(parse, { concurrency: 1 }))
+  expectTypeOf(parsed).toEqualTypeOf<Flow<Delivery<number | Error>>>()
+})
+
+it('rateLimit and oneAtATime infer their deliveries, and broadcast needs no options', () => {
+  const lengths = pipe(
+    words.source(),
+    rateLimit({ limit: 10, perMs: 1_000, cost: ({ payload }) => payload.length }),
+    oneAtATime({ by: ({ payload }) => payload[0] }),
+    broadcast([mergeMap(({ payload }: Delivery<string>) => payload.length, 1)]),
+  )
+  expectTypeOf(lengths).toEqualTypeOf<Flow<number>>()
+})
+
+it('a program may write its own target for toQueue, and pass its options on to a queue', () => {
+  const enqueue = (word: string, options?: EnqueueOptions): Promise<Enqueued> => words.enqueue(word, options)
+  const target: ForwardTarget<string> = { name: 'words', enqueue }
+  const options: ToQueueOptions = { afterAbort: 'keep', whenStopped: 'cut' }
+  expectTypeOf(toQueue(words.source(), [target, words], options)).resolves.toHaveProperty('stopped')
+  expectTypeOf(enqueue).toExtend<Queue<string>['enqueue']>()
+})

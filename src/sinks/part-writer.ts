@@ -18,6 +18,8 @@ import type { HeldClaim } from '../engine/claims/held-claim.js'
 const MAX_PARTS = 500
 const MAX_BYTES = 256 * 1024
 const MAX_MESSAGES = 10
+/** Calls with many parts may fill this share of a queue's bound. They outrun any worker, so the other parts go one by one. */
+const BURST_SHARE = 0.1
 
 type Part = Pick<DeliveryHandle<unknown>, 'held' | 'root'>
 
@@ -111,7 +113,8 @@ class PartWriter {
       const { parts, sent } = this.#next
       this.#next = new Call()
       sent.resolve()
-      await this.#write(parts)
+      if (parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))) await this.#write(parts)
+      else await this.#writeEach(parts)
     }
     this.#isWriting = false
   }
@@ -127,8 +130,12 @@ class PartWriter {
       for (const [index, { stored }] of wanted.entries()) stored.resolve(statuses[index] ?? 'enqueued')
     } catch (error) {
       if (wanted.length === 1) return this.#refuse(first, error)
-      for (const waiting of wanted) await this.#write([waiting])
+      await this.#writeEach(wanted)
     }
+  }
+
+  async #writeEach(parts: readonly Waiting[]): Promise<void> {
+    for (const waiting of parts) await this.#write([waiting])
   }
 
   async #refuse({ part: { held, root }, stored }: Waiting, error: unknown): Promise<void> {
@@ -143,4 +150,16 @@ class PartWriter {
     if (!held.isHeld) stored.reject(endedWithClaim())
     return held.isHeld
   }
+}
+
+async function takesBurst(target: AnyQueue, parts: readonly Waiting[]): Promise<boolean> {
+  await target.refreshSettings()
+  const { maxLength = null, maxBytes = null } = target.settings?.limits ?? {}
+  if (maxLength !== null) {
+    const { ready, delayed, claimed } = await target.call((driver) => driver.stats())
+    if (ready + delayed + claimed + parts.length > maxLength * BURST_SHARE) return false
+  }
+  if (maxBytes === null) return true
+  const usedBytes = await target.call((driver) => driver.usedBytes())
+  return parts.reduce((sum, { message }) => sum + sizeOf(message), usedBytes) <= maxBytes * BURST_SHARE
 }

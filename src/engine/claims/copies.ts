@@ -8,14 +8,18 @@ import type { AnyQueue } from './context.js'
 
 export type StoreCopy = (target: AnyQueue, message: NewMessage) => Promise<EnqueueStatus>
 
-/** A store applies the `isCopy` of the first message to the whole call, so the two kinds go apart. */
-const [ofLists, ofOneQueue] = [gathering(storeAllOrEach), gathering(storeAllOrEach)]
+const gather = gathering(storeAllOrEach)
 
-export const storeTogether: StoreCopy = async (target, message) =>
-  (message.isCopy ? ofLists : ofOneQueue)(target, message)
+export const storeTogether: StoreCopy = async (target, message) => gather(target, message)
 
+/** Several messages go without `isCopy`. With it, a queue that lacks room for one of them would make dead letters of them all. */
 export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Promise<readonly EnqueueStatus[]> {
-  return target.calls.change((driver, token) => driver.enqueue(messages, token))
+  const sent = messages.length > 1 ? messages.map(asRefusable) : messages
+  return target.calls.change((driver, token) => driver.enqueue(sent, token))
+}
+
+function asRefusable(message: NewMessage): NewMessage {
+  return message.isCopy ? { ...message, isCopy: false } : message
 }
 
 export const storeAlone: StoreCopy = async (target, message) => (await storeAll(target, [message]))[0] ?? 'enqueued'

@@ -1,6 +1,7 @@
 /** Splits documents into chunks, buys a vector for each chunk, saves it, and marks a document when all its chunks are saved. */
 import {
   batch,
+  batchSignal,
   type Delivery,
   type Flow,
   mapBatch,
@@ -20,9 +21,9 @@ export interface Document {
 
 /** `documents` is the source of a queue or of a broker. */
 export function ingest(documents: Flow<Delivery<Document>>, apiUrl: string, index: SearchIndex): Flow<unknown> {
-  async function embed(chunks: Chunk[], [first]: Delivery<Chunk>[]) {
+  async function embed(chunks: Chunk[], deliveries: Delivery<Chunk>[]) {
     const body = JSON.stringify(chunks.map(({ text }) => text))
-    const response = await fetch(apiUrl, { method: 'POST', body, signal: first?.signal ?? null })
+    const response = await fetch(apiUrl, { method: 'POST', body, signal: batchSignal(deliveries) })
     // Only this call waits and runs again. The other chunks of its documents keep their vectors.
     if (response.status === 429) throw new RetryAfter(response.headers.get('retry-after'))
     if (!response.ok) throw new Error(`the API has answered ${response.status}`)

@@ -51,7 +51,7 @@ export function isBatchError(error: unknown): error is BatchError {
   }
 }
 
-function areDeliveries(list: unknown): list is readonly unknown[] {
+export function areDeliveries(list: unknown): list is readonly Delivery<unknown>[] {
   return Array.isArray(list) && list.every((each) => typeof each?.fail === 'function')
 }
 

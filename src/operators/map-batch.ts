@@ -4,23 +4,48 @@ import { BatchError } from '../contract/batch-error.js'
 import type { Delivery } from '../contract/delivery.js'
 import { describeValue, InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
-import { checkOptions } from '../contract/options.js'
+import { boolean, checkOptions, type Rules } from '../contract/options.js'
 import { type DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
 import { type Lane, type Leaving, stageOperator } from '../engine/stages/stage.js'
 import { StageWork } from '../engine/stages/stage-work.js'
-import type { Deliveries } from '../engine/work/recovery.js'
+import { type Deliveries, MemberErrors } from '../engine/work/recovery.js'
 import { allOf, hasPromises } from '../engine/work/results.js'
+import { isError, warnIfError } from '../engine/work/returned-errors.js'
 import { type MapPayloadOptions, stageRules } from './map-payload.js'
 
 /** The options of `mapPayload`. `concurrency` and `prefetch` count batches, and `timeoutMs` holds for one call. */
 export interface MapBatchOptions extends MapPayloadOptions {}
 
+/** The option of a `mapBatch` whose function reports the failures of single members. */
+export interface ReturnsErrorsOption {
+  /**
+   * An `Error` among the results fails only its member, as with `loadMany` of DataLoader. The other members keep their results.
+   * `retryInPlace` and a returned `RetryAfter` repeat the call with only the failed members. The other results wait for that, and so keep
+   * their order. Default false: an error becomes the payload, with a warning.
+   */
+  readonly returnsErrors?: boolean
+}
+
+type MapAll<T, R> = (payloads: T[], deliveries: Delivery<T>[]) => readonly R[] | PromiseLike<readonly R[]>
+
+/** `Exclude<R, Error>` would also drop a row that has a `name` and a `message`. */
+type WithoutErrors<R> = R extends Error ? ('stack' extends keyof R ? never : R) : R
+
+const RULES = { ...stageRules, returnsErrors: boolean } satisfies Rules<MapBatchOptions & ReturnsErrorsOption>
+
+/** A stage with one call for each batch, which returns a result or an `Error` for each payload. */
+export function mapBatch<T, R>(
+  map: MapAll<T, R>,
+  options: MapBatchOptions & { readonly returnsErrors: true },
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
- * A stage behind `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
- * goes on alone, with its result as the payload. Meanwhile the lane makes its next call, so the stage holds up to two batches for each lane.
+ * A stage downstream of `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
+ * continues alone, with its result as the payload. Meanwhile the lane makes its next call, so the stage holds up to two batches for each lane.
  *
- * If `map` fails, it runs again with fewer members, as the handler of a batch does, and a `BatchError` shortens that search. To fail
- * only one member, call `fail` on its delivery: its result is then ignored. A wrong number of results fails all members.
+ * If `map` fails, or returns too few or too many results, it runs again with fewer members until the member at fault fails alone. A
+ * `BatchError` shortens that search, and `returnsErrors` avoids it. The result of a member that `map` has settled is ignored.
+ * `batchSignal(deliveries)` is the signal of the call.
  *
  * @example
  * ```ts
@@ -28,38 +53,53 @@ export interface MapBatchOptions extends MapPayloadOptions {}
  * ```
  */
 export function mapBatch<T, R>(
-  map: (payloads: T[], deliveries: Delivery<T>[]) => readonly R[] | PromiseLike<readonly R[]>,
-  options: MapBatchOptions,
-): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>> {
+  map: MapAll<T, R>,
+  options: MapBatchOptions & ReturnsErrorsOption,
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
+export function mapBatch<T>(
+  map: MapAll<T, unknown>,
+  options: MapBatchOptions & ReturnsErrorsOption,
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<unknown>> {
   checkArguments('mapBatch(map, { concurrency })', { map }, options)
-  const { name, concurrency, ordered, timeoutMs, prefetch = 0 } = checkOptions(options, 'mapBatch', stageRules) ?? {}
+  const {
+    name,
+    concurrency,
+    ordered,
+    timeoutMs,
+    prefetch = 0,
+    returnsErrors,
+  } = checkOptions(options, 'mapBatch', RULES) ?? {}
   if (concurrency === undefined) throw new InvalidOptionError('mapBatch.concurrency', undefined, 'given')
   const work = async (members: Delivery<T>[]): Promise<readonly unknown[]> => {
     const payloads = members.map(({ payload }) => payload)
     // The function may change its arrays.
     const returned = await map(payloads, [...members])
-    const results = hasPromises(returned) ? await allOf(returned) : returned
-    if (Array.isArray(results) && results.length === members.length) return results
-    const found = Array.isArray(results) ? `${results.length} results` : describeValue(results)
-    throw new BatchError(
-      new PipelineError(
-        `the function of mapBatch() must return one result for each of ${members.length} payloads, but has returned ${found}`,
-      ),
-    )
+    return checkResults(hasPromises(returned) ? await allOf(returned) : returned, members.length)
   }
   const mapInLane = async (batch: readonly DeliveryHandle<T>[], lane: Lane): Promise<Leaving> => {
     const members = batch.flatMap((delivery) => lane.enter(delivery) ?? [])
     if (members.length === 0) return []
     const byClaim = new Map(batch.map((delivery) => [delivery.held, delivery]))
     const leaving: (Promise<void> | undefined)[] = []
+    /** The results that would overtake a failed member, which may still run again. */
+    let waiting: Map<HeldClaim, DeliveryHandle<unknown>> | undefined
+    const pass = (member: DeliveryHandle<unknown>, result: unknown): void => {
+      warnIfError('mapBatch()', result, member)
+      member.held.stage()
+      const mapped = (byClaim.get(member.held) as DeliveryHandle<T>).with(result)
+      if (waiting) waiting.set(member.held, mapped)
+      else leaving.push(lane.put(mapped))
+    }
     const onResult = (results: readonly unknown[], called: Deliveries): void => {
-      for (const [index, { held, settled }] of called.entries()) {
-        if (settled) continue
-        held.stage()
-        leaving.push(lane.put((byClaim.get(held) as DeliveryHandle<T>).with(results[index])))
+      for (const [index, member] of called.entries()) {
+        if (returnsErrors && isError(results[index])) waiting ??= new Map()
+        else if (!member.settled) pass(member, results[index])
       }
     }
-    await new StageWork<Delivery<T>[], readonly unknown[]>(members, { timeoutMs, work, onResult }, lane).run(members)
+    const call = { timeoutMs, work, onResult, errorsIn: returnsErrors ? errorsIn : undefined }
+    await new StageWork<Delivery<T>[], readonly unknown[]>(members, call, lane).run(members)
+    if (waiting)
+      for (const mapped of members.flatMap(({ held }) => waiting?.get(held) ?? [])) leaving.push(lane.put(mapped))
     return leaving
   }
   return stageOperator({
@@ -71,6 +111,24 @@ export function mapBatch<T, R>(
     check: assertBatch,
     work: mapInLane,
   })
+}
+
+/** One member can cause a wrong length, as a deleted row does in a look-up. Without an array, a search would find nothing. */
+function checkResults(results: unknown, count: number): readonly unknown[] {
+  const isArray = Array.isArray(results)
+  if (isArray && results.length === count) return results
+  const found = isArray ? `${results.length} results` : describeValue(results)
+  const error = new PipelineError(
+    `the function of mapBatch() must return one result for each of ${count} payloads, but has returned ${found}`,
+  )
+  throw isArray ? error : new BatchError(error)
+}
+
+function errorsIn(results: readonly unknown[], members: Deliveries): MemberErrors {
+  const errors = new MemberErrors()
+  for (const [index, member] of members.entries())
+    if (isError(results[index]) && !member.settled) errors.set(member, results[index])
+  return errors
 }
 
 function assertBatch(value: unknown): void {

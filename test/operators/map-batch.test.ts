@@ -125,7 +125,7 @@ describe('mapBatch', () => {
   )
 
   it.each([
-    [[1], '1 results'],
+    [7, '7'],
     [undefined, 'undefined'],
   ])('fails all members with one call if the function returns %j', (returned, found) =>
     marbles(async (helpers) => {

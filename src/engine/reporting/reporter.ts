@@ -55,7 +55,9 @@ export class Reporter {
 
   onFailed(failure: Omit<Failure, 'queue'>): void {
     this.onFailedSilently(failure)
-    if (!this.onFailure) this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure })
+    // The warning of a batch must not hide that of its bad member.
+    const subject = failure.batchSize ? 'batch' : ''
+    if (!this.onFailure) this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure }, subject)
   }
 
   /** For a failure of which the driver warns. */

@@ -4,16 +4,13 @@
 import { MessageCancelledError } from '../../contract/errors.js'
 import type { AfterAbortOption } from '../../contract/handler.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import { mayHaveCutCall } from './batch-signal.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 
-/**
- * Call this when a handler has returned. Says whether its result counts, and warns if the program has left that open.
- *
- * One aborted member discards a whole batch, because the handler may have used that member's signal for all the work.
- */
+/** Call this when a handler has returned. Says whether its result counts, and warns if the program has left that open. */
 export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, isCursor = false): boolean {
-  if (afterAbort === 'keep' || !deliveries.some(isAborted)) return true
+  if (afterAbort === 'keep' || !deliveries.some(mayHaveCutCall)) return true
   if (afterAbort === 'discard') return false
   const doubtful = deliveries.find((delivery) => isAborted(delivery) && delivery.isSignalRead && !delivery.settled)
   doubtful?.held.reporter.onReturnedAfterAbort({ id: doubtful.id, ...(isCursor && { isCursor }) })

@@ -2,20 +2,18 @@
  * Runs a handler inside the middleware `work`, emits its values, and acks its messages when it has ended.
  */
 
-import { isNativeError } from 'node:util/types'
 import { isObservable, tap } from 'rxjs'
 import { isolate } from '../../contract/background.js'
-import { isBatchError } from '../../contract/batch-error.js'
-import { CancelledError, RetryAfter } from '../../contract/errors.js'
+import { CancelledError } from '../../contract/errors.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { ackWithResult, isAwaited } from '../claims/ack-with.js'
 import { ACK } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, warnIfShared, withOnly } from '../claims/delivery.js'
-import type { HeldClaim } from '../claims/held-claim.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import type { Deliveries, Settle } from './recovery.js'
 import { allOf, hasPromises, type Stream, streamOf, takeValues } from './results.js'
 import { refuseToResume, resume } from './resumable.js'
+import { asksForRetry, warnIfError } from './returned-errors.js'
 import type { TimeLimit } from './time-limit.js'
 import { Work, type WorkObserver } from './work.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
@@ -179,15 +177,29 @@ export class HandlerWork<V, R> extends Work<V, R> {
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
     // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
     if (this.isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
-    if (typeof value === 'object' && deliveries[0]?.settled === false) warnIfNotDone(value, deliveries[0].held)
+    if (typeof value === 'object') this.#warnIfNotDone(deliveries, this.#resultOf(value))
     // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
     const acking = this.#ack(deliveries, value)
     this.observer.onValue(value)
     return acking
   }
 
+  /** Some results of a handler show that its work is not done, although its messages are acked now. */
+  #warnIfNotDone(deliveries: Deliveries, result: unknown): void {
+    if (this.#isBatch && Array.isArray(result) && result.length === deliveries.length)
+      for (const [index, member] of deliveries.entries()) warnIfError('the handler of a batch', result[index], member)
+    const first = deliveries[0]
+    if (!first || first.settled) return
+    if (isObservable(result)) first.held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
+    if (asksForRetry(result)) warnIfError('a handler', result, first)
+  }
+
+  #resultOf(value: R | undefined): unknown {
+    return this.#awaited && this.#awaited.promises === value ? this.#awaited.values : value
+  }
+
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
-    const result = this.#awaited && this.#awaited.promises === value ? this.#awaited.values : value
+    const result = this.#resultOf(value)
     const ack: Settle = ({ held, root }) => {
       if (root.ackWatch) return root.ackWatch.finish()
       if (value === undefined) return held.settle(ACK)
@@ -198,12 +210,4 @@ export class HandlerWork<V, R> extends Work<V, R> {
     }
     return this.settle(deliveries, ack, value)
   }
-}
-
-/** Some results of a handler show that its work is not done, although its message is acked now. */
-function warnIfNotDone(result: unknown, { reporter }: HeldClaim): void {
-  if (isObservable(result)) reporter.emit({ type: 'acks-early', why: 'unawaited' })
-  if (!isNativeError(result) || !(result instanceof RetryAfter || isBatchError(result))) return
-  const message = `a handler has returned a ${result.name}, which acks its message. To try again, throw that error.`
-  reporter.emit({ type: 'backend-warning', code: 'MILLRACE_ACKS_EARLY', message })
 }

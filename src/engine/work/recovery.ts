@@ -6,16 +6,17 @@
  * and no row runs more than three times. Halving would need 19 calls, but repeat a row ten times, and double the calls in an outage.
  */
 
+import { isMap } from 'node:util/types'
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
-import { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
 import { noteRetry } from '../claims/repeats.js'
-import type { StepCooldowns } from './step-cooldowns.js'
+import { isAborted } from './after-abort.js'
+import type { Step } from './step.js'
 
 export type Deliveries = readonly DeliveryHandle<unknown>[]
 export type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
@@ -30,11 +31,14 @@ const LAST_CALL = Number.POSITIVE_INFINITY
 const MAX_UNGROUPED = 16
 
 interface Worker {
-  readonly cooldowns: StepCooldowns
+  readonly step: Step
   /** Calls the handler with these members of the value. Fulfils when they have ended. */
   attempt(deliveries: Deliveries, callNumber: CallNumber): Promise<unknown>
   settle(deliveries: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
 }
+
+/** Thrown by a call that has returned an error for each of these members. The other members have their results. */
+export class MemberErrors extends Map<DeliveryHandle<unknown>, unknown> {}
 
 export class Recovery {
   /** A call has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
@@ -44,6 +48,7 @@ export class Recovery {
 
   /** Fulfils when the deliveries have ended. Rejects with the error if there is no delivery that could fail. */
   async onFailure(deliveries: Deliveries, thrown: unknown, callNumber: CallNumber): Promise<void> {
+    if (isMap(thrown) && thrown instanceof MemberErrors) return this.#onMemberErrors(thrown, callNumber)
     const [first] = deliveries
     if (!first) throw thrown
     // A handler may throw after its commit. Its message is acked then, and must not run again.
@@ -53,21 +58,62 @@ export class Recovery {
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
-    if (this.worker.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
-    // Each source of a batch has its own stop, and the first abort can end the call. That is no fault of the other members.
-    else if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped))
+    const isFailure = cooldownMsOf(error) === undefined
+    if (isFailure) this.#remember(unsettled, blamed)
+    if (this.worker.step.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
+    // The stop, the cancel or the lost lease of one member can end the call. That is not the fault of the other members.
+    else if (blamed.length === 0 && unsettled.length > 0 && others.some(isAborted))
       await this.#runAgain(unsettled, callNumber)
     // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
-    else if (callNumber === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
+    else if (callNumber === 'group' && unsettled.length > 1 && blamed.length === 0 && isFailure)
       await this.#runEachAlone(unsettled, error)
     else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, callNumber })
     await this.worker.settle(others, (delivery) => fail(delivery, error), error)
+    this.#forgetFinished(unsettled)
+  }
+
+  /** Takes the place of the first call, if members of the batch come back from an interrupted search. */
+  async resumeSearch(members: Deliveries): Promise<void> {
+    const { failedBatches } = this.worker.step
+    for (const group of failedBatches.halve(members))
+      await this.#runAgain(group, failedBatches.hasAny(group) ? LAST_CALL : 1)
+    this.#forgetFinished(members)
+  }
+
+  #remember(unsettled: Deliveries, blamed: Deliveries): void {
+    if (unsettled.length > 1 && blamed.length === 0) this.worker.step.failedBatches.add(unsettled)
+    else this.worker.step.failedBatches.forget(unsettled)
+  }
+
+  #forgetFinished(members: Deliveries): void {
+    this.worker.step.failedBatches.forget(
+      members.filter(({ held }) => held.endedAs !== 'released' && held.endedAs !== 'requeued'),
+    )
+  }
+
+  /** The policies decide for each member, but a circuit counts one failure. Members that run again share one call. */
+  async #onMemberErrors(errors: MemberErrors, callNumber: CallNumber): Promise<void> {
+    const limited = [...errors.keys()].filter((member) => cooldownMsOf(errors.get(member)) !== undefined)
+    const failed = without([...errors.keys()], limited)
+    const delays = new Map<DeliveryHandle<unknown>, number>()
+    const failOne = async (member: DeliveryHandle<unknown>, index: number): Promise<unknown> => {
+      const error = errors.get(member)
+      const decision = await decide(index === 0 ? member : withoutCircuits(member), error, runOf(callNumber))
+      if (decision.kind !== 'again') return this.worker.settle([member], () => fail(member, error, decision), error)
+      report(member, error, decision)
+      return delays.set(member, decision.delayMs)
+    }
+    await Promise.all(failed.map(failOne))
+    if (limited.length > 0)
+      await this.onFailure(limited, limited.map((member) => errors.get(member)).reduce(longerWait), callNumber)
+    const retried = failed.filter((member) => delays.has(member))
+    if (retried.length > 0) await this.#retry(retried, Math.max(...delays.values()), callNumber)
   }
 
   /** The policies of `first` decide for the whole call. */
   async #askPolicies(first: DeliveryHandle<unknown>, call: FailedCall): Promise<void> {
     const { unsettled, error, callNumber } = call
-    const decision = await decide(first, error, callNumber === 'group' ? LAST_CALL : callNumber)
+    const decision = await decide(first, error, runOf(callNumber))
     if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
     if (unsettled.length === 0) report(first, error, decision)
     else await this.#carryOut(decision, call)
@@ -75,9 +121,9 @@ export class Recovery {
 
   async #carryOut(decision: Decision, { unsettled, blamed, error, callNumber }: FailedCall): Promise<void> {
     if (decision.kind === 'again') {
-      for (const { held } of unsettled) noteRetry(held)
-      await reportAndPause(unsettled, error, decision.delayMs)
-      await this.#runAgain(unsettled, Number(callNumber) + 1)
+      for (const member of blamed) report(member, error, decision)
+      reportBatch(without(unsettled, blamed), error, unsettled.length, decision.delayMs)
+      await this.#retry(unsettled, decision.delayMs, callNumber)
     } else if (unsettled.length === 1 || decision.kind === 'release')
       await this.worker.settle(unsettled, (delivery) => fail(delivery, error, decision), error)
     else if (blamed.length > 0) {
@@ -89,9 +135,15 @@ export class Recovery {
     else await this.#runEachAlone(unsettled, error)
   }
 
+  async #retry(members: Deliveries, delayMs: number, callNumber: CallNumber): Promise<void> {
+    for (const { held } of members) noteRetry(held)
+    await pause(members, delayMs)
+    await this.#runAgain(members, runOf(callNumber) + 1)
+  }
+
   async #runInGroups(members: Deliveries, error: unknown): Promise<void> {
     // Every group may succeed, and the error must not go unseen then.
-    await reportAndPause(members.slice(0, 1), error, 0)
+    reportBatch(members.slice(0, 1), error, members.length)
     const size = Math.ceil(Math.sqrt(members.length))
     let isUp = false
     for (let at = 0; at < members.length; ) {
@@ -105,7 +157,7 @@ export class Recovery {
   }
 
   async #runEachAlone(members: Deliveries, error: unknown): Promise<void> {
-    await reportAndPause(members, error, 0)
+    reportBatch(members, error, members.length)
     for (const member of members) await this.#runAgain([member], LAST_CALL)
   }
 
@@ -146,20 +198,29 @@ function withoutCircuits(delivery: DeliveryHandle<unknown>): DeliveryHandle<unkn
   return delivery.with(delivery.payload, { policies: { ...delivery.policies, circuits: [] } })
 }
 
-function isStopped({ held }: DeliveryHandle<unknown>): boolean {
-  return held.abortReason instanceof CancelledError
+function runOf(callNumber: CallNumber): number {
+  return callNumber === 'group' ? LAST_CALL : callNumber
 }
 
+function longerWait(one: unknown, other: unknown): unknown {
+  return Number(cooldownMsOf(other)) > Number(cooldownMsOf(one)) ? other : one
+}
+
+/** During `drainMs` a part still runs, because its release would repeat other work on its message. */
 function isWanted({ held, isHeldBack }: DeliveryHandle<unknown>): boolean {
-  return !held.isStopping && !held.abortReason && !isHeldBack
+  return (!held.isStopping || held.wouldRepeatParts) && !held.abortReason && !isHeldBack
 }
 
-/** Reports that the handler will run again, and waits until then. A cancel ends the pause. */
-async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: number): Promise<void> {
-  for (const delivery of deliveries) report(delivery, error, { kind: 'again', delayMs })
+/** Reports that these members of a failed call run again. */
+function reportBatch(members: Deliveries, error: unknown, batchSize: number, delayMs = 0): void {
+  for (const member of members) report(member, error, { kind: 'again', delayMs }, batchSize > 1 ? { batchSize } : {})
+}
+
+/** A cancel ends the pause. */
+async function pause(deliveries: Deliveries, delayMs: number): Promise<void> {
   const { held } = deliveries[0] as DeliveryHandle<unknown>
   if (delayMs <= 0 || deliveries.some(({ isHeldBack }) => isHeldBack)) return
-  const pause = deferred()
-  const timer = held.queue.clock.after(delayMs, pause.resolve)
-  await abortable(held.signal, pause.promise).catch(() => timer.stop())
+  const due = deferred()
+  const timer = held.queue.clock.after(delayMs, due.resolve)
+  await abortable(held.signal, due.promise).catch(() => timer.stop())
 }

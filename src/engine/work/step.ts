@@ -2,9 +2,11 @@
  * A stage or a handler of a running pipeline: what all its lanes share.
  */
 import type { StepName } from '../claims/held-claim.js'
+import { FailedBatches } from './failed-batches.js'
 import { StepCooldowns } from './step-cooldowns.js'
 
 export class Step implements StepName {
+  readonly failedBatches = new FailedBatches()
   readonly cooldowns = new StepCooldowns()
 
   constructor(

@@ -1,0 +1,50 @@
+/**
+ * The signal of a call for several deliveries. It aborts with the last of them, because the others still need the call.
+ */
+import { setMaxListeners } from 'node:events'
+import { areDeliveries } from '../../contract/batch-error.js'
+import type { Delivery } from '../../contract/delivery.js'
+import { InvalidOptionError } from '../../contract/errors.js'
+import { DeliveryHandle } from '../claims/delivery.js'
+
+const withBatchSignal = new WeakSet<Delivery<unknown>>()
+
+/**
+ * Returns the signal for one call of `mapBatch`, or of the handler of a batch. It aborts when the signals of all unsettled members have aborted, as
+ * at a stop or after `timeoutMs`. If only some members are cancelled or lose their leases, the call continues, and counts for the others.
+ *
+ * @example
+ * ```ts
+ * mapBatch((texts, deliveries) => embed(texts, batchSignal(deliveries)), { concurrency: 4 })
+ * ```
+ */
+export function batchSignal(deliveries: readonly Delivery<unknown>[]): AbortSignal {
+  if (!areDeliveries(deliveries))
+    throw new InvalidOptionError('batchSignal.deliveries', deliveries, 'an array of deliveries')
+  const open = new Set(deliveries)
+  const controller = new AbortController()
+  const onAbort = (aborted: Delivery<unknown>): void => {
+    open.delete(aborted)
+    // A stop does not abort the signal of a settled member.
+    for (const member of open) {
+      if (!member.settled) return
+      open.delete(member)
+    }
+    // Only now does it read a member's signal as user code would, which `afterAbort` goes by.
+    controller.abort(aborted.signal.reason)
+  }
+  for (const member of deliveries) {
+    withBatchSignal.add(member)
+    const signal = member instanceof DeliveryHandle ? member.runSignal : member.signal
+    // Each repeated call adds a listener, and Node would warn of a leak.
+    setMaxListeners(0, signal)
+    if (signal.aborted) onAbort(member)
+    else signal.addEventListener('abort', () => onAbort(member), { once: true })
+  }
+  return controller.signal
+}
+
+/** A function may have used the signal of one member for its whole batch. That is ruled out only if it took `batchSignal` instead. */
+export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
+  return delivery.abortReason !== undefined && (delivery.isSignalRead || !withBatchSignal.has(delivery))
+}

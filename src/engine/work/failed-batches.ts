@@ -1,0 +1,54 @@
+/**
+ * Remembers the members of failed batches that one step has released before it found the member at fault, as after a `RetryAfter`.
+ *
+ * When they come back, they run in groups of half the size. Otherwise the search would start over, and under a tight quota never end.
+ */
+import type { DeliveryHandle } from '../claims/delivery.js'
+import { indexesOf } from '../claims/place.js'
+
+type Member = DeliveryHandle<unknown>
+
+/** Members that go to other workers never come back here. */
+const MAX_MEMBERS = 10_000
+
+export class FailedBatches {
+  /** The size of the last failed call of each member. */
+  readonly #sizes = new Map<string, number>()
+
+  add(members: readonly Member[]): void {
+    for (const member of members) this.#sizes.set(nameOf(member), members.length)
+    for (const oldest of this.#sizes.keys()) {
+      if (this.#sizes.size <= MAX_MEMBERS) break
+      this.#sizes.delete(oldest)
+    }
+  }
+
+  forget(members: readonly Member[]): void {
+    if (this.#sizes.size > 0) for (const member of members) this.#sizes.delete(nameOf(member))
+  }
+
+  hasAny(members: readonly Member[]): boolean {
+    return this.#sizes.size > 0 && members.some((member) => this.#sizes.has(nameOf(member)))
+  }
+
+  /** Cuts a batch into groups, and keeps its order. */
+  halve(members: readonly Member[]): Member[][] {
+    const groups: Member[][] = []
+    let maxSize = 0
+    for (const member of members) {
+      const half = Math.ceil((this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY) / 2)
+      const group = groups.at(-1)
+      maxSize = Math.min(maxSize, half)
+      if (group && group.length < maxSize) group.push(member)
+      else {
+        groups.push([member])
+        maxSize = half
+      }
+    }
+    return groups
+  }
+}
+
+function nameOf({ queue, id, held }: Member): string {
+  return JSON.stringify([queue, id, indexesOf(held)])
+}

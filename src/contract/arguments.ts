@@ -1,7 +1,9 @@
 /**
  * Checks how a program calls an operator: the order of the arguments, and the answers of its functions.
  */
+
 import { isAsyncFunction, isPromise } from 'node:util/types'
+import { isolate } from './background.js'
 import { InvalidOptionError, PipelineError } from './errors.js'
 import { callable, type Rule, record } from './options.js'
 
@@ -39,8 +41,9 @@ export const notAsync: Rule = (value, field) => {
   if (isAsyncFunction(value)) throw new InvalidOptionError(field, value, '', `${field} ${AT_ONCE}`)
 }
 
-/** Returns the answer of such a function. A plain function may return a promise too. */
-export function unlessPromise<A>(answer: A, field: string): A {
+/** Calls such a function, and throws if it returns a promise all the same. */
+export function callSync<V, A>(field: string, call: (value: V) => A, value: V): A {
+  const answer = isolate(() => call(value))
   if (!isPromise(answer)) return answer
   // Otherwise its rejection would end the process.
   answer.catch(() => {})

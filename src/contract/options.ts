@@ -18,13 +18,15 @@ export type AllFields<T extends { [F in Exclude<keyof T, K | Deprecated>]-?: nev
 type Deprecated = 'group' | 'partition'
 const DEPRECATED: readonly string[] = ['group', 'partition'] satisfies Deprecated[]
 
+type Needs = { readonly required: readonly string[] }
+
 /**
  * Checks an options object. `what` is the name of the object in error messages.
  *
  * Returns the options as own fields. Spread the result, because a spread of `given` loses getters of a class and inherited options.
  */
-export function checkOptions<O>(given: O, what: string, rules: Readonly<Record<string, Rule>>): O {
-  if (given === undefined) return given
+export function checkOptions<O>(given: O, what: string, rules: Readonly<Record<string, Rule>>, needs?: Needs): O {
+  if (given === undefined) return needs ? checkOptions({} as O, what, rules, needs) : given
   record(given, what)
   const options = withInherited(given, rules)
   for (const [name, value] of Object.entries(options as object)) {
@@ -34,6 +36,8 @@ export function checkOptions<O>(given: O, what: string, rules: Readonly<Record<s
     if (!rule) throw unknownOption(field, value, Object.keys(rules))
     if (value !== undefined) rule(value, field)
   }
+  const missing = needs?.required.find((name) => options?.[name as keyof O] === undefined)
+  if (missing) throw new InvalidOptionError(`${what}.${missing}`, undefined, 'given')
   return options
 }
 
@@ -172,10 +176,10 @@ function inheritedTextOf(value: Record<string, unknown>, from = Object.getProtot
 }
 
 /** Options inside options. */
-export function options(rules: Readonly<Record<string, Rule>>): Rule {
+export function options(rules: Readonly<Record<string, Rule>>, needs?: Needs): Rule {
   return (value, field) => {
     record(value, field)
-    checkOptions(value, field, rules)
+    checkOptions(value, field, rules, needs)
   }
 }
 

@@ -305,13 +305,7 @@ export const sinkOptions = {
 
 /** Options inside options, of which some must be given. */
 export function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly string[]): Rule {
-  return (value, field) => {
-    options(rules)(value, field)
-    for (const name of required) {
-      if ((value as Record<string, unknown>)[name] === undefined)
-        throw new InvalidOptionError(`${field}.${name}`, undefined, 'given')
-    }
-  }
+  return options(rules, { required })
 }
 
 export function orNull(rule: Rule): Rule {

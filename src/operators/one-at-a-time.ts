@@ -1,5 +1,5 @@
 /**
- * The operator `oneAtATime`. `one-at-a-time/keyed.ts` runs one subscription.
+ * The operator `oneAtATime`. `keys/keyed-waits.ts` runs one subscription.
  */
 
 import type { Observable } from 'rxjs'
@@ -11,7 +11,7 @@ import { DerivedFlow } from '../engine/flow/flow.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { Offers } from '../engine/rxjs/offers.js'
 import { beforeHandler } from '../engine/stages/stage.js'
-import { Keyed, type KeyPlan } from './one-at-a-time/keyed.js'
+import { KeyedWaits, type KeyPlan } from './keys/keyed-waits.js'
 
 export interface OneAtATimeOptions<T = unknown> {
   /**
@@ -76,7 +76,7 @@ export function oneAtATime<T>(
   return (source) => {
     const flow = beforeHandler('oneAtATime', source)
     return new DerivedFlow<Delivery<unknown>>(flow.clock, (scope) => {
-      const { handover, source } = new Keyed(plan, flow, scope)
+      const { handover, source } = new KeyedWaits(plan, flow, scope)
       return new Offers(handover, scope, undefined, source.credit)
     })
   }

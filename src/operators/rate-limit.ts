@@ -1,16 +1,16 @@
 /**
- * The operator `rateLimit`. `rate-limit/paced.ts` paces one subscription, and `engine/work/tolls.ts` the calls of the step behind it.
+ * The operator `rateLimit`. `rate-limit/rate-limiter.ts` paces one subscription, and `engine/work/tolls.ts` the calls of the step behind it.
  */
 
 import type { Observable } from 'rxjs'
 import { checkArguments, notAsync } from '../contract/arguments.js'
-import { InvalidOptionError, PipelineError } from '../contract/errors.js'
+import { PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
 import { asFlow, DerivedFlow } from '../engine/flow/flow.js'
 import { Offers } from '../engine/rxjs/offers.js'
 import { RateWindow } from '../engine/work/rate-window.js'
-import { Paced } from './rate-limit/paced.js'
+import { RateLimiter } from './rate-limit/rate-limiter.js'
 import type { DeliveriesBeforeTheHandler } from './transform.js'
 
 export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
@@ -72,10 +72,8 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
 ): (source: Observable<V>) => Flow<V>
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
   checkArguments('rateLimit({ limit, perMs })', {}, options)
-  const { limit, perMs, cost, name = 'rateLimit' } = checkOptions(options, 'rateLimit', RULES) ?? {}
-  if (limit === undefined) throw new InvalidOptionError('rateLimit.limit', undefined, 'given')
-  if (perMs === undefined) throw new InvalidOptionError('rateLimit.perMs', undefined, 'given')
-  const subject = { name, kind: 'limit', remedy: REMEDY } as const
+  const { limit, perMs, cost, name } = checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
+  const subject = { name: name ?? 'rateLimit', kind: 'limit', remedy: REMEDY } as const
   const rate = {
     subject,
     passes: new RateWindow(limit, perMs, 'even'),
@@ -89,8 +87,8 @@ export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<
         'rateLimit() stands after the handler, where it limits no call: move it before the handler',
       )
     return new DerivedFlow(flow.clock, (scope) => {
-      const paced = new Paced(flow, scope, rate)
-      return new Offers(paced, scope, undefined, paced.credit)
+      const limiter = new RateLimiter(flow, scope, rate)
+      return new Offers(limiter, scope, undefined, limiter.credit)
     })
   }
 }

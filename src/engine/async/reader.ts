@@ -28,3 +28,10 @@ export async function eachOf<T>(reader: Reader<T>, observer: (value: T) => void)
     observer(value)
   }
 }
+
+/** Ends a reader, and then releases the messages that it has emitted. In the other order, a pending `next()` would claim them again. */
+export function stopAndRelease(reader: Pick<Reader<unknown>, 'return'>, release: () => void): Promise<unknown> {
+  const returning = reader.return()
+  release()
+  return returning
+}

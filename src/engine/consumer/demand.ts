@@ -30,6 +30,13 @@ export interface StepLanes {
   /** How many lanes the step has, also if they keep an order. */
   readonly concurrency: number | BehaviorSubject<number>
   readonly meter: Meter | undefined
+  /** Only a step with a `prefetch` or a changing concurrency has these two. A batch that it requests may have to wait for a lane. */
+  readonly needsFullBatches?: () => boolean
+  readonly onFreeLane?: (listener: () => void) => void
+}
+
+export function lanesOf({ concurrency }: StepLanes): number {
+  return typeof concurrency === 'number' ? concurrency : concurrency.value
 }
 
 interface HandlerLanes extends StepLanes {

@@ -4,10 +4,12 @@
  * The capacity can shrink while a call of `next()` waits, and the dispatcher cannot take that call back. So this class is also a
  * throttle: the consumers ask it before each claim, and claim nothing for the surplus calls.
  */
+
 import { BehaviorSubject } from 'rxjs'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { isSuspect } from '../consumer/quarantine.js'
+import type { Scope } from '../consumer/scope.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Prefetch } from './prefetch.js'
@@ -26,7 +28,7 @@ export class Capacity implements ClaimThrottle {
   /** The values are batches. The next ones fill while the lanes are busy, and `batch` bounds them. */
   letsBatchesFill = false
   /** Tells a `batch` before the lanes that one of them has become free. */
-  onFreeLane: (() => void) | undefined
+  #onFreeLane: (() => void) | undefined
   #requested = 0
   #occupied = 0
   readonly #waiting = new Set<Claimant>()
@@ -44,7 +46,7 @@ export class Capacity implements ClaimThrottle {
     return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#occupied
   }
 
-  get hasFreeLane(): boolean {
+  get #hasFreeLane(): boolean {
     return this.#occupied < this.lanes.value
   }
 
@@ -55,6 +57,17 @@ export class Capacity implements ClaimThrottle {
   /** With zero lanes, one call of `next()` stays open all the same. Otherwise the dispatcher would miss the end of the source. */
   get needsRequest(): boolean {
     return this.#requested < this.free || this.isIdle
+  }
+
+  /** Returns the scope in which the dispatcher reads its source. */
+  attachTo(scope: Scope): Scope {
+    const { demand } = scope
+    const needsFullBatches = (): boolean => this.letsBatchesFill && !this.#hasFreeLane
+    const onFreeLane = (listener: () => void): void => {
+      this.#onFreeLane = listener
+    }
+    const step = demand.step && { ...demand.step, needsFullBatches, onFreeLane }
+    return scope.with({ demand: { ...demand, step } }).throttledBy(this)
   }
 
   onRequest(): void {
@@ -82,7 +95,7 @@ export class Capacity implements ClaimThrottle {
   }
 
   resumeClaims(): void {
-    if (this.letsBatchesFill && this.hasFreeLane) this.onFreeLane?.()
+    if (this.letsBatchesFill && this.#hasFreeLane) this.#onFreeLane?.()
     if (this.#waiting.size > 0 && (this.free > 0 || this.#isOpen))
       for (const claimant of this.#waiting) claimant.resume()
   }

@@ -10,7 +10,7 @@
  */
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { StepLanes } from '../consumer/demand.js'
+import { lanesOf, type StepLanes } from '../consumer/demand.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import { canAffordCrash, hasFewAttempts } from '../lanes/prefetch.js'
 import type { Reporter } from '../reporting/reporter.js'
@@ -48,7 +48,7 @@ export class Backlog implements ClaimThrottle {
     if (held.isSeen || !this.#consumers.has(held.reporter)) return void branch.put(delivery)
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
-    if (isAtRisk) this.#max = Math.max(branch.lanes, hasFewAttempts(held) ? this.#mostLanes : 0)
+    if (isAtRisk) this.#max = Math.max(branch.lanes, ...(hasFewAttempts(held) ? this.#steps.map(lanesOf) : []))
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
     const waiting = branch.put(delivery)
     if (waiting === undefined) return this.#onLeft(isAtRisk)
@@ -57,13 +57,6 @@ export class Backlog implements ClaimThrottle {
       this.#size -= 1
       this.#onLeft(isAtRisk)
     })
-  }
-
-  get #mostLanes(): number {
-    return Math.max(
-      0,
-      ...this.#steps.map(({ concurrency: lanes }) => (typeof lanes === 'number' ? lanes : lanes.value)),
-    )
   }
 
   get #room(): number {

@@ -5,10 +5,8 @@
  * repeated. So each value carries a toll, which the next step pays right before each call.
  */
 import { deferred } from '../async/deferred.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
+import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 import { type RateWindow, Turn } from './rate-window.js'
-
-type Deliveries = readonly DeliveryHandle<unknown>[]
 
 /** The cost that one delivery or batch owes to one limit. */
 export class Toll {

@@ -5,18 +5,19 @@
  * waits, its throttle is closed, and nothing is claimed. Behind a stage or a `rateLimit`, the next batch of a busy lane fills too.
  * Otherwise that step would stand still while the handler works.
  */
+
 import type { Clock, Timer } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
 import type { Reader, Result } from '../../engine/async/reader.js'
 import { assertDelivery, type DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
+import { lanesOf, type StepLanes } from '../../engine/consumer/demand.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { areEnding, areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
-import { Capacity, letsBatchesFill } from '../../engine/lanes/capacity.js'
-import { RECHECK_MS, Recheck } from '../../engine/lanes/recheck.js'
-import type { Meter } from '../../engine/reporting/meter.js'
+import { letsBatchesFill } from '../../engine/lanes/capacity.js'
+import { RECHECK_MS } from '../../engine/lanes/recheck.js'
+import { type Wait, WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import { describe, type Measures, type Member } from './members.js'
 
 export interface BatchLimits<T> extends Measures<T> {
@@ -29,7 +30,7 @@ export interface BatchLimits<T> extends Measures<T> {
 /** The deliveries of one key. */
 interface Batch<T> {
   readonly key: unknown
-  members: DeliveryHandle<T>[]
+  members: Wait<DeliveryHandle<T>>[]
   bytes: number
   /** `'due'`: it goes to the next free lane, and takes members until then. `'full'`: nothing more fits in. */
   state: 'filling' | 'due' | 'full'
@@ -46,26 +47,22 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   readonly #batches: Batch<T>[] = []
   /** How many calls of `next()` wait for a delivery. */
   #requests = 0
-  /** How many deliveries all batches have together. */
-  #gathered = 0
+  /** The members of all batches. */
+  readonly #waiting: WaitingRoom<DeliveryHandle<T>>
   #hasSourceEnded = false
   /** The deliveries that wait for an async `by`. */
   readonly #unkeyed = new Set<DeliveryHandle<T>>()
 
   /** The consumers that feed the batches, and those of them that may not claim now. */
   readonly #claimants = new Set<Claimant>()
-  readonly #waiting = new Set<Claimant>()
+  readonly #blocked = new Set<Claimant>()
   #lastCall: Timer | undefined
 
   #fillsAhead = false
-  /** How many lanes the next step has. A loop or an operator of RxJS does not say, so there each unsettled batch stands for a lane. */
-  readonly #lanes: number | { readonly value: number } | undefined
+  /** A loop or an RxJS operator does not say how many lanes it has, so there each unsettled batch stands for a lane. */
+  readonly #step: StepLanes | undefined
   #unsettled = 0
-  /** Only a step with a `prefetch` or a changing concurrency has one. */
-  readonly #capacity: Capacity | undefined
-  readonly #meter: Meter | undefined
 
-  readonly #recheck: Recheck
   #lastReleasedId: string | undefined
   /** A released message has come back. So no other consumer wants the batches that wait for a lane. */
   #keepsWaiting = false
@@ -73,13 +70,12 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   constructor(flow: BaseFlow<unknown>, scope: Scope, limits: BatchLimits<T>) {
     this.#limits = limits
     this.#clock = flow.clock
-    this.#lanes = scope.demand.step?.concurrency
-    this.#meter = scope.demand.step?.meter
-    this.#capacity = scope.demand.throttles.find((throttle) => throttle instanceof Capacity)
-    if (this.#capacity) this.#capacity.onFreeLane = () => this.#serve()
-    this.#recheck = new Recheck(flow.clock, {
-      claims: () => this.#batches.flatMap(claimsOf),
-      onAnswer: (refused) => this.#releaseRefused(refused),
+    this.#step = scope.demand.step
+    this.#step?.onFreeLane?.(() => this.#serve())
+    this.#waiting = new WaitingRoom(flow.clock, {
+      waitsFor: 'batch',
+      onReleased: (member) => this.#waiting.remove(member),
+      onRechecked: () => this.#dropReleased(),
     })
     this.#source = flow.read(scope.throttledBy(this))
   }
@@ -87,7 +83,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   next(): Promise<Result<DeliveryHandle<T>[]>> {
     const batch = this.#results.next()
     this.#serve()
-    for (const loop of this.#waiting) loop.resume()
+    for (const loop of this.#blocked) loop.resume()
     return batch
   }
 
@@ -99,8 +95,8 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   admit(loop: Claimant, wanted: number): number {
     const isOpen = this.#wanted > 0
     this.#claimants.add(loop)
-    if (isOpen || wanted === 0) this.#waiting.delete(loop)
-    else this.#waiting.add(loop)
+    if (isOpen || wanted === 0) this.#blocked.delete(loop)
+    else this.#blocked.add(loop)
     return isOpen ? wanted : 0
   }
 
@@ -122,19 +118,17 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   /** For how many batches it gathers messages. */
   get #wanted(): number {
     const { demand } = this.#results
-    const lanes = this.#lanes
     if (!this.#fillsAhead) return demand
-    if (lanes === undefined) return demand + this.#unsettled
-    return Math.max(demand, typeof lanes === 'number' ? lanes : lanes.value)
+    return this.#step ? Math.max(demand, lanesOf(this.#step)) : demand + this.#unsettled
   }
 
   /** Requests messages, and hands out batches as long as lanes wait for them. */
   #serve(): void {
     for (;;) {
-      const room = this.#limits.size * this.#wanted - this.#gathered
+      const room = this.#limits.size * this.#wanted - this.#waiting.size
       while (!this.#hasSourceEnded && this.#requests < room) void this.#request()
       const next = this.#results.demand > 0 ? this.#nextBatch() : undefined
-      if (!next || !this.#recheck.allows(next.dueAt)) break
+      if (!next || !this.#waiting.mayStart(next.dueAt)) break
       this.#handOut(next)
     }
     if (!this.#hasSourceEnded || this.#batches.length > 0) return
@@ -145,17 +139,18 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   #nextBatch(): Batch<T> | undefined {
     if (this.#requests === 0) return this.#batches[0]
     // In a prefetch, a batch would take no more members.
-    const mustBeFull = this.#capacity?.letsBatchesFill && this.#fillsAhead && !this.#capacity.hasFreeLane
+    const mustBeFull = this.#fillsAhead && this.#step?.needsFullBatches?.()
     return this.#batches.find(({ state }) => state === 'full' || (state === 'due' && !mustBeFull))
   }
 
   #handOut(batch: Batch<T>): void {
-    this.#meter?.onBatch(batch.state === 'full' || this.#requests === 0 ? 1 : batch.members.length / this.#limits.size)
+    const isFull = batch.state === 'full' || this.#requests === 0
+    this.#step?.meter?.onBatch(isFull ? 1 : batch.members.length / this.#limits.size)
     this.#remove(batch)
     if (this.#keepsWaiting) for (const held of claimsOf(batch)) if (!held.isStaged) held.endWait()
-    if (this.#fillsAhead && this.#lanes === undefined) void this.#countUntilOver(claimsOf(batch))
+    if (this.#fillsAhead && !this.#step) void this.#countUntilOver(claimsOf(batch))
     // An async function before the batch may have changed their order.
-    this.#results.push(batch.members.sort((one, other) => one.fence - other.fence))
+    this.#results.push(batch.members.map(({ value }) => value).sort((one, other) => one.fence - other.fence))
   }
 
   async #countUntilOver(claims: readonly HeldClaim[]): Promise<void> {
@@ -198,11 +193,9 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
       batch = undefined
     }
     batch ??= this.#begin(key)
-    batch.members.push(delivery)
+    batch.members.push(this.#waiting.add(delivery, [delivery.held], batch.dueAt))
     batch.bytes += bytes
     if (batch.members.length === size || batch.bytes >= maxBytes || delivery.passage.failure) batch.state = 'full'
-    this.#gathered += 1
-    this.#recheck.onWait(delivery.held)
     this.onExhausted()
   }
 
@@ -232,21 +225,18 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     this.#remove(batch)
   }
 
-  #releaseRefused(refused: ReadonlySet<HeldClaim>): void {
+  #dropReleased(): void {
     for (const batch of [...this.#batches]) {
-      const kept = batch.members.filter(({ held }) => !refused.has(held))
-      this.#gathered -= batch.members.length - kept.length
-      batch.members = kept
-      if (kept.length === 0) this.#remove(batch)
+      batch.members = batch.members.filter(({ hasEnded }) => !hasEnded)
+      if (batch.members.length === 0) this.#remove(batch)
     }
-    releaseNewestFirst([...refused])
     this.#serve()
   }
 
   #remove(batch: Batch<T>): void {
     batch.timer.stop()
     this.#batches.splice(this.#batches.indexOf(batch), 1)
-    this.#gathered -= batch.members.length
+    for (const member of batch.members) this.#waiting.remove(member)
   }
 
   /** Keeps only batches with members that can still be handled. A stop has released the others. */
@@ -255,14 +245,14 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     this.#lastCall?.stop()
     for (const batch of [...this.#batches]) {
       makeDue(batch)
-      if (!batch.members.some(({ held }) => held.isHeld)) this.#remove(batch)
+      if (!claimsOf(batch).some(({ isHeld }) => isHeld)) this.#remove(batch)
     }
     this.#serve()
   }
 }
 
 function claimsOf<T>({ members }: Batch<T>): HeldClaim[] {
-  return members.map(({ held }) => held)
+  return members.map(({ value }) => value.held)
 }
 
 function makeDue<T>(batch: Batch<T>): void {

@@ -1,7 +1,7 @@
 /**
  * Finds the key and the size of a delivery for `batch`.
  */
-import { unlessPromise } from '../../contract/arguments.js'
+import { callSync } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { InvalidOptionError } from '../../contract/errors.js'
@@ -25,14 +25,7 @@ export interface Member<T> {
 export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measures<T>): Member<T> | Promise<Member<T>> {
   if (delivery.passage.failure) return { key: delivery, bytes: 0, delivery }
   try {
-    const bytes = bytesOf
-      ? checkedBytes(
-          unlessPromise(
-            isolate(() => bytesOf(delivery)),
-            'batch.bytesOf',
-          ),
-        )
-      : 0
+    const bytes = bytesOf ? checkedBytes(callSync('batch.bytesOf', bytesOf, delivery)) : 0
     const key = by && isolate(() => by(delivery))
     if (!isThenable(key)) return { key, bytes, delivery }
     return Promise.resolve(key).then(

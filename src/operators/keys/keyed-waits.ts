@@ -6,21 +6,20 @@
  *
  * Like a router, it has a throttle before it and a handover behind it. It is no stage, so the waiting messages count as not begun.
  */
-import { unlessPromise } from '../../contract/arguments.js'
-import { isolate } from '../../contract/background.js'
+import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
-import type { Reader } from '../../engine/async/reader.js'
+import { type Reader, stopAndRelease } from '../../engine/async/reader.js'
 import { assertDelivery, type DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { canAffordCrash } from '../../engine/lanes/prefetch.js'
+import { type Wait, WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { type Feeder, Handover } from '../../engine/stages/handover.js'
 import { Upstream } from '../../engine/stages/upstream.js'
-import { WaitingClaims } from '../waiting-claims.js'
 import { OpenClaims } from './open-claims.js'
 
 /** If no delivery has gone on for so long while others wait, a batch goes as it is. They probably wait for its members. */
@@ -28,6 +27,7 @@ const QUIET_MS = 20
 
 interface Place {
   readonly held: HeldClaim
+  wait?: Wait<unknown>
   /** Lets the delivery go on, if it still waits. */
   readonly onFirst: () => void
 }
@@ -41,13 +41,13 @@ export interface KeyPlan<T> {
   readonly lines: Map<unknown, Place[]>
 }
 
-export class Keyed<T> implements Feeder {
+export class KeyedWaits<T> implements Feeder {
   readonly handover: Handover
   readonly source: Reader<unknown>
   readonly #plan: KeyPlan<T>
   readonly #upstream: Upstream
   readonly #meter: Meter | undefined
-  readonly #waiting: WaitingClaims
+  readonly #waiting: WaitingRoom<unknown>
   /** The waiting claims that cannot afford a crash. */
   readonly #atRisk = new Set<HeldClaim>()
   /** The claims that follow a released one, until the store has them. No later message may overtake them. */
@@ -63,7 +63,7 @@ export class Keyed<T> implements Feeder {
     this.#plan = plan
     this.#clock = flow.clock
     this.#alarm = new Alarm(flow.clock, () => this.onChange())
-    this.#waiting = new WaitingClaims(flow.clock)
+    this.#waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
     const demand = { stage: 'oneAtATime', lanes: 1, step: scope.demand.step, wantsOrder: true }
     this.#upstream = new Upstream(scope, demand, () => {
       this.#waiting.releaseIfStopping()
@@ -90,11 +90,10 @@ export class Keyed<T> implements Feeder {
   async return(end?: { readonly error: unknown }): Promise<void> {
     this.#state = 'ended'
     this.#upstream.stop()
-    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
-    const returning = this.source.return()
-    this.#waiting.release()
-    this.handover.abort(end)
-    await returning
+    await stopAndRelease(this.source, () => {
+      this.#waiting.release()
+      this.handover.abort(end)
+    })
   }
 
   /** Sets the alarm if time will change the answer. */
@@ -138,11 +137,7 @@ export class Keyed<T> implements Feeder {
   }
 
   #keyOf(delivery: DeliveryHandle<T>): unknown {
-    const key =
-      unlessPromise(
-        isolate(() => this.#plan.by(delivery)),
-        'oneAtATime.by',
-      ) ?? undefined
+    const key = callSync('oneAtATime.by', this.#plan.by, delivery) ?? undefined
     if (key === undefined || typeof key === 'string' || typeof key === 'number') return key
     throw new PipelineError(
       `the function by of oneAtATime() must return a string, a number or undefined, but has returned ${describeValue(key)}`,
@@ -156,15 +151,15 @@ export class Keyed<T> implements Feeder {
     // The same operator stands twice in a pipeline. The delivery would wait for itself.
     if (line[0] && isWithin(held, line[0].held)) return this.#passOn(delivery)
     const onFirst = (): void => {
-      if (this.#endWait(held)) this.#passOn(delivery)
+      if (this.#endWait(place)) this.#passOn(delivery)
       this.onChange()
     }
-    const place = { held, onFirst }
+    const place: Place = { held, onFirst }
     lines.set(key, line)
     line.push(place)
     void held.whenDone().then(() => this.#onDone(held, () => this.#leaveLine(key, line, place)))
     if (line.length === 1) return this.#passOn(delivery)
-    this.#waiting.add(held)
+    place.wait = this.#waiting.add(delivery, [held])
     if (!held.parent && !canAffordCrash(held)) this.#atRisk.add(held)
     if (this.#goingBack.size > 0 && line.some((other) => this.#goingBack.has(other.held))) this.#sendBack([place])
   }
@@ -182,7 +177,7 @@ export class Keyed<T> implements Feeder {
     const { held } = place
     const at = line.indexOf(place)
     line.splice(at, 1)
-    this.#endWait(held)
+    this.#endWait(place)
     this.#goingBack.delete(held)
     if (held.endedAs === 'released' && !held.parent) this.#sendBack(line.slice(at))
     if (line.length === 0) this.#plan.lines.delete(key)
@@ -192,8 +187,8 @@ export class Keyed<T> implements Feeder {
 
   /** Releases only its own messages, because those of another subscription have no order with them. */
   #sendBack(places: readonly Place[]): void {
-    for (const { held } of places.toReversed()) {
-      if (held.wouldRepeatParts || !this.#waiting.has(held)) continue
+    for (const { held, wait } of places.toReversed()) {
+      if (held.wouldRepeatParts || !wait || wait.hasEnded) continue
       this.#goingBack.add(held)
       held.release()
     }
@@ -205,11 +200,9 @@ export class Keyed<T> implements Feeder {
     void this.handover.put(delivery)
   }
 
-  #endWait(held: HeldClaim): boolean {
-    const hasWaited = this.#waiting.has(held)
-    this.#waiting.delete(held)
+  #endWait({ held, wait }: Place): boolean {
     this.#atRisk.delete(held)
-    return hasWaited
+    return wait !== undefined && this.#waiting.remove(wait)
   }
 }
 

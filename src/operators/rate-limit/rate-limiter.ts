@@ -6,30 +6,21 @@
  * While it holds all requests back, no `next()` would show the end of the source. So it is also a throttle that admits everything, and
  * hears when the consumers stop.
  */
-import { unlessPromise } from '../../contract/arguments.js'
-import { isolate } from '../../contract/background.js'
+import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 import { Channel } from '../../engine/async/channel.js'
-import type { Reader, Result } from '../../engine/async/reader.js'
-import {
-  assertDelivery,
-  type DeliveryHandle,
-  deliveriesOf,
-  mapDeliveries,
-  withOnly,
-} from '../../engine/claims/delivery.js'
+import { type Reader, type Result, stopAndRelease } from '../../engine/async/reader.js'
+import { assertDelivery, type Deliveries, deliveriesOf, mapDeliveries, withOnly } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
+import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { type RateWindow, Turn } from '../../engine/work/rate-window.js'
 import { Toll } from '../../engine/work/tolls.js'
-import { WaitingClaims } from '../waiting-claims.js'
-
-type Deliveries = readonly DeliveryHandle<unknown>[]
 
 /** A source that needs longer for a value is probably empty. */
 const MAX_LEAD_MS = 1_000
@@ -40,7 +31,7 @@ interface Rate<V> extends Pick<Toll, 'passes' | 'calls'> {
   readonly subject: Subject
 }
 
-export class Paced<V> implements Reader<V>, ClaimThrottle {
+export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly #rate: Rate<V>
   readonly #passes: RateWindow
@@ -53,7 +44,7 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
   readonly #isDraining: boolean
   /** For each value that waits, the function that gives up its turn. */
   readonly #turns = new Set<() => void>()
-  readonly #waiting: WaitingClaims
+  readonly #waiting: WaitingRoom<V>
   #waitingCost = 0
   #requests = 0
   /** The cost of the last value, which stands for the costs of those that are requested. `undefined` before the first. */
@@ -67,7 +58,7 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
     this.#passes = rate.passes
     this.#clock = flow.clock
     this.#alarm = new Alarm(flow.clock, () => this.#update())
-    this.#waiting = new WaitingClaims(flow.clock)
+    this.#waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
     this.#isDraining = scope.options.untilEmpty ?? false
     this.#meter = scope.addMeter(rate.subject)
     this.#source = flow.read(scope.with({ meter: this.#meter }).throttledBy(this))
@@ -84,11 +75,8 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
   }
 
   async return(): Promise<void> {
-    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
-    const returning = this.#source.return()
     this.#end ??= {}
-    this.#waiting.release()
-    await returning
+    await stopAndRelease(this.#source, () => this.#waiting.release())
     this.#results.end()
     for (const leave of this.#turns) leave()
     this.#update()
@@ -178,16 +166,16 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
       this.#results.push(value)
     }
     if (turn.tryPay()) return passOn()
+    const waits = claims.map((held) => this.#waiting.add(value, [held]))
     const leave = (): void => {
       if (!this.#turns.delete(leave)) return
       turn.leave()
       this.#waitingCost = this.#turns.size === 0 ? 0 : this.#waitingCost - cost
-      for (const held of claims) this.#waiting.delete(held)
+      for (const wait of waits) this.#waiting.remove(wait)
       this.#update()
     }
     this.#turns.add(leave)
     this.#waitingCost += cost
-    for (const held of claims) this.#waiting.add(held)
     turn.wait(() => {
       passOn()
       leave()
@@ -218,12 +206,7 @@ export class Paced<V> implements Reader<V>, ClaimThrottle {
 
   #costOf(value: V, members: Deliveries): number {
     const { cost } = this.#rate
-    const result = cost
-      ? unlessPromise(
-          isolate(() => cost(withOnly(value, members))),
-          'rateLimit.cost',
-        )
-      : 1
+    const result = cost ? callSync('rateLimit.cost', cost, withOnly(value, members)) : 1
     if (Number.isFinite(result) && result >= 0) return result
     throw new PipelineError(
       `the cost of rateLimit() must return a finite number of 0 or more, but has returned ${describeValue(result)}`,

@@ -11,6 +11,7 @@ import { DerivedFlow } from '../engine/flow/flow.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { Offers } from '../engine/rxjs/offers.js'
 import { beforeHandler } from '../engine/stages/stage.js'
+import type { Key } from './keys/key.js'
 import { KeyedWaits, type KeyPlan } from './keys/keyed-waits.js'
 
 export interface OneAtATimeOptions<T = unknown> {
@@ -18,7 +19,7 @@ export interface OneAtATimeOptions<T = unknown> {
    * Returns the key of a delivery. A delivery whose key is `undefined` never waits. If the function throws or returns anything else, that
    * delivery has failed. Default: the `key` of the message.
    */
-  readonly by?: (delivery: Delivery<T>) => string | number | undefined
+  readonly by?: (delivery: Delivery<T>) => Key
   /**
    * How many more messages or parts it takes than the lanes behind it request, to find other keys after a busy one. When they all wait,
    * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.

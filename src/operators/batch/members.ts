@@ -1,6 +1,7 @@
 /**
  * Finds the key and the size of a delivery for `batch`.
  */
+
 import { callSync } from '../../contract/arguments.js'
 import { isolate } from '../../contract/background.js'
 import type { Delivery } from '../../contract/delivery.js'
@@ -8,6 +9,7 @@ import { InvalidOptionError } from '../../contract/errors.js'
 import { isThenable } from '../../engine/async/deferred.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { weigh } from '../../engine/store/stored-result.js'
+import { comparable } from '../keys/key.js'
 
 export interface Measures<T> {
   readonly by: ((delivery: Delivery<T>) => unknown) | undefined
@@ -27,9 +29,9 @@ export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measur
   try {
     const bytes = bytesOf ? checkedBytes(callSync('batch.bytesOf', bytesOf, delivery)) : 0
     const key = by && isolate(() => by(delivery))
-    if (!isThenable(key)) return { key, bytes, delivery }
+    if (!isThenable(key)) return { key: comparable(key), bytes, delivery }
     return Promise.resolve(key).then(
-      (key) => ({ key, bytes, delivery }),
+      (key) => ({ key: comparable(key), bytes, delivery }),
       (error) => failed(delivery, error),
     )
   } catch (error) {

@@ -6,6 +6,7 @@
  *
  * Like a router, it has a throttle before it and a handover behind it. It is no stage, so the waiting messages count as not begun.
  */
+
 import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
@@ -20,6 +21,7 @@ import { type Wait, WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { type Feeder, Handover } from '../../engine/stages/handover.js'
 import { Upstream } from '../../engine/stages/upstream.js'
+import { comparable } from './key.js'
 import { OpenClaims } from './open-claims.js'
 
 /** If no delivery has gone on for so long while others wait, a batch goes as it is. They probably wait for its members. */
@@ -137,7 +139,7 @@ export class KeyedWaits<T> implements Feeder {
   }
 
   #keyOf(delivery: DeliveryHandle<T>): unknown {
-    const key = callSync('oneAtATime.by', this.#plan.by, delivery) ?? undefined
+    const key = comparable(callSync('oneAtATime.by', this.#plan.by, delivery)) ?? undefined
     if (key === undefined || typeof key === 'string' || typeof key === 'number') return key
     throw new PipelineError(
       `the function by of oneAtATime() must return a string, a number or undefined, but has returned ${describeValue(key)}`,

@@ -22,7 +22,7 @@ export interface NewLines {
 
 /** Replaces the cursor of a claimed message. */
 export interface NewCursor {
-  /** JSON. */
+  /** JSON. With a resumable split, it is UTF-8 text that begins with a zero byte. */
   readonly bytes: Uint8Array
   /** How many cursors the claim has written. By this number the store skips a renewal that comes late. Absent: skips none. */
   readonly written?: number

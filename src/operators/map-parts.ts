@@ -1,5 +1,6 @@
 import type { Observable } from 'rxjs'
 import { checkArguments } from '../contract/arguments.js'
+import type { Checkpoint } from '../contract/checkpoint.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow, Operator } from '../contract/flow.js'
 import { checkOptions, has, integer, type Rules } from '../contract/options.js'
@@ -7,15 +8,24 @@ import type { Reader } from '../engine/async/reader.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/flow.js'
 import { Offers } from '../engine/rxjs/offers.js'
-import type { Items } from '../engine/stages/items.js'
-import { Rejoin } from '../engine/stages/rejoin.js'
-import { split as splitMessage } from '../engine/stages/split.js'
+import type { Items } from '../engine/splits/items.js'
+import { Rejoin } from '../engine/splits/rejoin.js'
+import { split as splitMessage } from '../engine/splits/split.js'
 import { beforeHandler, type Lane, stageOperator } from '../engine/stages/stage.js'
-import { type CleanUpOption, type FlatMapPayloadOptions, splitRules } from './flat-map-payload.js'
+import {
+  type CleanUpOption,
+  type FlatMapPayloadOptions,
+  type PartOptions,
+  plansOf,
+  splitRules,
+} from './split-options.js'
 
 /** The options of `flatMapPayload` hold for the split. */
 export interface MapPartsOptions extends Omit<FlatMapPayloadOptions, 'ordered'> {
-  /** How many results one message may have, because they stay in memory. With more, it becomes a dead letter. Default 100,000. */
+  /**
+   * How many results one message may have, because they stay in memory. With more, it becomes a dead letter. Default 100,000.
+   * It also becomes one when the heap is 90 % full, and its results, weighed as JSON, have a tenth of the heap's size.
+   */
   readonly maxResults?: number
 }
 
@@ -25,7 +35,7 @@ export interface MappedParts<T, R> {
   readonly whole: T
   /** The payloads that have left the inner pipeline, in the order of the split. Empty if that pipeline ends with a handler. */
   readonly parts: R[]
-  /** For each of `parts`, the index of the item that it comes from. An item that a filter has dropped has no entry. */
+  /** For each of `parts`, the index of the item that it comes from. An item that was filtered out or set aside has no entry. */
   readonly indexes: number[]
 }
 
@@ -33,16 +43,20 @@ export interface MappedParts<T, R> {
 type PayloadOf<V> = V extends Delivery<infer R> | readonly Delivery<infer R>[] ? R : never
 
 const { ordered: _, ...unordered } = splitRules
-const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<MapPartsOptions & CleanUpOption<never>>
+const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
+  MapPartsOptions & CleanUpOption<never> & PartOptions<never>
+>
 
 /**
  * A stage that splits each message, sends the parts through a pipeline, and goes on with the whole message when its parts are done.
  *
  * `split` and the parts behave as in `flatMapPayload`. `through` builds one pipeline for the parts of all messages, so a batch in it may
- * hold parts of several. It may have stages, branches and further splits. If you need no results, end it with a handler.
+ * hold parts of several. It may have stages, branches and further splits. If you need no results, end it with a handler. With
+ * `resumable` you must, because a cursor keeps no results.
  *
  * Messages go on in the order in which their parts end. A message without parts goes on at once. If a later step fails, the next attempt
- * repeats all parts. The flow claims at most twice as many messages as the inner pipeline can hold parts, besides those of the split.
+ * repeats all parts, unless the split is `resumable`. The flow claims at most twice as many messages as the inner pipeline can hold
+ * parts, besides those of the split.
  *
  * @example
  * ```ts
@@ -54,32 +68,22 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<MapPartsO
  * ```
  */
 export function mapParts<T, P, V>(
-  split: (payload: T, delivery: Delivery<T>) => Items<P> | PromiseLike<Items<P>>,
+  split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint> | PromiseLike<Items<P | Checkpoint>>,
   through: Operator<Delivery<P>, V>,
-  options: MapPartsOptions & CleanUpOption<T> = {},
+  options: MapPartsOptions & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
   checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
-  const {
-    name,
-    concurrency = 1,
-    prefetch = 0,
-    timeoutMs,
-    cleanUp,
-    maxResults = 100_000,
-  } = checkOptions(options, 'mapParts', RULES)
+  const { maxResults = 100_000, ...splitOptions } = checkOptions(options, 'mapParts', RULES)
+  const { stage, plan } = plansOf('mapParts', split, { ...splitOptions, ordered: false })
 
   function innerOf(flow: BaseFlow<Delivery<T>>, rejoin: Rejoin): BaseFlow<unknown> {
-    const plan = { itemsOf: split, timeoutMs, cleanUp, begin: (whole: DeliveryHandle<T>) => rejoin.begin(whole) }
+    const rejoining = { ...plan, begin: (whole: DeliveryHandle<T>) => rejoin.begin(whole) }
     const work = async (whole: DeliveryHandle<T>, lane: Lane): Promise<void> => {
-      await splitMessage(whole, lane, plan)
+      await splitMessage(whole, lane, rejoining)
       lane.timer?.enter('heldUp')
       await rejoin.whenRoom()
     }
-    const inner = through(
-      stageOperator<DeliveryHandle<T>, P>({ operator: 'mapParts', name, concurrency, ordered: false, prefetch, work })(
-        flow,
-      ),
-    )
+    const inner = through(stageOperator<DeliveryHandle<T>, P>({ ...stage, work })(flow))
     has('a flow', 'subscribe')(inner, 'the result of mapParts.through')
     return asFlow(inner, flow.clock)
   }
@@ -87,7 +91,7 @@ export function mapParts<T, P, V>(
   return (source) => {
     const flow = beforeHandler('mapParts', source)
     return new DerivedFlow(flow.clock, (scope) => {
-      const { handover, source } = new Rejoin((rejoin) => innerOf(flow, rejoin), scope, maxResults)
+      const { handover, source } = new Rejoin((rejoin) => innerOf(flow, rejoin), scope, plan.resumable ? 0 : maxResults)
       return new Offers(handover, scope, undefined, source.credit) as Reader<unknown> as Reader<never>
     })
   }

@@ -25,7 +25,7 @@ export const RELEASE: Command = { kind: 'release', delivered: true }
 /** Adds the lines that no renewal has stored, and the cursor of a message that may come again. */
 export function withNotes(command: SettleCommand, lease: Lease): SettleCommand {
   const log = lease.log?.unconfirmed
-  const newCursor = command.kind !== 'ack' && lease.cursor
+  const newCursor = command.kind !== 'ack' && lease.newCursor
   return log || newCursor ? { ...command, ...(log && { log }), ...(newCursor && { newCursor }) } : command
 }
 

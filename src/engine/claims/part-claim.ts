@@ -6,30 +6,68 @@ import type { LeaseLostError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { ACK, type Command } from './commands.js'
-import { HeldClaim } from './held-claim.js'
+import { HeldClaim, type StepName } from './held-claim.js'
 
 /** How a part that is not done wants its parent to end. */
 export interface Verdict {
   readonly as: SettledAs
   readonly settle: (parent: HeldClaim) => Promise<Settlement>
+  /** The part at fault, if that part has ended earlier. */
+  readonly part?: HeldClaim
+}
+
+/** The part has failed, and `setAside` decides on its item later. Meanwhile the other parts go on. */
+export const POSTPONED = { as: 'requeued' } as const
+
+/** `undefined`: the part is done. */
+export type PartEnd = Verdict | typeof POSTPONED | undefined
+
+/** One call of a step for a part. A call that began later has a higher number. */
+export interface PartCall {
+  /** `undefined` for a function without lanes, and for the body of a loop. */
+  readonly step: StepName | undefined
+  readonly number: number
+}
+
+export interface PartFailure {
+  readonly part: PartClaim
+  readonly call: PartCall
+  readonly error: unknown
+  /** How the message ends unless the part is set aside. */
+  readonly verdict: Verdict
+  /** User code or a policy has said that the part itself is at fault. */
+  readonly isBlamed: boolean
+  readonly isLastAttempt: boolean
+}
+
+/** The option `setAside` of a split, as its parts see it. */
+export interface Aside {
+  judge(failure: PartFailure): Promise<PartEnd>
+  onSuccess(call: PartCall): void
 }
 
 /** The parts of one claim, as each of them sees the others. */
 export interface Siblings {
   /** The parts that have not ended, or whose handlers have not. */
-  readonly live: Set<HeldClaim>
+  readonly live: Set<PartClaim>
   readonly hasVerdict: boolean
   readonly hasDonePart: boolean
   readonly areCopies: boolean
-  /** Without `verdict` the part is done. Returns a promise only for the last part. It fulfils when the parent has ended. */
-  onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined
+  readonly aside: Aside | undefined
+  /** Returns a promise only for the last part. It fulfils when the parent has ended. */
+  onSettled(part: PartClaim, end: PartEnd): Promise<void> | undefined
   onResult(part: PartClaim, result: unknown): void
 }
+
+let lastNumber = 0
 
 export class PartClaim extends HeldClaim {
   /** An async `filter`, or an async `mapPayload` without lanes, works on the part. */
   isInCall = false
   readonly #siblings: Siblings
+  readonly #number = ++lastNumber
+  /** 0 until a step begins to work on the part. */
+  #callNumber = 0
   #done: Deferred<void> | undefined
 
   constructor(
@@ -47,10 +85,23 @@ export class PartClaim extends HeldClaim {
     return this.index >= 0 && !this.#siblings.areCopies
   }
 
+  get aside(): Aside | undefined {
+    return this.index >= 0 ? this.#siblings.aside : undefined
+  }
+
+  get call(): PartCall {
+    return { step: this.step, number: this.step ? this.#callNumber : this.#number }
+  }
+
+  /** A step, an async function or a loop has got the part. */
+  get hasBegun(): boolean {
+    return this.#callNumber > 0 || !this.#isUntouched
+  }
+
   /** Neither this part nor a sibling is done, is at work, or has passed a call since the split. */
   get areAllUntouched(): boolean {
     const { hasDonePart, live } = this.#siblings
-    return !hasDonePart && [...live].every((part) => part instanceof PartClaim && part.#isUntouched)
+    return !hasDonePart && [...live].every((part) => part.#isUntouched)
   }
 
   /** The splitting itself has the index -1, and counts as the first call of each part. */
@@ -91,6 +142,11 @@ export class PartClaim extends HeldClaim {
     this.parent.endWork()
   }
 
+  override stage(): void {
+    if (this.step && !this.abortReason) this.#reportSuccess(this.step, this.#callNumber)
+    super.stage()
+  }
+
   override whenDone(): Promise<void> {
     this.#done ??= deferred()
     return Promise.race([this.#done.promise, this.whenOver()])
@@ -102,7 +158,7 @@ export class PartClaim extends HeldClaim {
   }
 
   /** Ends the part. Its parent follows the verdict when the other parts have ended, unless one of them has failed before. */
-  settleParent(decide: () => Promise<Verdict>): Promise<Settlement> {
+  settleParent(decide: () => Promise<PartEnd>): Promise<Settlement> {
     return this.sendAfter(decide, (verdict) => this.#report(verdict))
   }
 
@@ -110,6 +166,7 @@ export class PartClaim extends HeldClaim {
   beginWait(): void {}
 
   endWait(): void {
+    this.#callNumber = ++lastNumber
     this.parent.onPartBegan()
   }
 
@@ -130,16 +187,24 @@ export class PartClaim extends HeldClaim {
   }
 
   protected send(command: Command): Promise<Settlement> {
-    if (command.kind === 'ack') return this.#report(undefined)
-    return this.#report({ as: endingOf(command), settle: (parent) => parent.settle(command) })
+    if (command.kind !== 'ack')
+      return this.#report({ as: endingOf(command), settle: (parent) => parent.settle(command) })
+    if (this.step && !this.isSplit) this.#reportSuccess(this.step, this.#callNumber)
+    if (this.index >= 0 && this.wasHandled) this.#reportSuccess(undefined, this.#number)
+    return this.#report(undefined)
   }
 
   protected onEnded(isLast: boolean): void {
     if (isLast) this.#siblings.live.delete(this)
   }
 
+  #reportSuccess(step: StepName | undefined, number: number): void {
+    this.aside?.onSuccess({ step, number })
+    if (this.parent instanceof PartClaim) this.parent.#reportSuccess(step, number)
+  }
+
   /** Only the last part waits for the store. Otherwise the parts of one message would fill all lanes, and wait for each other. */
-  async #report(verdict: Verdict | undefined): Promise<Settlement> {
+  async #report(verdict: PartEnd): Promise<Settlement> {
     const parentEnding = this.#siblings.onSettled(this, verdict)
     if (!verdict) this.#done?.resolve()
     if (parentEnding !== undefined) await parentEnding

@@ -55,7 +55,8 @@ export class Renewals {
     this.watch(held)
   }
 
-  advance(held: StoreClaim, cursor: Uint8Array): void {
+  /** Without `cursor`, the state of a resumable split has changed. */
+  advance(held: StoreClaim, cursor?: Uint8Array): void {
     if (held.isOver) return
     held.lease.advance(this.#now, cursor)
     this.watch(held)

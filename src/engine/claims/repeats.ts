@@ -11,7 +11,11 @@ const QUIET_RETURNS = 10
 
 const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
 
-type Returning = HeldClaim & { readonly lease: Lease }
+/** A stop that throws away so many finished parts, or the parts of so long a time, causes a warning. */
+export const MANY_PARTS = 1_000
+const LONG_WORK_MS = 5_000
+
+type Returning = HeldClaim & { readonly lease: Lease; readonly isResumable: boolean }
 
 const retried = new WeakSet<HeldClaim>()
 
@@ -22,8 +26,8 @@ export function noteRetry(held: HeldClaim): void {
 
 export function warnIfRepeating(held: Returning, command: Command): void {
   const isUncounted = command.kind === 'release' || (command.kind === 'requeue' && !command.countAttempt)
-  if (!isUncounted || held.isStopping || held.abortReason) return
-  const lostWork = describeLostWork(held, command)
+  if (!isUncounted || (held.abortReason && !held.isStopping)) return
+  const lostWork = held.isStopping ? describeLossAtStop(held) : describeLostWork(held, command)
   if (!lostWork) return
   const message = `message ${describeName(held.claim.id)} goes back uncounted, and may repeat for ever. ${lostWork}`
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
@@ -38,10 +42,23 @@ export function warnIfPauseRepeats({ claim, stagesPassed, isStopping, reporter }
   reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }
 
+function describeLossAtStop(held: Returning): string | undefined {
+  const { partsDone, firstPartDoneAt } = held.lease
+  const isMuch = partsDone >= MANY_PARTS || held.queue.clock.now() - firstPartDoneAt >= LONG_WORK_MS
+  return isMuch ? describeLostParts(held) : undefined
+}
+
+function describeLostParts({ lease, queue }: Returning): string {
+  const remedy = queue.backend.features.cursors
+    ? 'give the split the option resumable, and store no results of its parts'
+    : 'move the message with toQueue to a store that keeps cursors, and give the split there the option resumable'
+  return `Its ${lease.partsDone} finished parts will run again. To keep them, ${remedy}.`
+}
+
 function describeLostWork(held: Returning, command: Command): string | undefined {
   const { claim, lease } = held
-  if (lease.partsDone > 0)
-    return `Its ${lease.partsDone} finished parts will run again. To keep them, store the parts as messages with toQueue.`
+  if (lease.partsDone > 0) return describeLostParts(held)
+  if (held.isResumable) return undefined
   // User code that requeues a whole message wants it to begin anew, as in polling.
   if (command.kind === 'requeue' && !command.isWait) return undefined
   const isCooldown = command.kind !== 'release' || command.restMs !== undefined

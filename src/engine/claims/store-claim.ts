@@ -21,6 +21,10 @@ export type Context = ClaimContext<StoreClaim>
 
 export class StoreClaim extends HeldClaim {
   readonly lease: Lease
+  /** The cursor keeps the finished parts of the message's latest split. */
+  isResumable = false
+  /** Called when the consumer begins to stop. */
+  onStop: (() => void) | undefined
   readonly #workload: Workload<StoreClaim>
   /** The store did not confirm the settlement in time. */
   #isUnknown = false

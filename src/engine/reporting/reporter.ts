@@ -55,8 +55,8 @@ export class Reporter {
 
   onFailed(failure: Omit<Failure, 'queue'>): void {
     this.onFailedSilently(failure)
-    // The warning of a batch must not hide that of its bad member.
-    const subject = failure.batchSize ? 'batch' : ''
+    // The warning of a batch must not hide that of its bad member, nor a part that is set aside the death of its message.
+    const subject = failure.batchSize ? 'batch' : failure.setAsideTo
     if (!this.onFailure) this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure }, subject)
   }
 

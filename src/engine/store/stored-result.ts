@@ -12,6 +12,7 @@ import { describeValue, InvalidOptionError, PayloadError, UnsupportedError } fro
 import { printable } from '../../contract/safe-text.js'
 import { andThen } from '../async/deferred.js'
 import { describeReason } from '../reporting/describe.js'
+import { advancedIn } from './stored-cursor.js'
 
 /** The first byte of a stored reason. No JSON text begins with it. */
 const ERROR_PREFIX = 0
@@ -104,9 +105,10 @@ export function withValues<S extends object>(
   stored: S,
   decode = (bytes: Uint8Array): unknown => decodeResult(bytes).result,
 ): WithValues<S> {
-  const { progress, cursor } = stored as Pick<StoredMessage, 'progress' | 'cursor'>
+  const { cursor: whole, ...rest } = stored as Pick<StoredMessage, 'progress' | 'cursor'>
+  const [progress, cursor] = [rest.progress, advancedIn(whole)]
   return {
-    ...stored,
+    ...rest,
     ...(progress && { progress: decode(progress) }),
     ...(cursor && { cursor: decode(cursor) }),
   } as WithValues<S>

@@ -206,11 +206,18 @@ describe('cleanUp', () => {
       expect(cleanUps).toBe(1)
     }))
 
-  it('warns if it fails, and the message is acked', () =>
-    marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 1)
-      const split = flatMapPayload(() => [1], { cleanUp: () => Promise.reject(new Error('busy')) })
-      const { acked } = await drain(pipe(queue.source(), split, mergeMap(worker(1), 1)))
-      expect([acked, seen.warnings]).toEqual([1, ['MILLRACE_ERROR']])
-    }))
+  it.each([
+    ['fails', () => Promise.reject(new Error('busy')), 'Error: busy'],
+    ['returns promises of which one rejects', () => [wait(1), Promise.reject(new Error('busy'))], 'Error: busy'],
+    ['hangs', () => new Promise(() => {}), 'HandlerTimeoutError'],
+  ])('warns if it %s, and the message is acked', (_, cleanUp, reason) =>
+    marbles(async ({ testQueue }) => {
+      const warnings: unknown[] = []
+      const queue = testQueue('a', undefined, { onWarning: ({ code, message }) => warnings.push([code, message]) })
+      const split = flatMapPayload(() => [1], { cleanUp, timeoutMs: 100 })
+      const { acked } = await run(pipe(queue.source(), split, mergeMap(worker(1), 1)), { signal: stopAt(20_000) })
+      const text = expect.stringContaining(`the cleanUp of message "a" has failed: ${reason}`)
+      expect([acked, warnings]).toEqual([1, [['MILLRACE_ERROR', text]]])
+    }),
+  )
 })

@@ -4,13 +4,13 @@ const family = 'pipelines'
 export const PIPELINE_FAULTS = {
   'ack-before-last-part': {
     family,
-    file: 'src/engine/stages/parts.ts',
+    file: 'src/engine/splits/parts.ts',
     changes: { 'this.#unsettled === 0 ?': 'this.#unsettled <= 1 ?' },
     rule: 'no ack before the last stage has finished',
   },
   'released-part-is-done': {
     family,
-    file: 'src/engine/stages/parts.ts',
+    file: 'src/engine/splits/parts.ts',
     changes: {
       'if (verdict) this.#onVerdict(part, verdict)':
         "if (verdict && verdict.as !== 'released') this.#onVerdict(part, verdict)",
@@ -76,7 +76,7 @@ export const PIPELINE_FAULTS = {
   },
   'results-out-of-order': {
     family,
-    file: 'src/engine/stages/rejoin.ts',
+    file: 'src/engine/splits/rejoin.ts',
     changes: { 'results.sort(byIndexes)': '' },
     rule: 'a message goes on after its parts, with their results',
   },

@@ -1,64 +1,25 @@
 /**
- * The work of `flatMapPayload` and `mapParts` on one message: it makes a part of each item, as fast as the operators behind it take the parts.
+ * Reads the items of one call of a split's function, as fast as the downstream operators take the parts.
  */
-import { captureContext, isolate } from '../../contract/background.js'
 import type { Clock } from '../../contract/clock.js'
-import type { Delivery } from '../../contract/delivery.js'
 import { isThenable } from '../async/deferred.js'
-import { ACK } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import type { LaneTimer } from '../reporting/meter.js'
 import type { TimeLimit } from '../work/time-limit.js'
-import { type ItemReader, type Items, readerOf } from './items.js'
-import { Parts } from './parts.js'
-import type { Lane } from './stage.js'
-import { StageWork } from './stage-work.js'
-
-export interface SplitPlan<T> {
-  readonly itemsOf: (payload: T, delivery: Delivery<T>) => Items<unknown> | PromiseLike<Items<unknown>>
-  readonly timeoutMs: number | undefined
-  readonly cleanUp: ((payload: T, delivery: Delivery<T>) => unknown) | undefined
-  /** Called before a message is split. Returns the function that takes the place of its ack. */
-  readonly begin?: (whole: DeliveryHandle<T>) => () => void
-}
+import type { ItemReader } from './items.js'
+import type { Parts } from './parts.js'
 
 /** Parts that never wait would keep the renewal of their lease from leaving the process. */
 const MAX_BUSY_MS = 5
 
-/** Fulfils when the last part has left the stage, or no more parts are wanted. */
-export async function split<T>(whole: DeliveryHandle<T>, lane: Lane, plan: SplitPlan<T>): Promise<void> {
-  const entered = lane.enter(whole)
-  if (!entered) return
-  const { itemsOf, timeoutMs, cleanUp } = plan
-  const { payload } = whole
-  const parts: Parts = new Parts(whole, {
-    cleanUp: cleanUp && (() => isolate(() => cleanUp(payload, splitting))),
-    onAllDone: plan.begin?.(whole),
-  })
-  const splitting = entered.withClaim(parts.splitting, payload)
-  const inLane = captureContext()
-  const work = async (delivery: DeliveryHandle<T>, limit: TimeLimit | undefined): Promise<void> => {
-    const answer = itemsOf(payload, delivery)
-    const items = readerOf(await answer, lane.step.stage)
-    const put = (part: DeliveryHandle<unknown>): Promise<void> | undefined => {
-      // An async split may have cost a service's quota, as an async filter may.
-      if (parts.count === 1 && (items.isAsync || isThenable(answer))) whole.held.onCallPassed()
-      // Otherwise the claims that a part causes would inherit the async context of a middleware.
-      return inLane(() => lane.put(part))
-    }
-    await new Splitter(items, parts, { timer: lane.timer, put }, limit).run(delivery)
-  }
-  // A retry in place would pass the first parts on again, while they may still be at work.
-  const mayRepeat = (): boolean => parts.count === 0
-  const onResult = (): unknown => parts.splitting.settle(ACK)
-  await new StageWork([splitting], { timeoutMs, work, mayRepeat, onResult }, lane).run(splitting)
-  lane.timer?.enter('settling')
-  // If all parts are done already, the message counts for this stage until the store has the ack.
-  lane.onSettling(false)
-  await parts.splitting.whenOver()
+interface Outlet {
+  readonly timer: LaneTimer | undefined
+  /** Returns a promise if the splitter must wait for room. */
+  put(item: unknown): Promise<void> | undefined
 }
 
-/** Passes on the items of one call of the function. Its time limit runs only while it waits for an item. */
-class Splitter {
+/** Its time limit runs only while it waits for an item. */
+export class Splitter {
   #isIdle = false
   /** Stays true if the iterator throws. Such an iterator has closed itself. */
   #isReading = false
@@ -68,7 +29,7 @@ class Splitter {
   constructor(
     readonly items: ItemReader,
     readonly parts: Parts,
-    readonly lane: Pick<Lane, 'put' | 'timer'>,
+    readonly outlet: Outlet,
     readonly limit: TimeLimit | undefined,
   ) {
     this.#yieldedAt = this.#clock.now()
@@ -80,7 +41,7 @@ class Splitter {
     if (!this.#isWanted) this.#open()
     if (this.items.close) {
       delivery.runSignal.addEventListener('abort', interrupt)
-      this.parts.onVerdict = interrupt
+      this.parts.onHalt = interrupt
     }
     try {
       if (await this.#passAll()) return
@@ -91,7 +52,7 @@ class Splitter {
         throw error
       }
     } finally {
-      this.parts.onVerdict = undefined
+      this.parts.onHalt = undefined
       if (this.items.close) delivery.runSignal.removeEventListener('abort', interrupt)
     }
     await this.#timed(this.#close())
@@ -115,7 +76,7 @@ class Splitter {
       if (done) return this.#closing === undefined
       const item = !this.items.isAsync && isThenable(value) ? await this.#timed(value) : value
       if (!this.#isWanted) break
-      const waiting = this.lane.put(this.parts.add(item))
+      const waiting = this.outlet.put(item)
       if (waiting !== undefined) await this.#idle(waiting)
       if (this.#clock.now() - this.#yieldedAt <= MAX_BUSY_MS || !this.#isWanted) continue
       await this.#clock.yieldToEventLoop()
@@ -135,9 +96,9 @@ class Splitter {
   async #idle(waiting: Promise<void>): Promise<void> {
     this.#isIdle = true
     this.parts.splitting.endWork()
-    this.lane.timer?.enter('heldUp')
+    this.outlet.timer?.enter('heldUp')
     await waiting
-    this.lane.timer?.enter('working')
+    this.outlet.timer?.enter('working')
     this.#resumeWork()
   }
 

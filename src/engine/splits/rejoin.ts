@@ -11,14 +11,16 @@ import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reader } from '../async/reader.js'
 import { ACK } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf } from '../claims/delivery.js'
-import { fail, queueForAll } from '../claims/failure.js'
+import { fatalVerdict } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import type { PartClaim } from '../claims/part-claim.js'
 import { indexesOf } from '../claims/place.js'
 import { NO_BORDER } from '../consumer/border.js'
 import type { Scope } from '../consumer/scope.js'
 import type { BaseFlow } from '../flow/flow.js'
-import { type Feeder, Handover } from './handover.js'
-import { Upstream } from './upstream.js'
+import { type Feeder, Handover } from '../stages/handover.js'
+import { Upstream } from '../stages/upstream.js'
+import { refuseIfHeapIsFull } from './full-heap.js'
 
 type Item = DeliveryHandle<unknown>
 
@@ -26,6 +28,8 @@ interface PartResult {
   /** The index of the part, and then those of the splits inside the inner pipeline. */
   readonly indexes: readonly number[]
   readonly payload: unknown
+  /** The claim of which the result's part was split. */
+  readonly parent: HeldClaim | undefined
 }
 
 export class Rejoin implements Feeder {
@@ -41,7 +45,7 @@ export class Rejoin implements Feeder {
   #room: Deferred<void> | undefined
   #state: 'idle' | 'running' | 'ending' | 'left' = 'idle'
 
-  /** `innerOf` builds the split and the inner pipeline. */
+  /** `innerOf` builds the split and the inner pipeline. For a resumable split, `maxResults` is 0. */
   constructor(innerOf: (rejoin: Rejoin) => BaseFlow<unknown>, scope: Scope, maxResults: number) {
     const inner = innerOf(this)
     this.#maxResults = maxResults
@@ -60,8 +64,8 @@ export class Rejoin implements Feeder {
     void held.whenOver().then(() => this.#open.delete(held) && this.#passEndOn())
     return () => {
       this.#open.delete(held)
-      results.sort(byIndexes)
-      const [parts, indexes] = [results.map(({ payload }) => payload), results.map(({ indexes }) => indexes[0])]
+      const kept = results.filter(({ parent }) => !hasFailed(parent, held)).sort(byIndexes)
+      const [parts, indexes] = [kept.map(({ payload }) => payload), kept.map(({ indexes }) => indexes[0])]
       results.length = 0
       void this.#passOn(whole.with({ whole: whole.payload, parts, indexes }))
     }
@@ -101,17 +105,22 @@ export class Rejoin implements Feeder {
     const part = this.#upstream.withPolicies(given)
     let whole = part.held.parent
     while (whole && !this.#open.has(whole)) whole = whole.parent
-    if (!whole) {
-      part.held.release()
-      throw new PipelineError('the pipeline inside mapParts() must emit only the parts that it gets')
-    }
+    if (!whole) return refuse(part, 'the pipeline inside mapParts() must emit only the parts that it gets')
     if (!part.tryDeliver()) return
+    if (this.#maxResults === 0)
+      return refuse(
+        part,
+        'a resumable mapParts() cannot keep results. End its inner pipeline with a handler that saves them',
+      )
+    const held = part.held as PartClaim
     const results = this.#open.get(whole) as PartResult[]
-    const count = results.push({ indexes: indexesOf(part.held, whole), payload: part.payload })
-    if (count <= this.#maxResults) return void part.held.settle(ACK)
+    const count = results.push({ indexes: indexesOf(held, whole), payload: part.payload, parent: held.parent })
+    const error =
+      count > this.#maxResults
+        ? new LimitError('maxResults', this.#maxResults, count)
+        : refuseIfHeapIsFull(part.payload, count)
     // Another attempt would do all that work again, and end in the same way.
-    const error = new LimitError('maxResults', this.#maxResults, count)
-    void fail(part, error, { kind: 'dead-letter', to: part.policies.exhaustedTo ?? queueForAll(part) })
+    void (error ? held.settleParent(async () => fatalVerdict(part, error)) : held.settle(ACK))
   }
 
   async #passOn(whole: Item): Promise<void> {
@@ -128,6 +137,16 @@ export class Rejoin implements Feeder {
     if (this.#state === 'ending') this.handover.complete()
     else if (this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
   }
+}
+
+function refuse(part: Item, message: string): never {
+  part.held.release()
+  throw new PipelineError(message)
+}
+
+/** An item that was set aside, or that has run again, may have left results of its inner parts. */
+function hasFailed(part: HeldClaim | undefined, whole: HeldClaim): boolean {
+  return part !== undefined && part !== whole && (part.failedPart !== undefined || hasFailed(part.parent, whole))
 }
 
 function byIndexes({ indexes: one }: PartResult, { indexes: other }: PartResult): number {

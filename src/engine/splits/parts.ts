@@ -7,11 +7,16 @@
  *
  * Only the live parts are kept. So a message with millions of parts needs no more memory than a small one.
  */
+import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { requeueRefused } from '../claims/failure.js'
 import type { HeldClaim, Split } from '../claims/held-claim.js'
-import { PartClaim, type Siblings, type Verdict } from '../claims/part-claim.js'
+import { PartClaim, type PartEnd, type Siblings, type Verdict } from '../claims/part-claim.js'
+import type { FinishedParts } from './finished-parts.js'
 import { PartResults } from './part-results.js'
+import type { SetAside } from './set-aside.js'
+
+const DRAINED: Verdict = { as: 'released', settle: (parent) => parent.settle(RELEASE) }
 
 /** The part that makes the others. The engine holds it, so it is never left alone. */
 class SplittingClaim extends PartClaim {
@@ -31,32 +36,43 @@ class SplittingClaim extends PartClaim {
 interface PartsOptions {
   /** The parts are the copies of a `broadcast`. */
   readonly areCopies?: boolean
+  /** Only a resumable split has it. */
+  readonly finished?: FinishedParts | undefined
+  readonly aside?: SetAside | undefined
   /** Runs once: before the message is settled or goes on, or when its claim has ended in another way. */
-  readonly cleanUp?: (() => unknown) | undefined
+  readonly cleanUp?: (() => Promise<void>) | undefined
   /** Takes the place of the ack. The claim is whole again by then. */
   readonly onAllDone?: (() => void) | undefined
 }
 
 export class Parts implements Siblings, Split {
-  readonly live = new Set<HeldClaim>()
+  readonly live = new Set<PartClaim>()
   /** Ack this part when all others were added. */
   readonly splitting: HeldClaim
   readonly areCopies: boolean
+  readonly aside: SetAside | undefined
   wasHandled = false
   hasDonePart = false
   failedPart: HeldClaim | undefined
-  /** Called when the first part has ended without being done. */
-  onVerdict: (() => void) | undefined
+  /** Called when no more parts are wanted: a part has ended without being done, or the split drains. */
+  onHalt: (() => void) | undefined
   readonly #delivery: DeliveryHandle<unknown>
   readonly #results: PartResults
   readonly #onAllDone: (() => void) | undefined
-  #cleanUp: (() => unknown) | undefined
+  readonly #finished: FinishedParts | undefined
+  #cleanUp: (() => Promise<void>) | undefined
   #count = 0
   #unsettled = 1
   #verdict: Verdict | undefined
+  /** A stop has left items out. The message is released when the parts in flight have ended. */
+  #isDraining = false
 
-  constructor(delivery: DeliveryHandle<unknown>, { areCopies = false, cleanUp, onAllDone }: PartsOptions) {
-    const { held } = delivery
+  constructor(delivery: DeliveryHandle<unknown>, options: PartsOptions) {
+    const { areCopies = false, finished, aside, cleanUp, onAllDone } = options
+    const { held, root } = delivery
+    if (held === root) root.isResumable = finished !== undefined
+    this.#finished = finished
+    this.aside = aside
     this.#delivery = delivery
     this.#results = new PartResults(held)
     this.areCopies = areCopies
@@ -70,51 +86,72 @@ export class Parts implements Siblings, Split {
     if (cleanUp) void held.whenOver().then(() => this.#runCleanUp())
   }
 
+  /** The index of the next item. */
   get count(): number {
-    return this.#count
+    return this.#finished?.next ?? this.#count
   }
 
   get hasVerdict(): boolean {
     return this.#verdict !== undefined
   }
 
-  /** The message cannot be acked any more, or its splitting was settled by hand. So more parts would be work in vain. */
-  get isDecided(): boolean {
+  /** The message cannot be acked in this delivery. So more parts would be work in vain. */
+  get isHalted(): boolean {
     const { held } = this.#delivery
-    return this.hasVerdict || held.abortReason !== undefined || !held.isHeld || this.splitting.isSettled
+    return this.hasVerdict || this.#isDraining || held.abortReason !== undefined || !held.isHeld
   }
 
-  add<R>(payload: R): DeliveryHandle<R> {
-    const part = new PartClaim(this.#delivery.held, this.#count++, this)
+  /** As `isHalted`, or the splitting was settled by hand. */
+  get isDecided(): boolean {
+    return this.isHalted || this.splitting.isSettled
+  }
+
+  add<R>(payload: R, index = this.#count++): DeliveryHandle<R> {
+    const part = new PartClaim(this.#delivery.held, index, this)
+    this.aside?.onAdded(index, payload)
     this.#unsettled += 1
     part.stage()
     return this.#delivery.withClaim(part, payload)
   }
 
+  /** Starts no more parts, and drops those that have not begun. The next delivery makes them again. */
+  drain(): void {
+    const unbegun = [...this.live].filter((part) => !part.hasBegun && !part.isSettled)
+    if (unbegun.length === 0 && this.splitting.isSettled) return
+    this.#isDraining = true
+    for (const part of unbegun) part.release()
+    this.onHalt?.()
+  }
+
   onResult(part: PartClaim, result: unknown): void {
+    // The result lives in memory. So this part, and each later one, must run again in the next delivery.
+    if (this.#finished) this.#delivery.root.isResumable = false
     this.#results.add(part, result)
   }
 
-  onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined {
+  onSettled(part: PartClaim, end: PartEnd): Promise<void> | undefined {
     const isSplitting = part === this.splitting
+    const isDropped = this.#isDraining && end?.as === 'released' && !part.hasBegun
     this.wasHandled ||= !isSplitting && part.wasHandled
-    this.hasDonePart ||= !isSplitting && !verdict
-    if (verdict) this.#onVerdict(part, verdict)
-    else this.#onDone(isSplitting || part.isSplit)
+    this.hasDonePart ||= !isSplitting && !end
+    if (!end) this.#onDone(part)
+    else if ('settle' in end && !isDropped) this.#onVerdict(part, end)
     this.#unsettled -= 1
     return this.#unsettled === 0 ? this.#settle() : undefined
   }
 
   /** A message whose parts get done is not stuck, however long it takes. */
-  #onDone(hasOnlySplit: boolean): void {
+  #onDone(part: PartClaim): void {
     const { root, renewals } = this.#delivery
-    if (hasOnlySplit) renewals.heartbeat(root, undefined)
+    this.aside?.onDone(part.index)
+    if (root.isResumable && this.#finished && part !== this.splitting) this.#finished.onDone(part.index, false)
+    else if (root.isResumable || part === this.splitting || part.isSplit) renewals.heartbeat(root, undefined)
     else renewals.onPartDone(root)
     root.reporter.onPartDone()
   }
 
   /** A failure counts for more than a release. Of two failures, or of two releases, the first counts. */
-  #onVerdict(part: PartClaim, verdict: Verdict): void {
+  #onVerdict(part: HeldClaim, verdict: Verdict): void {
     const before = this.#verdict
     if (!before || (before.as === 'released' && verdict.as !== 'released')) {
       this.#verdict = verdict
@@ -122,11 +159,13 @@ export class Parts implements Siblings, Split {
     }
     if (before) return
     for (const other of [...this.live]) if (other.isStaged) other.release()
-    this.onVerdict?.()
+    this.onHalt?.()
   }
 
   async #settle(): Promise<void> {
     const { held } = this.#delivery
+    if (this.#isDraining) this.#verdict ??= DRAINED
+    if (this.aside) await this.#finishAside(this.aside)
     // Cleans up first, so that the next attempt does not overlap with that.
     if (this.#cleanUp) await held.whileLive(this.#runCleanUp())
     if (this.#onAllDone && !this.#verdict) {
@@ -134,24 +173,23 @@ export class Parts implements Siblings, Split {
       return this.#onAllDone()
     }
     try {
-      await (this.#verdict ? this.#verdict.settle(held) : this.#results.ack(this.#count))
+      await (this.#verdict ? this.#verdict.settle(held) : this.#results.ack(this.count))
     } catch (refusal) {
       await requeueRefused(held, refusal)
     }
     await held.whenOver()
   }
 
-  /** A stop waits for the clean-up as for a handler. Its failure changes nothing about the message, whose parts have ended. */
+  async #finishAside(aside: SetAside): Promise<void> {
+    if (this.isHalted && aside.hasOpenParts) this.#verdict ??= DRAINED
+    const verdict = !this.#verdict && (await aside.finish(this.count))
+    if (verdict) this.#onVerdict(verdict.part ?? this.splitting, verdict)
+    if (this.#verdict) aside.keepSuspects()
+  }
+
   async #runCleanUp(): Promise<void> {
     const cleanUp = this.#cleanUp
-    if (!cleanUp) return
     this.#cleanUp = undefined
-    this.splitting.beginWork()
-    try {
-      await cleanUp()
-    } catch (error) {
-      this.splitting.reporter.onError(error)
-    }
-    this.splitting.endWork()
+    await cleanUp?.()
   }
 }

@@ -1,0 +1,47 @@
+/**
+ * The mark with which a resumable split says where it can begin again.
+ *
+ * A checkpoint stands among the items, and is not a call of `advance`, because a stream that reads ahead would make that call too early.
+ */
+
+/** A process may load both the ES module and the CommonJS copy. Each must recognise the other's checkpoints, or they would become parts. */
+const IS_CHECKPOINT = Symbol.for('millrace.checkpoint')
+
+/** The result of `checkpoint()`. */
+export class Checkpoint {
+  readonly #cursor: unknown
+
+  constructor(cursor: unknown) {
+    this.#cursor = cursor
+  }
+
+  get cursor(): unknown {
+    return this.#cursor
+  }
+}
+
+Object.defineProperty(Checkpoint.prototype, IS_CHECKPOINT, { value: true })
+
+export function isCheckpoint(item: unknown): item is Checkpoint {
+  return typeof item === 'object' && item !== null && IS_CHECKPOINT in item
+}
+
+/**
+ * Lets a resumable split seek, instead of reading its finished items again. Yield the checkpoint between two items. When all items before
+ * the checkpoint are done, the split of the next delivery gets `cursor`, and must go on with the item that followed the checkpoint.
+ *
+ * `cursor` is a JSON value of up to 64 KiB. `undefined` and `null` mark nothing. A split without `resumable` ignores its checkpoints.
+ *
+ * @example
+ * ```ts
+ * flatMapPayload(async function* (account, { cursor }) {
+ *   for await (const page of pagesOf(account, cursor)) {
+ *     yield* page.rows
+ *     yield checkpoint(page.next)
+ *   }
+ * }, { resumable: true })
+ * ```
+ */
+export function checkpoint(cursor: unknown): Checkpoint {
+  return new Checkpoint(cursor)
+}

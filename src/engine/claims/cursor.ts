@@ -1,0 +1,71 @@
+/**
+ * The cursor of one claim: the last value of `advance()`, and the state of each resumable split that the message has passed.
+ *
+ * It is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
+ */
+import type { NewCursor } from '../../contract/driver.js'
+import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
+
+export interface OpenSplit {
+  /** Its first unfinished part is a later one than in any earlier delivery. */
+  readonly hasAdvanced: boolean
+  toStored(): StoredSplit
+}
+
+export class Cursor {
+  readonly #advancedAtClaim: Uint8Array | undefined
+  readonly #splitsAtClaim: readonly StoredSplit[]
+  readonly #advanceResetsAttempts: boolean | undefined
+  readonly #splits: OpenSplit[] = []
+  #advanced: Uint8Array | undefined
+  #hasSentAdvance = false
+  #written = 0
+  #encoded: NewCursor | undefined
+
+  constructor(atClaim: Uint8Array | undefined, advanceResetsAttempts: boolean | undefined) {
+    this.#advancedAtClaim = advancedIn(atClaim)
+    this.#splitsAtClaim = splitsIn(atClaim)
+    this.#advanceResetsAttempts = advanceResetsAttempts
+  }
+
+  /** The JSON of the last `advance()`, in this delivery or in an earlier one. */
+  get advanced(): Uint8Array | undefined {
+    return this.#advanced ?? this.#advancedAtClaim
+  }
+
+  /** The store has got a value of `advance()` other than that of the claim, or gets one with the settlement. */
+  get hasAdvanced(): boolean {
+    const [now, before] = [this.#advanced, this.#advancedAtClaim]
+    return this.#hasSentAdvance || (now !== undefined && (!before || Buffer.compare(now, before) !== 0))
+  }
+
+  get resetsAttempts(): boolean {
+    const option = this.#advanceResetsAttempts
+    return option !== false && ((option && this.hasAdvanced) || this.#splits.some(({ hasAdvanced }) => hasAdvanced))
+  }
+
+  /** `undefined` until the cursor changes. */
+  get toSend(): NewCursor | undefined {
+    const written = this.#written
+    if (written === (this.#encoded?.written ?? 0)) return this.#encoded
+    const splits = [...this.#splits.map((split) => split.toStored()), ...this.#splitsAtClaim.slice(this.#splits.length)]
+    const bytes = joinCursor(splits, this.advanced)
+    this.#encoded = this.resetsAttempts ? { bytes, written, resetsAttempts: true } : { bytes, written }
+    return this.#encoded
+  }
+
+  /** Returns the state that an earlier delivery has stored at this place of the pipeline. */
+  addSplit(split: OpenSplit): StoredSplit | undefined {
+    return this.#splitsAtClaim[this.#splits.push(split) - 1]
+  }
+
+  /** Without `advanced`, a split has changed. */
+  onChange(advanced: Uint8Array | undefined): void {
+    this.#advanced = advanced ?? this.#advanced
+    this.#written += 1
+  }
+
+  onRenewal(): void {
+    this.#hasSentAdvance = this.hasAdvanced
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * A hash of an item and its index, by which a later delivery recognises the item. It guards against accidents, and not against attacks.
+ *
+ * Stored cursors and the ids of set-aside parts depend on this formula, so it must never change. It walks the value, because JSON would
+ * take longer than the rest of a part, and would give each `Map` the same text.
+ */
+import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
+import { describeValue, PipelineError } from '../../contract/errors.js'
+
+/** Each fingerprint is a whole number below this one. */
+export const FINGERPRINTS = 2 ** 48
+
+const MAX_DEPTH = 200
+const KINDS = { text: -1, number: -2, other: -3, bytes: -4, list: -5, fields: -6, end: -7 }
+const bitsOfNumber = new DataView(new ArrayBuffer(8))
+
+/** Throws a `PipelineError` for an item whose content cannot be read. Otherwise a changed item would count as finished. */
+export function fingerprintOf(index: number, item: unknown): number {
+  return new Hash().add(index, 0).add(item, 0).digest()
+}
+
+/** Two multiplicative hashes of 32 bits. */
+class Hash {
+  #low = 1
+  #high = 2
+
+  add(value: unknown, depth: number): this {
+    if (typeof value === 'string') this.#addText(KINDS.text, value)
+    else if (typeof value === 'number' && !Number.isNaN(value)) this.#addNumber(value)
+    else if (typeof value === 'object' && value !== null) this.#addObject(value, depth + 1)
+    else if (typeof value !== 'function') this.#addText(KINDS.other, String(value))
+    else if (depth === 0) refuse('a function')
+    return this
+  }
+
+  digest(): number {
+    this.#mix(KINDS.end)
+    this.#mix(KINDS.end)
+    return (this.#high >>> 16) * 2 ** 32 + (this.#low >>> 0)
+  }
+
+  #addObject(value: object, depth: number): void {
+    if (depth > MAX_DEPTH) refuse('an item that contains itself')
+    if (Array.isArray(value)) this.#addList(value, depth)
+    else if (Object.getPrototypeOf(value) === Object.prototype) this.#addFields(value, depth)
+    else if (ArrayBuffer.isView(value)) this.#addBytes(new Uint8Array(value.buffer, value.byteOffset, value.byteLength))
+    else if (isAnyArrayBuffer(value)) this.#addBytes(new Uint8Array(value))
+    else if (isMap(value) || isSet(value)) this.#addList(value as Iterable<unknown>, depth)
+    else if ('toJSON' in value && typeof value.toJSON === 'function') this.add(value.toJSON(), depth)
+    else if (hidesContent(value)) refuse(`${describeValue(value)}, which shows no fields`)
+    else this.#addFields(value, depth)
+    this.#mix(KINDS.end)
+  }
+
+  #addFields(value: object, depth: number): void {
+    for (const name in value) {
+      this.#addText(KINDS.fields, name)
+      this.add(value[name as keyof object], depth)
+    }
+  }
+
+  #addList(values: Iterable<unknown>, depth: number): void {
+    this.#mix(KINDS.list)
+    for (const value of values) this.add(value, depth)
+  }
+
+  #addBytes(bytes: Uint8Array): void {
+    this.#mix(KINDS.bytes)
+    for (let at = 0; at < bytes.length; at += 1) this.#mix(bytes[at] as number)
+  }
+
+  #addText(kind: number, text: string): void {
+    this.#mix(kind)
+    for (let at = 0; at < text.length; at += 1) this.#mix(text.charCodeAt(at))
+  }
+
+  #addNumber(value: number): void {
+    bitsOfNumber.setFloat64(0, value)
+    this.#mix(KINDS.number)
+    for (let at = 0; at < 8; at += 2) this.#mix(bitsOfNumber.getUint16(at))
+  }
+
+  #mix(code: number): void {
+    this.#low = Math.imul(this.#low ^ (this.#low >>> 15) ^ code, 0x85ebca6b)
+    this.#high = Math.imul(this.#high ^ (this.#high >>> 13) ^ code, 0xc2b2ae35)
+  }
+}
+
+/** The value is an instance of a class, and has only private fields. A plain object of any realm has at most one prototype. */
+function hidesContent(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value)
+  return prototype !== null && Object.getPrototypeOf(prototype) !== null && Object.keys(value).length === 0
+}
+
+function refuse(found: string): never {
+  throw new PipelineError(`a resumable split cannot compare ${found}. Pass resumable: { by }, and return the item's id`)
+}

@@ -1,0 +1,192 @@
+/**
+ * The work of `flatMapPayload` and `mapParts` on one message: it makes a part of each item.
+ *
+ *   splitter.ts         reads the items, through items.ts
+ *   parts.ts            settles a message when its parts have ended, with their results from part-results.ts
+ *   finished-parts.ts   the option `resumable`. It recognises items by fingerprint.ts
+ *   set-aside.ts        the option `setAside`. suspects.ts tells a bad part from an outage
+ *   rejoin.ts           lets a message go on as a whole when its parts are done. full-heap.ts bounds their results
+ */
+
+import { callSync } from '../../contract/arguments.js'
+import { captureContext } from '../../contract/background.js'
+import { isCheckpoint } from '../../contract/checkpoint.js'
+import type { Delivery } from '../../contract/delivery.js'
+import { PipelineError } from '../../contract/errors.js'
+import { describeName } from '../../contract/safe-text.js'
+import { isThenable } from '../async/deferred.js'
+import { ACK, RELEASE } from '../claims/commands.js'
+import type { DeliveryHandle } from '../claims/delivery.js'
+import { MANY_PARTS } from '../claims/repeats.js'
+import { runCleanUp } from '../stages/clean-up.js'
+import type { Lane } from '../stages/stage.js'
+import { StageWork } from '../stages/stage-work.js'
+import type { TimeLimit } from '../work/time-limit.js'
+import { FinishedParts } from './finished-parts.js'
+import { type Items, readerOf } from './items.js'
+import { Parts } from './parts.js'
+import { SetAside, type SetAsidePlan } from './set-aside.js'
+import { Splitter } from './splitter.js'
+
+export interface SplitPlan<T> {
+  readonly itemsOf: (payload: T, delivery: Delivery<T>) => Items<unknown> | PromiseLike<Items<unknown>>
+  readonly timeoutMs: number | undefined
+  readonly cleanUp: ((payload: T, delivery: Delivery<T>) => unknown) | undefined
+  readonly resumable: { readonly by?: (item: never) => unknown } | undefined
+  readonly setAside: SetAsidePlan | undefined
+  /** Called before a message is split. Returns the function that takes the place of its ack. */
+  readonly begin?: (whole: DeliveryHandle<T>) => () => void
+}
+
+/** A stop that finds a split still skipping finished items after so long causes a warning. */
+const SLOW_CATCH_UP_MS = 3_000
+
+/** Fulfils when the last part has left the stage, or no more parts are wanted. */
+export async function split<T>(whole: DeliveryHandle<T>, lane: Lane, plan: SplitPlan<T>): Promise<void> {
+  // A drain starts no new parts of a resumable split.
+  if (plan.resumable && whole.held.isStopping) whole.held.release()
+  const entered = lane.enter(whole)
+  if (entered) await new MessageSplit(whole, entered, lane, plan).run()
+}
+
+class MessageSplit<T> {
+  readonly #whole: DeliveryHandle<T>
+  readonly #lane: Lane
+  readonly #plan: SplitPlan<T>
+  readonly #finished: FinishedParts | undefined
+  readonly #parts: Parts
+  /** The delivery that the user's functions get. */
+  readonly #splitting: DeliveryHandle<T>
+  /** Otherwise the claims that a part causes would inherit the async context of a middleware. */
+  readonly #inLane = captureContext()
+  readonly #beganAt: number
+  #hasItems = false
+  #hasSkipped = false
+
+  /** `entered` is `whole` with the policies that decide on a failure of the split. */
+  constructor(whole: DeliveryHandle<T>, entered: DeliveryHandle<T>, lane: Lane, plan: SplitPlan<T>) {
+    const { payload } = whole
+    const { timeoutMs, cleanUp, resumable, setAside } = plan
+    const finished = resumable && new FinishedParts(whole, lane.step.name ?? (lane.step.stage as string))
+    const aside =
+      setAside &&
+      new SetAside(setAside, {
+        whole: entered,
+        finished,
+        identityOf: (item) => this.#identityOf(item),
+        runAgain: (item, index) => void (this.#parts.isHalted || this.#putPart(item, index)),
+      })
+    this.#whole = whole
+    this.#lane = lane
+    this.#plan = plan
+    this.#finished = finished
+    this.#parts = new Parts(aside?.withRule(whole) ?? whole, {
+      finished,
+      aside,
+      cleanUp: cleanUp && (() => runCleanUp(this.#parts.splitting, () => cleanUp(payload, this.#splitting), timeoutMs)),
+      onAllDone: plan.begin?.(whole),
+    })
+    const seeking = finished ? entered.with(payload, { checkpoint: { cursor: finished.from } }) : entered
+    this.#splitting = seeking.withClaim(this.#parts.splitting, payload)
+    this.#beganAt = whole.held.queue.clock.now()
+    if (finished) whole.root.onStop = () => whole.root.isResumable && this.#parts.drain()
+  }
+
+  async run(): Promise<void> {
+    const lane = this.#lane
+    const { splitting } = this.#parts
+    const call = {
+      timeoutMs: this.#plan.timeoutMs,
+      work: (delivery: DeliveryHandle<T>, limit: TimeLimit | undefined) => this.#readItems(delivery, limit),
+      // A retry in place would pass the first parts on again, while they may still be in flight.
+      mayRepeat: () => !this.#hasItems,
+      onResult: () => {
+        if (!this.#parts.isDecided) this.#restartIfChanged()
+        return splitting.settle(ACK)
+      },
+    }
+    await new StageWork([this.#splitting], call, lane).run(this.#splitting)
+    if (splitting.isStopping) this.#warnIfStopRepeats()
+    lane.timer?.enter('settling')
+    // If all parts are done already, the message counts for this stage until the store has the ack.
+    lane.onSettling(false)
+    await splitting.whenOver()
+  }
+
+  async #readItems(delivery: DeliveryHandle<T>, limit: TimeLimit | undefined): Promise<void> {
+    const { itemsOf } = this.#plan
+    const answer = itemsOf(delivery.payload, delivery)
+    const items = readerOf(await answer, this.#lane.step.stage)
+    const put = (item: unknown): Promise<void> | undefined => {
+      // An async split may have cost a service's quota, as an async filter may.
+      if (!this.#hasItems && (items.isAsync || isThenable(answer))) this.#whole.held.onCallPassed()
+      this.#hasItems = true
+      return this.#putItem(item)
+    }
+    await new Splitter(items, this.#parts, { timer: this.#lane.timer, put }, limit).run(delivery)
+  }
+
+  #putItem(item: unknown): Promise<void> | undefined {
+    const finished = this.#finished
+    if (isCheckpoint(item)) return void finished?.addCheckpoint(item.cursor)
+    if (!finished) return this.#putPart(item)
+    const index = finished.take(this.#identityOf(item))
+    if (index !== undefined) return this.#putPart(item, index)
+    this.#hasSkipped = true
+    // A split that skips its finished items is not stuck.
+    this.#whole.root.onPartBegan()
+    if (!finished.isCatchingUp) this.#restartIfChanged()
+    return undefined
+  }
+
+  #putPart(item: unknown, index?: number): Promise<void> | undefined {
+    const part = this.#parts.add(item, index)
+    return this.#inLane(() => this.#lane.put(part))
+  }
+
+  #identityOf(item: unknown): unknown {
+    const by = this.#plan.resumable?.by
+    if (!by) return item
+    const identity = callSync('resumable.by', by, item as never)
+    // With a misspelt field all items would look alike, and a changed item would count as finished.
+    if (identity === undefined)
+      throw new PipelineError("resumable.by must return the item's id, but has returned undefined")
+    return identity
+  }
+
+  /** The message is released, which counts no attempt. That cannot repeat, because its next delivery skips no item. */
+  #restartIfChanged(): void {
+    if (!this.#finished?.forgetIfChanged()) return
+    this.#warn(
+      'has returned other items than before, so its finished parts run again. ' +
+        'Give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
+    )
+    void this.#parts.splitting.settle(RELEASE)
+  }
+
+  /** A resumable message can still repeat its work for ever. `claims/repeats.ts` warns of the other messages. */
+  #warnIfStopRepeats(): void {
+    const { held, root } = this.#whole
+    const { isHalted, count, hasDonePart, live } = this.#parts
+    if (!root.isResumable || !isHalted) return
+    if (held !== root && count >= MANY_PARTS)
+      this.#warn(
+        'loses many finished inner parts at this stop. To keep them, let the resumable outer split yield them.',
+      )
+    else if (
+      this.#hasSkipped &&
+      !hasDonePart &&
+      live.size <= 1 &&
+      root.queue.clock.now() - this.#beganAt >= SLOW_CATCH_UP_MS
+    )
+      this.#warn(
+        'has only skipped finished items before this stop, so frequent stops keep the message from ending. ' +
+          'Let the split yield checkpoint(cursor), and seek to that cursor.',
+      )
+  }
+
+  #warn(text: string): void {
+    const message = `the split of message ${describeName(this.#whole.id)} ${text}`
+    this.#whole.held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
+  }
+}

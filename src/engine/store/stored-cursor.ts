@@ -1,0 +1,62 @@
+/**
+ * The stored form of a cursor. It holds the JSON of `advance()`, the finished parts of resumable splits, or both:
+ *
+ *     7
+ *     \0[{"name":"flatMapPayload","first":0,"runs":[41,2,5],"sum":123}]\n
+ *     \0[{"name":"mapParts","first":0,"runs":[48],"sum":456}]\n7
+ *
+ * Releases up to 0.7.0 read a cursor that begins with a zero byte as `undefined`. So their jobs start from the beginning. If they got
+ * an object in place of their number, they could skip all their work.
+ */
+import { asBuffer } from '../../contract/codec.js'
+
+/** How far one resumable split has come. `docs/formats.md` describes the fields. */
+export interface StoredSplit {
+  readonly name: string
+  readonly from?: unknown
+  readonly first: number
+  readonly runs: readonly number[]
+  readonly sum: number
+  readonly furthest?: number
+  readonly setAside?: number
+  readonly suspects?: readonly number[]
+}
+
+export interface PartCounts {
+  /** Includes the parts that were set aside. */
+  readonly done: number
+  readonly setAside: number
+}
+
+const SPLITS_PREFIX = 0
+const LINE_FEED = 10
+
+export function joinCursor(splits: readonly StoredSplit[], advanced: Uint8Array = Buffer.alloc(0)): Uint8Array {
+  if (splits.length === 0) return advanced
+  return Buffer.concat([Buffer.of(SPLITS_PREFIX), Buffer.from(JSON.stringify(splits)), Buffer.of(LINE_FEED), advanced])
+}
+
+/** The JSON of the last `advance()`. */
+export function advancedIn(cursor: Uint8Array | undefined): Uint8Array | undefined {
+  if (cursor?.[0] !== SPLITS_PREFIX) return cursor
+  const advanced = cursor.subarray(cursor.indexOf(LINE_FEED) + 1)
+  return advanced.length > 0 ? advanced : undefined
+}
+
+export function splitsIn(cursor: Uint8Array | undefined): StoredSplit[] {
+  return cursor?.[0] === SPLITS_PREFIX
+    ? JSON.parse(asBuffer(cursor).toString('utf8', 1, cursor.indexOf(LINE_FEED)))
+    : []
+}
+
+/** The finished parts of a message, across all its deliveries. `undefined` if no resumable split has stored any state. */
+export function partsIn(cursor: Uint8Array | undefined): PartCounts | undefined {
+  const splits = splitsIn(cursor)
+  if (splits.length === 0) return undefined
+  const counts = { done: 0, setAside: 0 }
+  for (const { first, runs, setAside = 0 } of splits) {
+    counts.done += runs.reduce((sum, length, at) => (at % 2 === 0 ? sum + length : sum), first)
+    counts.setAside += setAside
+  }
+  return counts
+}

@@ -1,0 +1,111 @@
+/**
+ * The options that `flatMapPayload` and `mapParts` share.
+ */
+import { notAsync } from '../contract/arguments.js'
+import type { Delivery } from '../contract/delivery.js'
+import type { NameOption } from '../contract/handler.js'
+import { boolean, callable, duration, integer, name, type Rules } from '../contract/options.js'
+import type { ForwardTarget } from '../contract/queue.js'
+import { queue, withGiven } from '../contract/rules.js'
+import { prefetchRule } from '../engine/lanes/prefetch.js'
+import { assertResumable } from '../engine/splits/finished-parts.js'
+import type { SplitPlan } from '../engine/splits/split.js'
+import type { StagePlan } from '../engine/stages/stage.js'
+
+export interface FlatMapPayloadOptions extends NameOption {
+  /** How many messages are split at once. The flow claims so many messages more. Default 1. */
+  readonly concurrency?: number
+  /** Passes on all parts of a message before those of the next. Default: true before `oneAtATime`, and else false. */
+  readonly ordered?: boolean
+  /**
+   * How many more messages are claimed, and wait for a lane, by the rules of the `prefetch` of a handler. Default 0: a split with
+   * one lane claims one message for each round trip to the store.
+   */
+  readonly prefetch?: number
+  /**
+   * How long `split`, and then each item, may take to come, in milliseconds. A wait for room does not count. Then the delivery's
+   * signal aborts, a returned stream is closed, and the attempt fails. Default: no limit.
+   */
+  readonly timeoutMs?: number
+}
+
+/** Stands apart from the other options of `flatMapPayload`, because it ties the operator to one type of payload. */
+export interface CleanUpOption<T> {
+  /**
+   * Runs once for each message that has entered the stage, when its parts have ended: also after a failure or a stop. The message is
+   * settled after it, and its last part keeps its lane until then. It may return a promise, or an array of promises. If it fails, or
+   * outlasts `timeoutMs` and the source's `graceMs` together, the process warns, and the message ends as its parts have.
+   */
+  readonly cleanUp?: (payload: T, delivery: Delivery<T>) => unknown
+}
+
+/** These options tie a split to one type of item. */
+export interface PartOptions<P> {
+  /**
+   * Keeps the finished parts in the cursor of the message, so that they do not run again after a stop, a failure or a requeued dead
+   * letter. After a crash, the parts of the last second may run again. Default false.
+   *
+   * The next delivery calls `split` again, and skips the finished items. To seek instead, yield a `checkpoint`. If the skipped items have
+   * changed, all parts since the checkpoint run again, and the process warns. Items are compared by their content. If they hold a time
+   * or a random value, pass `by`, which returns the id of an item. A split with a new `name` starts from the beginning.
+   *
+   * A stop starts no new parts, and gives those in flight its `drainMs`. A cursor keeps no results: if the parts return results for a
+   * reply, a workflow or `storeResult`, they run again. etcd, the brokers and the parts of another split have no cursor. There the
+   * flow releases its first message, and fails.
+   */
+  readonly resumable?: boolean | { readonly by: (item: P) => string | number }
+  /** Stores the item of a bad part in another queue, and lets the message go on. Default: one bad part fails its message. */
+  readonly setAside?: SetAsideOptions<P>
+}
+
+export interface SetAsideOptions<P> {
+  /**
+   * Gets the item as the split has made it, with the key, the priority and the headers of its message. The headers `millrace-queue` and
+   * `millrace-id` name that message, `millrace-part` is the item's index from 0, and `millrace-reason` is the error.
+   *
+   * The item has the same id each time that its message runs, so this queue stores it once. If this queue refuses the item, for example
+   * by its schema, the message's attempt fails.
+   */
+  readonly to: ForwardTarget<P>
+  /**
+   * Returns true for an error that means a bad part. May be async. That part is set aside at once, and so is a part that
+   * `deadLetter({ when })`, `filter` or `part.deadLetter()` makes a dead letter. Each other error fails the message.
+   *
+   * Default: on the last attempt of the message, a part also counts as bad if it keeps failing while later parts succeed in the same step.
+   */
+  when?(error: unknown, part: Delivery<unknown>): boolean | PromiseLike<boolean>
+  /** A message with more bad parts becomes a dead letter. So does a message that has only bad parts. Default 100. */
+  readonly max?: number
+}
+
+type SplitOptions<T> = FlatMapPayloadOptions & CleanUpOption<T> & PartOptions<never>
+
+export const splitRules = {
+  name,
+  concurrency: integer(1),
+  ordered: boolean,
+  prefetch: prefetchRule,
+  timeoutMs: duration(1),
+  cleanUp: callable,
+  resumable: (value, field) => (typeof value === 'object' ? withGiven({ by: notAsync }, 'by') : boolean)(value, field),
+  setAside: withGiven({ to: queue, when: callable, max: integer(1) }, 'to'),
+} satisfies Rules<SplitOptions<never>>
+
+/** Divides checked options between the stage and its work on one message. */
+export function plansOf<T>(
+  operator: string,
+  itemsOf: SplitPlan<T>['itemsOf'],
+  { name, concurrency = 1, ordered, prefetch = 0, timeoutMs, cleanUp, resumable, setAside }: SplitOptions<T>,
+): { readonly stage: Omit<StagePlan<unknown>, 'work'>; readonly plan: SplitPlan<T> } {
+  const check = (value: unknown): void => assertResumable(value, operator)
+  return {
+    stage: { operator, name, concurrency, ordered, prefetch, ...(resumable && { check }) },
+    plan: {
+      itemsOf,
+      timeoutMs,
+      cleanUp,
+      resumable: resumable === true ? {} : resumable || undefined,
+      setAside: setAside && { to: setAside.to, when: setAside.when, max: setAside.max ?? 100 },
+    },
+  }
+}

@@ -1,0 +1,19 @@
+/** Embeds documents of the given numbers of chunks, and prints how each has ended. */
+import { drain, mapParts, mapPayload, mergeMap, pipe, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+
+const documents = new Queue<number>('documents', { backend: memoryBackend() })
+await documents.enqueueAll(process.argv.slice(2).map((chunks) => ({ payload: Number(chunks) })))
+const vector = Array.from({ length: 1_536 }, (_, at) => Math.sin(at))
+await drain(
+  pipe(
+    documents.source(),
+    mapParts(
+      (chunks) => new Array(chunks).keys(),
+      mapPayload(() => vector.slice(), { concurrency: 4 }),
+    ),
+    mergeMap(({ payload }) => console.log(`saved ${payload.parts.length}`), 1),
+  ),
+  { onFailure: ({ next, error }) => console.log(`${next} ${error.limit}`) },
+)
+await documents.close()

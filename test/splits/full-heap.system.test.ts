@@ -1,0 +1,18 @@
+import { execFile } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { expect, it } from 'vitest'
+
+const PROGRAM = fileURLToPath(new URL('children/vectors.ts', import.meta.url))
+
+it.each([
+  [
+    ['40000', '100'],
+    ['dead-letter heap', 'saved 100'],
+  ],
+  [['15000'], ['saved 15000']],
+])('with a heap of 256 MB, mapParts ends documents of %j vectors as %j', async (documents, expected) => {
+  const args = ['--max-old-space-size=256', '--import', 'tsx', PROGRAM, ...documents]
+  const { stdout } = await promisify(execFile)(process.execPath, args)
+  expect(stdout.trim().split('\n').sort()).toEqual(expected)
+})

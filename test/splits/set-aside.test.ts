@@ -1,0 +1,197 @@
+import {
+  batch,
+  deadLetter,
+  filter,
+  flatMapPayload,
+  mapParts,
+  mapPayload,
+  mergeMap,
+  pipe,
+  retryInPlace,
+  route,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { upTo, wait, worker } from '../stages/kit.js'
+import { fileOf, listed, sorted } from './kit.js'
+
+const when = (error) => error instanceof SyntaxError
+const except = (bad: number[], count: number) => upTo(count).filter((row) => !bad.includes(row))
+
+function parse(bad: number[], row: number): number {
+  if (bad.includes(row)) throw new SyntaxError(`row ${row} has no region`)
+  return row
+}
+const parsing = (bad: number[]) => mapPayload((row) => parse(bad, row), { concurrency: 4, name: 'parse' })
+
+it('a bad row keeps its file, its position, its reason and its form before the stages', () =>
+  marbles(async (helpers) => {
+    const { files, badRows, work } = await fileOf(helpers, 0)
+    await files.enqueue(3, { id: 'cities', key: 'acme', priority: 2, headers: { user: 'ada' } })
+    const failures: unknown[] = []
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
+    const steps = [
+      retryInPlace({ times: 3 }),
+      split,
+      mapPayload((row) => 10 * row),
+      parsing([10]),
+      mergeMap(worker(1), 1),
+    ]
+    const { acked, requeued } = await work(steps, 100, { onFailure: (failure) => failures.push(failure) })
+    const headers = {
+      user: 'ada',
+      'millrace-queue': files.name,
+      'millrace-id': 'cities',
+      'millrace-part': '1',
+      'millrace-reason': 'in "parse", part 1: SyntaxError: row 10 has no region',
+    }
+    expect([acked, requeued]).toEqual([2, 0])
+    expect(await listed(badRows.peek())).toMatchObject([{ payload: 1, key: 'acme', priority: 2, headers }])
+    expect(failures).toMatchObject([{ id: 'cities', part: [1], stage: 'parse', setAsideTo: badRows.name }])
+  }))
+
+it.each([
+  ['deadLetter({ when })', [deadLetter({ when }), parsing([3, 9])]],
+  ['filter', [filter(({ payload }) => payload % 6 !== 3, { otherwise: 'dead-letter' })]],
+  ['deadLetter()', [mapPayload((row, part) => (row % 6 === 3 ? part.deadLetter('bad') : row), { concurrency: 2 })]],
+])('%s sets a row aside at once, and the process warns', (_, steps) =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside, warnings } = await fileOf(helpers, 10)
+    const save = worker(1)
+    await work([flatMapPayload(upTo, { setAside: { to: badRows } }), ...steps, mergeMap(save, 1)], 100, {
+      onFailure: undefined,
+    })
+    expect([await setAside(), save.done]).toEqual([[3, 9], except([3, 9], 10)])
+    expect(warnings).toEqual([expect.stringContaining('The part is set aside in queue')])
+  }),
+)
+
+it('a bad row is stored once, however often its file runs', () =>
+  marbles(async (helpers) => {
+    const { files, badRows, work, setAside, state } = await fileOf(helpers, 10)
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
+    await work([split, parsing([2]), mergeMap(({ payload }) => payload === 9 && Promise.reject('down'), 1)])
+    await files.deadLetters.requeue('file')
+    await work([split, parsing([2]), mergeMap(worker(1), 1)])
+    expect([await setAside(), await state()]).toEqual([[2], 'done'])
+  }))
+
+describe.each([true, false])('with resumable: %s, and without `when`', (resumable) => {
+  const places = {
+    'a stage': (check, save) => [mapPayload(check, { concurrency: 8 }), mergeMap(save, 2)],
+    'a function without lanes': (check, save) => [mapPayload(check), mergeMap(save, 8)],
+    'a batch': (check, save) => [
+      batch({ size: 20, withinMs: 5 }),
+      mergeMap((rows) => rows.map(({ payload }) => check(payload)) && save(rows), 2),
+    ],
+    'an inner split': (check, save) => [
+      flatMapPayload((row) => [row]),
+      mapPayload(check, { concurrency: 8 }),
+      mergeMap(save, 2),
+    ],
+  }
+
+  describe.each(Object.entries(places))('in %s', (_, stepsOf) => {
+    it.each([
+      [3, [1]],
+      [100, [0, 40, 41, 42, 98]],
+    ])('of %i rows, %j fail and are set aside', (count, bad) =>
+      marbles(async (helpers) => {
+        const { badRows, work, setAside, state } = await fileOf(helpers, count)
+        const save = worker(1)
+        await work([
+          flatMapPayload(upTo, { resumable, setAside: { to: badRows } }),
+          ...stepsOf((row) => parse(bad, row), save),
+        ])
+        const saved = sorted(resumable ? save.done : [...new Set(save.done)])
+        expect([await state(), await setAside(), saved]).toEqual(['done', bad, except(bad, count)])
+      }),
+    )
+
+    it.each([
+      ['short', 45, 'done'],
+      ['lasting', Number.POSITIVE_INFINITY, 'dead'],
+    ])('a %s outage in the last attempt sets no row aside', (_, lastFailure, expected) =>
+      marbles(async (helpers) => {
+        const { badRows, work, setAside, state } = await fileOf(helpers, 500, { maxDeliveries: 1 })
+        let calls = 0
+        const check = (row) => parse(++calls > 20 && calls <= lastFailure ? [row] : [], row)
+        const save = worker(1)
+        const evenRows = filter(({ payload }) => payload % 2 === 0, { otherwise: 'ack' })
+        await work([flatMapPayload(upTo, { resumable, setAside: { to: badRows } }), evenRows, ...stepsOf(check, save)])
+        expect([await state(), await setAside()]).toEqual([expected, []])
+        if (expected === 'done') expect(save.done).toHaveLength(250)
+        else expect(calls).toBeLessThan(150)
+      }),
+    )
+  })
+
+  it('the outage of one branch sets no row aside, and the process names the option', () =>
+    marbles(async (helpers) => {
+      const { badRows, work, setAside, state, warnings } = await fileOf(helpers, 50)
+      const branches = { rare: mergeMap(() => Promise.reject('down'), 1), usual: mergeMap(worker(1), 1) }
+      const split = flatMapPayload(upTo, { resumable, setAside: { to: badRows } })
+      await work([split, route(({ payload }) => (payload % 10 === 5 ? 'rare' : 'usual'), branches)])
+      expect([await state(), await setAside()]).toEqual(['dead', []])
+      expect(warnings).toContainEqual(expect.stringContaining('pass setAside.when'))
+    }))
+
+  it('a stop loses no row that waits for its next try', () =>
+    marbles(async (helpers) => {
+      const { badRows, work, setAside, state } = await fileOf(helpers, 3, { maxDeliveries: 1 })
+      const split = flatMapPayload(upTo, { resumable, setAside: { to: badRows } })
+      await work([split, mergeMap(({ payload }) => wait(10 + parse([0], payload)), 3)], 5)
+      const save = worker(1)
+      await work([split, mergeMap(save, 1)])
+      expect([await state(), await setAside(), save.done[0]]).toEqual(['done', [], 0])
+    }))
+})
+
+it('with `when`, no other error sets a row aside', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside, state } = await fileOf(helpers, 20)
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
+    await work([split, mergeMap(({ payload }) => payload === 3 && Promise.reject('down'), 2)])
+    expect([await state(), await setAside()]).toEqual(['dead', []])
+  }))
+
+it.each([
+  [40, [5, 15, 25], 'done', undefined],
+  [40, [5, 15, 25, 35], 'dead', expect.stringMatching(/setAside.max is 3, but more.*row 35/)],
+  [3, [0, 1, 2], 'dead', expect.stringMatching(/each part was set aside, 3 in all.*row 2/)],
+])('with max: 3, a file of %i rows with the bad rows %j is %s, across stops', (count, bad, state, reason) =>
+  marbles(async (helpers) => {
+    const { files, badRows, deploy, setAside } = await fileOf(helpers, count)
+    const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, when, max: 3 } })
+    await deploy([split, parsing(bad), mergeMap(worker(10), 1)], 45)
+    const explained = await files.explain('file')
+    expect([explained.state, explained.reason, await setAside()]).toEqual([state, reason, bad.slice(0, 3)])
+  }),
+)
+
+it('a full queue for bad rows costs the file an attempt, and no row', () =>
+  marbles(async (helpers) => {
+    const { files, badRows, work, setAside, state } = await fileOf(helpers, 10)
+    await badRows.configure({ limits: { maxLength: 1 } })
+    const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, when } })
+    const working = work([split, parsing([2, 7]), mergeMap(worker(1), 1)])
+    await wait(500)
+    expect((await files.explain('file')).lastError).toContain('setAside.to has refused part 7')
+    await badRows.configure({ limits: { maxLength: 2 } })
+    await working
+    expect([await state(), await setAside()]).toEqual(['done', [2, 7]])
+  }))
+
+it('mapParts goes on without any result of a bad item', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside } = await fileOf(helpers, 3)
+    const halves = (pages) =>
+      pipe(
+        pages,
+        flatMapPayload((page) => [page, page + 0.5]),
+        mapPayload((half) => wait(1).then(() => parse([1.5], half)), { concurrency: 1 }),
+      )
+    const save = worker(1)
+    await work([mapParts(upTo, halves, { setAside: { to: badRows, when } }), mergeMap(save, 1)])
+    expect([save.done, await setAside()]).toEqual([[{ whole: 3, parts: [0, 0.5, 2, 2.5], indexes: [0, 0, 2, 2] }], [1]])
+  }))

@@ -67,7 +67,7 @@ export function fieldsOf(
 }
 
 /** UTF-16 keeps a lone surrogate, so two different texts get different digests. */
-function asName(given: string): string {
+export function asName(given: string): string {
   const fits = Buffer.byteLength(given) <= MAX_NAME_BYTES && !/\p{Surrogate}/u.test(given)
   return fits ? given : createHash('sha256').update(given, 'utf16le').digest('base64url')
 }

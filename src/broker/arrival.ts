@@ -12,6 +12,8 @@ export class Arrival {
   readonly order = ++arrivals
   readonly deliveryCount: number
   leaseExpiresAt: number
+  /** What the source's key function has returned. */
+  key: string | undefined
   /** How often user code has had the message since its arrival, and how many of these runs have failed. */
   runs = 0
   failures = 0

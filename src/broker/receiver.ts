@@ -58,7 +58,7 @@ export class Receiver {
     this.#ofAdapter.add(signal)
     const due = shelf.take(max)
     if (due.length > 0) return { arrivals: due, areFromShelf: true }
-    const { obstacle } = shelf.load
+    const { obstacle } = shelf
     const pause = obstacle === undefined ? this.#overtaken.get(signal) : this.#pause(obstacle)
     if (pause === undefined && !this.#isIdle) return this.#ask(request, max, 0)
     request.onWait?.()
@@ -80,6 +80,9 @@ export class Receiver {
   async #wait(request: Request): Promise<Received | undefined> {
     const asking = this.#ask(request, 1, WAIT_MS)
     const received = await this.shelf.unlessDue(asking)
+    // A queue is not empty while the messages of a key wait for the end of its cooldown.
+    if (received?.pollMs && this.shelf.cooldowns.isAnyRunning)
+      return void (await this.shelf.unlessDue(sleep(this.clock, received.pollMs)))
     if (received) return received
     const shelve = ({ arrivals }: Received): void => {
       for (const arrival of arrivals) this.shelf.add(arrival, 0)

@@ -3,11 +3,14 @@
  *
  *     waiting ──its delay is over──▶ due ──take──▶ the engine holds it again
  *
+ * A due message also waits while its key cools down, and keeps its position meanwhile.
+ *
  * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
  */
 import type { Clock, Timer } from '../contract/clock.js'
 import { deferred } from '../engine/async/deferred.js'
 import type { Arrival } from './arrival.js'
+import { KeyCooldowns } from './keys.js'
 import { Load } from './load.js'
 
 /** A due message with deliveries to spare then goes back, because its consumer is paused, and another one may be free. */
@@ -18,33 +21,54 @@ const MAX_EXTENSION_MS = 3_600_000
 interface Entry {
   readonly arrival: Arrival
   readonly dueAt: number
+  isDue?: boolean
   timer?: Timer
 }
 
 export class Shelf {
-  readonly load = new Load()
+  readonly cooldowns: KeyCooldowns
+  readonly #load = new Load()
   readonly #entries = new Set<Entry>()
-  readonly #due = new Set<Entry>()
+  /** In the order of their arrival. */
+  readonly #due: Entry[] = []
   readonly #listeners = new Set<() => void>()
+  /** False while cooldowns hold all due messages. Otherwise each claim would walk the backlog of a cooling key. */
+  #mayHaveReady = false
 
   constructor(
     readonly clock: Clock,
     readonly canSpareDelivery: (arrival: Arrival) => boolean,
-  ) {}
+  ) {
+    this.cooldowns = new KeyCooldowns(clock, () => this.#onReady())
+  }
+
+  /** Says why no other message may be received, if that is so. */
+  get obstacle(): string | undefined {
+    return this.#load.obstacle ?? this.cooldowns.obstacle
+  }
+
+  /** Whether the message must wait here: its key cools down, or it would overtake a due message of its key. */
+  blocks({ key, order }: Arrival): boolean {
+    if (this.cooldowns.holds(key)) return true
+    const first = this.#mayHaveReady && this.#due.find(({ arrival }) => arrival.key === key || arrival.order > order)
+    return first ? first.arrival.order < order : false
+  }
 
   add(arrival: Arrival, delayMs: number): void {
     const now = this.clock.now()
     const entry = { arrival, dueAt: now + delayMs }
     this.#entries.add(entry)
-    this.load.add(arrival.message.bytes)
+    this.#load.add(arrival.message.bytes)
     if (delayMs <= 0) this.#offer(entry)
     this.#plan(entry, arrival.leaseExpiresAt - (2 / 3) * arrival.leaseMs - now)
   }
 
   /** Removes the due messages that arrived first. */
   take(max: number): Arrival[] {
-    if (this.#due.size === 0) return []
-    const entries = [...this.#due].sort((a, b) => a.arrival.order - b.arrival.order).slice(0, max)
+    if (!this.#mayHaveReady) return []
+    const entries: Entry[] = []
+    for (const entry of this.#due) if (!this.cooldowns.holds(entry.arrival.key) && entries.push(entry) === max) break
+    this.#mayHaveReady = entries.length === max
     for (const entry of entries) this.#remove(entry)
     return entries.map(({ arrival }) => arrival)
   }
@@ -63,11 +87,12 @@ export class Shelf {
 
   /** Each message keeps the rest of its delay. If a release fails, the end of the lease brings the message back. */
   async releaseAll(): Promise<void> {
+    this.cooldowns.clear()
     await Promise.all([...this.#entries].map((entry) => this.#release(entry)))
   }
 
   #plan(entry: Entry, extendsInMs: number): void {
-    const dueInMs = this.#due.has(entry) ? Number.POSITIVE_INFINITY : entry.dueAt - this.clock.now()
+    const dueInMs = entry.isDue ? Number.POSITIVE_INFINITY : entry.dueAt - this.clock.now()
     entry.timer = this.clock.after(Math.max(0, Math.min(extendsInMs, dueInMs)), () => void this.#extend(entry))
   }
 
@@ -75,10 +100,11 @@ export class Shelf {
   async #extend(entry: Entry): Promise<void> {
     const { arrival, dueAt } = entry
     const leftMs = dueAt - this.clock.now()
-    if (leftMs <= -MAX_DUE_MS && this.canSpareDelivery(arrival)) return this.#release(entry)
-    // The engine must not settle a message whose extension is on its way.
-    this.#due.delete(entry)
-    const extensionMs = Math.min(Math.max(0, leftMs), MAX_EXTENSION_MS)
+    const unwantedMs = this.clock.now() - Math.max(dueAt, this.cooldowns.lastEndsAt)
+    if (unwantedMs >= MAX_DUE_MS && this.canSpareDelivery(arrival)) return this.#release(entry)
+    // The next extension then comes shortly before the end of the cooldown.
+    const coolingMs = this.cooldowns.leftMs(arrival.key) - arrival.leaseMs / 2
+    const extensionMs = Math.min(Math.max(0, leftMs, coolingMs), MAX_EXTENSION_MS)
     const grantedMs = await arrival.extend(extensionMs + arrival.leaseMs).catch(() => 0)
     if (!this.#entries.has(entry)) return
     const now = this.clock.now()
@@ -86,13 +112,20 @@ export class Shelf {
     if (grantedMs === 0) entry.timer = this.clock.after(arrival.leaseMs / 30, () => void this.#extend(entry))
     else {
       // A timer may fire a millisecond early.
-      if (leftMs <= 1) this.#offer(entry)
+      if (leftMs <= 1 && !entry.isDue) this.#offer(entry)
       this.#plan(entry, grantedMs - (2 / 3) * arrival.leaseMs)
     }
   }
 
   #offer(entry: Entry): void {
-    this.#due.add(entry)
+    const { key, order } = entry.arrival
+    entry.isDue = true
+    this.#due.splice(this.#due.findLastIndex(({ arrival }) => arrival.order < order) + 1, 0, entry)
+    if (!this.cooldowns.holds(key)) this.#onReady()
+  }
+
+  #onReady(): void {
+    this.#mayHaveReady = true
     for (const onDue of this.#listeners) onDue()
   }
 
@@ -104,7 +137,7 @@ export class Shelf {
   #remove(entry: Entry): void {
     entry.timer?.stop()
     this.#entries.delete(entry)
-    this.#due.delete(entry)
-    this.load.remove(entry.arrival.message.bytes)
+    if (entry.isDue) this.#due.splice(this.#due.indexOf(entry), 1)
+    this.#load.remove(entry.arrival.message.bytes)
   }
 }

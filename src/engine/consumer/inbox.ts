@@ -132,10 +132,11 @@ export class Inbox<T> {
 
   #deliverOne(held: StoreClaim, payload: T): void {
     if (!held.isHeld) return
+    const { reporter } = this.context
+    if (held.claim.admit?.(payload, (error) => reporter.onError(error)) === false) return held.release()
     if (this.readers.demand === 0 || held.isStopping || held.isLeaseOverdue) return held.release()
     held.onDecoded(payload)
     const { id, attempt } = held.claim
-    const { reporter } = this.context
     warnIfChanged(held)
     if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })
     if (this.expectsCancels && this.#cancelled.delete(id)) void this.renewals.renewNow([held])

@@ -26,7 +26,7 @@ export class SourceMeter {
 
   /** The claim is a long poll, and has found no message yet. */
   onWait(): void {
-    this.#queue = 'empty'
+    if (this.#queue === 'backlog') this.#queue = 'empty'
     this.#update()
   }
 

@@ -1,0 +1,87 @@
+/**
+ * The option `key` of a source, and the cooldowns of its keys.
+ *
+ * A broker cannot withhold the messages of one key. So the source receives and decodes them, and they wait on the shelf.
+ */
+import { callSync } from '../contract/arguments.js'
+import type { Clock, Timer } from '../contract/clock.js'
+import type { Delivery } from '../contract/delivery.js'
+import type { Claim } from '../contract/driver.js'
+import { PipelineError } from '../contract/errors.js'
+import { describeName } from '../contract/safe-text.js'
+import { describeReason } from '../engine/reporting/describe.js'
+import { asName } from './answers.js'
+
+export type KeyFunction = (message: Pick<Delivery<unknown>, 'payload' | 'headers' | 'id' | 'key' | 'raw'>) => unknown
+
+/** A message whose key function fails is no poison. Otherwise a typo could make dead letters of a whole queue. */
+export function findKey(
+  keyOf: KeyFunction,
+  { id, key, headers = {}, raw }: Claim,
+  payload: unknown,
+  onError: (error: Error) => void,
+): string | undefined {
+  try {
+    const answer = callSync('it', keyOf, { payload, headers, id, key, raw }) ?? ''
+    if (typeof answer === 'string' || Number.isFinite(answer)) return asName(String(answer)) || undefined
+    // The error names only the type, because the value may be a payload.
+    throw new TypeError(`it must return a string or a finite number, not this ${typeof answer}`)
+  } catch (cause) {
+    const problem = `brokerSource.key has failed, so message ${describeName(id)} has no key: ${describeReason(cause)}`
+    onError(new PipelineError(problem, { cause }))
+    return undefined
+  }
+}
+
+/** A timer ends a cooldown, and not the clock. Otherwise it could end within one claim, whose later messages would overtake. */
+export class KeyCooldowns {
+  /** The cooldown of `undefined` holds for all keys. */
+  readonly #running = new Map<string | undefined, { readonly endsAt: number; readonly timer: Timer }>()
+  #lastEndsAt = Number.NEGATIVE_INFINITY
+
+  constructor(
+    readonly clock: Clock,
+    readonly onEnd: () => void,
+  ) {}
+
+  get isAnyRunning(): boolean {
+    return this.#running.size > 0
+  }
+
+  get lastEndsAt(): number {
+    return this.#lastEndsAt
+  }
+
+  /** Says why no message may be received, if that is so. */
+  get obstacle(): string | undefined {
+    if (!this.#running.has(undefined)) return undefined
+    return 'a message for which brokerSource.key has returned no key has met a RetryAfter, which cools all keys'
+  }
+
+  holds(key: string | undefined): boolean {
+    return this.#running.has(key) || this.#running.has(undefined)
+  }
+
+  leftMs(key: string | undefined): number {
+    const cooldown = this.#running.get(key)
+    return cooldown ? cooldown.endsAt - this.clock.now() : 0
+  }
+
+  /** Never shortens a cooldown. */
+  begin(key: string | undefined, ms: number): void {
+    if (ms <= this.leftMs(key)) return
+    this.#running.get(key)?.timer.stop()
+    const endsAt = this.clock.now() + ms
+    const timer = this.clock.after(ms, () => {
+      this.#running.delete(key)
+      this.onEnd()
+    })
+    this.#running.set(key, { endsAt, timer })
+    this.#lastEndsAt = Math.max(this.#lastEndsAt, endsAt)
+  }
+
+  clear(): void {
+    for (const { timer } of this.#running.values()) timer.stop()
+    this.#running.clear()
+  }
+}

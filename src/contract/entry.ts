@@ -54,6 +54,19 @@ export interface EnqueueOptions {
   readonly signal?: AbortSignal
 }
 
+export interface WaitForRoomOption {
+  /**
+   * Waits while the queue or a key is full, instead of rejecting with `QueueFullError`. Default `false`.
+   *
+   * The call tries again at least twice a second, until its `signal` aborts or the queue closes. It still rejects if its messages
+   * alone exceed a bound. A queue with `whenFull: 'dropOldest'` still drops.
+   *
+   * On one queue object, such calls with the same `key`, or with none, go to the store one at a time and in their order. So use
+   * `enqueueAll` for a high rate. All other calls may overtake them.
+   */
+  readonly waitForRoom?: boolean
+}
+
 export interface Entry<T> extends EnqueueOptions {
   readonly payload: T
 }

@@ -232,6 +232,10 @@ export function entries<E>(value: readonly E[], field: string): E[] {
 
 export const signalOption = { signal: abortSignal }
 
+export const waitForRoomOption = { waitForRoom: boolean }
+export const enqueueOneOptions = { ...enqueueOptions, ...waitForRoomOption }
+export const enqueueAllOptions = { ...signalOption, ...waitForRoomOption }
+
 export const stopBounds = { drainMs: duration(0), graceMs: duration(0) }
 
 export const closeOptions = { graceMs: duration(0) }

@@ -7,12 +7,14 @@
 import { inBackground } from '../contract/background.js'
 import { sizeOf } from '../contract/ceilings.js'
 import type { EnqueueStatus, NewMessage } from '../contract/driver.js'
+import { QueueFullError } from '../contract/errors.js'
 import { type Deferred, deferred } from '../engine/async/deferred.js'
 import type { AnyQueue } from '../engine/claims/context.js'
 import { type StoreCopy, storeAll, storeAlone } from '../engine/claims/copies.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { endedWithClaim } from '../engine/claims/end-signal.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { whenRoom } from './waiting-move.js'
 
 /** A call is full with so many parts, or bytes, or with the parts of so many messages. Each backend takes such a call. */
 const MAX_PARTS = 500
@@ -21,7 +23,7 @@ const MAX_MESSAGES = 10
 /** Calls with many parts may fill this share of a queue's bound. They outrun any worker, so the other parts go one by one. */
 const BURST_SHARE = 0.1
 
-type Part = Pick<DeliveryHandle<unknown>, 'held' | 'root'>
+type Part = DeliveryHandle<unknown>
 
 interface Waiting {
   readonly part: Part
@@ -53,7 +55,10 @@ export class PartWriters {
   /** The part in the lane, and for each writer that has it, a promise of room for the next. */
   #inLane: { readonly held: HeldClaim; readonly rooms: unknown[]; readonly left: Deferred<void> } | undefined
 
-  constructor(readonly queues: number) {}
+  constructor(
+    readonly queues: number,
+    readonly waitsForRoom: boolean,
+  ) {}
 
   /** Fulfils when all writers have this part, and have room for the next. `undefined` for a whole message. */
   whenLeft({ held }: Part): Promise<void> | undefined {
@@ -67,10 +72,10 @@ export class PartWriters {
   }
 
   #store(part: Part, target: AnyQueue, message: NewMessage): Promise<EnqueueStatus> {
-    const writer = this.#writers.get(target) ?? new PartWriter(target)
+    const writer = this.#writers.get(target) ?? new PartWriter(target, this.waitsForRoom)
     this.#writers.set(target, writer)
     // The part runs again after a refusal, and the writer waits for its end.
-    if (writer.hasHad(part)) return storeAlone(target, message)
+    if (writer.hasHad(part)) return writer.storeOne(part, message)
     const stored = writer.add(part, message)
     const { held, rooms, left } = this.#inLane ?? {}
     if (held === part.held && rooms?.push(writer.room) === this.queues)
@@ -84,9 +89,13 @@ class PartWriter {
   /** The messages of which the queue has refused a part for good. */
   readonly #failed = new WeakSet<HeldClaim>()
   #next = new Call()
+  #writing: readonly Waiting[] = []
   #isWriting = false
 
-  constructor(readonly target: AnyQueue) {}
+  constructor(
+    readonly target: AnyQueue,
+    readonly waitsForRoom: boolean,
+  ) {}
 
   /** A promise while the next call is full. */
   get room(): Promise<void> | undefined {
@@ -105,6 +114,13 @@ class PartWriter {
     return stored.promise
   }
 
+  storeOne(part: Part, message: NewMessage): Promise<EnqueueStatus> {
+    const store = (): Promise<EnqueueStatus> => storeAlone(this.target, message)
+    const waiting = (): Part[] =>
+      [...this.#writing, ...this.#next.parts].map(({ part }) => part).filter(({ held }) => held.isHeld)
+    return this.waitsForRoom ? whenRoom(part, store, waiting) : store()
+  }
+
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#next.parts.length > 0) {
@@ -112,30 +128,44 @@ class PartWriter {
       if (!this.#next.isFull) await this.target.clock.yieldToEventLoop()
       const { parts, sent } = this.#next
       this.#next = new Call()
+      this.#writing = parts
       sent.resolve()
-      if (parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))) await this.#write(parts)
-      else await this.#writeEach(parts)
+      await this.#write(parts)
     }
+    this.#writing = []
     this.#isWriting = false
   }
 
-  /** After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. */
+  /**
+   * After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. With backpressure the
+   * size of the calls follows the free room instead.
+   */
   async #write(parts: readonly Waiting[]): Promise<void> {
-    const wanted = parts.filter((waiting) => this.#keepOrDrop(waiting))
-    const [first] = wanted
-    if (!first) return
-    try {
-      const messages = wanted.map(({ message }) => message)
-      const statuses = await storeAll(this.target, messages)
-      for (const [index, { stored }] of wanted.entries()) stored.resolve(statuses[index] ?? 'enqueued')
-    } catch (error) {
-      if (wanted.length === 1) return this.#refuse(first, error)
-      await this.#writeEach(wanted)
+    let adapts = this.waitsForRoom && this.target.settings?.limits.whenFull === 'reject'
+    const mayBurst = adapts || parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))
+    let size = mayBurst ? parts.length : 1
+    for (let written = 0; written < parts.length; ) {
+      const slice = parts.slice(written, written + size)
+      try {
+        await this.#store(slice.filter((waiting) => this.#keepOrDrop(waiting)))
+        written += slice.length
+        if (adapts) size *= 2
+      } catch (error) {
+        adapts &&= error instanceof QueueFullError
+        size = adapts ? Math.ceil(slice.length / 4) : 1
+      }
     }
   }
 
-  async #writeEach(parts: readonly Waiting[]): Promise<void> {
-    for (const waiting of parts) await this.#write([waiting])
+  /** Rejects only if the queue refuses several parts. */
+  async #store(parts: readonly Waiting[]): Promise<void> {
+    const [first] = parts
+    if (!first) return
+    if (parts.length === 1)
+      return this.storeOne(first.part, first.message).then(first.stored.resolve, (error) => this.#refuse(first, error))
+    const messages = parts.map(({ message }) => message)
+    const statuses = await storeAll(this.target, messages)
+    for (const [index, { stored }] of parts.entries()) stored.resolve(statuses[index] ?? 'enqueued')
   }
 
   async #refuse({ part: { held, root }, stored }: Waiting, error: unknown): Promise<void> {

@@ -1,6 +1,6 @@
 /** `toQueue` into a queue with a bound, with round trips in virtual time. */
-import { flatMapPayload, pipe, Queue, type QueueOptions, toQueue } from 'millrace'
-import { faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
+import { flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, toQueue } from 'millrace'
+import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
@@ -55,5 +55,112 @@ describe('the parts of a split', () => {
       await queue.enqueue(1)
       await move()
       expect(enqueues()).toBe(11)
+    }))
+})
+
+describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
+  const waitForRoom = true
+
+  describe.each(['the same backend', 'another backend', 'a foreign queue'])('into %s', (where) => {
+    /** A flow of the numbers from 0 to 11, as 12 messages or as the parts of three. */
+    async function setUp(helpers: MarbleHelpers, options: Partial<QueueOptions<number>>, sourceOptions = {}) {
+      const { queue, seen } = await numbers(helpers, kind === 'parts' ? 3 : 12, { latencies, maxDeliveries: 1 })
+      const { backend } = where === 'the same backend' ? queue : helpers.testQueue('', undefined, { latencies })
+      const rows = new Queue<number>('rows', { backend, ...options })
+      // A queue of another copy of Millrace shows only its public methods, and so does this object.
+      const foreign = Object.assign(Object.create(rows), { enqueue: rows.enqueue.bind(rows) })
+      const to = where === 'a foreign queue' ? foreign : rows
+      const stage = kind === 'parts' ? rowsOf(4) : mapPayload((n: number) => n, { concurrency: 1 })
+      const flow = pipe(queue.source({ until: 'empty', ...sourceOptions }), stage)
+      return { queue, seen, rows, to, flow, archive: new Queue<number>('archive', { backend }) }
+    }
+
+    it.each([
+      ['one queue', { maxLength: 3 }],
+      ['a list', { maxBytes: 3 }],
+    ])('reach %s with %o in their order, after a wait beyond maxLeaseMs', (form, limits) =>
+      marbles(async (helpers) => {
+        const leases = { leaseMs: 900, maxLeaseMs: 1_000 }
+        const { seen, rows, to, flow, archive } = await setUp(helpers, { limits }, leases)
+        const work = worker<number>(20)
+        const working = wait(3_000).then(() => rows.work(work, { signal: stopAt(2_000) }))
+        const summary = await toQueue(flow, form === 'a list' ? [archive, to] : to, { waitForRoom })
+        await working
+        expect(summary).toMatchObject({ released: 0, deadLettered: 0, lost: 0 })
+        expect([work.done, seen.warnings]).toEqual([upTo(12), []])
+        expect((await archive.stats()).ready).toBe(form === 'a list' ? 12 : 0)
+      }),
+    )
+
+    it('are released when the drain of a stop ends, without a failure', () =>
+      marbles(async (helpers) => {
+        const { queue, to, flow } = await setUp(helpers, { limits: { maxLength: 4 } })
+        const failures: unknown[] = []
+        const options = { waitForRoom, signal: stopAt(700), drainMs: 100, onFailure: (each) => failures.push(each) }
+        expect(await Promise.race([toQueue(flow, to, options), wait(820)])).toMatchObject({ stopped: true })
+        expect(await queue.stats()).toMatchObject({ claimed: 0, dead: 0, ready: kind === 'parts' ? 2 : 8 })
+        expect(failures).toEqual([])
+      }))
+
+    it('fail if one alone exceeds maxBytes, and the others go on', () =>
+      marbles(async (helpers) => {
+        const { rows, to, flow } = await setUp(helpers, { limits: { maxBytes: 14 } })
+        const errors: string[] = []
+        const onFailure = ({ error }) => errors.push(error.message)
+        await toQueue(flow, to, ({ payload }) => (payload === 3 ? 1e14 : payload), { waitForRoom, onFailure })
+        expect(errors).toEqual([expect.stringContaining('maxBytes is 14. This call alone needs 15')])
+        expect((await rows.stats()).ready).toBe(11)
+      }))
+  })
+
+  it('pass the middleware of the target once, and leave no claim at any instant of a stop', () =>
+    cancelSweep({
+      arrivals: 'ab',
+      frames: 14,
+      options: { latencies: { enqueue: 's-r', settle: 's-r' } },
+      async scenario(source, { queue, signal, doneWhen }) {
+        const passed: string[] = []
+        const enqueue = ({ entries }, next) => {
+          passed.push(entries[0].payload)
+          return next(entries)
+        }
+        doneWhen((id) => id === 'a')
+        const limits = { maxLength: 1 }
+        const to = new Queue<string>('rows', { backend: queue.backend, limits, middleware: [{ enqueue }] })
+        const flow = kind === 'parts' ? flatMapPayload((text: string) => [text])(source) : source
+        await toQueue(flow, to, { signal, waitForRoom })
+        expect(passed).toEqual([...new Set(passed)])
+      },
+    }))
+})
+
+describe('with waitForRoom', () => {
+  it('parts share their calls up to the bound', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows, enqueues }] = [await numbers(helpers, 1), targets(helpers, { maxLength: 50 })]
+      const moving = toQueue(pipe(queue.source({ until: 'empty' }), rowsOf(100)), rows, { waitForRoom: true })
+      await wait(100)
+      expect((await rows.stats()).ready).toBe(50)
+      await rows.purge()
+      expect(await moving).toMatchObject({ acked: 1 })
+      expect(enqueues()).toBeLessThan(30)
+    }))
+
+  it('middleware learns how the last try of an atomic move has ended', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, ends] = [await numbers(helpers, 2), [] as string[]]
+      const enqueue = ({ entries }, next) => next(entries).then(([{ status }]) => void ends.push(status))
+      const rows = new Queue('rows', { backend: queue.backend, limits: { maxLength: 1 }, middleware: [{ enqueue }] })
+      const moving = toQueue(queue.source({ until: 'empty' }), rows, { waitForRoom: true })
+      await Promise.all([moving, wait(50).then(() => rows.take())])
+      expect(ends).toEqual(['enqueued', 'enqueued'])
+    }))
+
+  it('a message that autoAck has acked waits too, until a stop', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows }] = [await numbers(helpers, 4), targets(helpers, { maxLength: 1 })]
+      const moving = toQueue(queue.source({ autoAck: true }), rows, { waitForRoom: true, signal: stopAt(200) })
+      await Promise.all([moving, wait(50).then(() => rows.take())])
+      expect([await rows.take(), await queue.take()]).toEqual([1, 3])
     }))
 })

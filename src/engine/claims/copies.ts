@@ -4,6 +4,7 @@
 import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { gathering } from '../../contract/gathering.js'
+import { rethrowRefusal } from '../store/room.js'
 import type { AnyQueue } from './context.js'
 
 export type StoreCopy = (target: AnyQueue, message: NewMessage) => Promise<EnqueueStatus>
@@ -15,7 +16,9 @@ export const storeTogether: StoreCopy = async (target, message) => gather(target
 /** Several messages go without `isCopy`. With it, a queue that lacks room for one of them would make dead letters of them all. */
 export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Promise<readonly EnqueueStatus[]> {
   const sent = messages.length > 1 ? messages.map(asRefusable) : messages
-  return target.calls.change((driver, token) => driver.enqueue(sent, token))
+  return target.calls
+    .change((driver, token) => driver.enqueue(sent, token))
+    .catch((error) => rethrowRefusal(error, sent))
 }
 
 function asRefusable(message: NewMessage): NewMessage {

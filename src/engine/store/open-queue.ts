@@ -26,6 +26,7 @@ import { CallOrder } from './call-order.js'
 import { type Closable, register, stopConsumersOn } from './closing.js'
 import { HintDispatcher, type Member } from './hints.js'
 import { Hooks } from './hooks.js'
+import { RoomWaits } from './room-waits.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
 import { Settlements } from './settlements.js'
@@ -73,6 +74,7 @@ export class OpenQueue<T> implements Closable {
   #settings: SharedSettings | undefined
   #generation: number | undefined
   #hasMetPause = false
+  #roomWaits: RoomWaits | undefined
   #settingsReadAt = Number.NEGATIVE_INFINITY
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
@@ -135,6 +137,11 @@ export class OpenQueue<T> implements Closable {
 
   get resultCodec(): AsyncCodec<unknown> | undefined {
     return this.options.resultCodec
+  }
+
+  get roomWaits(): RoomWaits {
+    this.#roomWaits ??= new RoomWaits(this.clock)
+    return this.#roomWaits
   }
 
   get isEphemeral(): boolean {
@@ -298,6 +305,7 @@ export class OpenQueue<T> implements Closable {
     const started = this.hints.outage ? undefined : this.calls.whenStarted()
     if (started !== undefined) await this.#letCallsStart(started)
     this.#life = 'closed'
+    this.#roomWaits?.close()
     this.hints.close()
     await waitAtMost(this.clock, CLOSE_BOUND_MS, this.driver.close())
     return addUp(released, [rest])

@@ -60,9 +60,9 @@ it('rateLimit and oneAtATime infer their deliveries, and broadcast needs no opti
   expectTypeOf(lengths).toEqualTypeOf<Flow<number>>()
 })
 
-it('a program may write its own target for toQueue, and pass its options on to a queue', () => {
+it('a program may wrap enqueue, and name the types of the arguments of toQueue', () => {
   const enqueue = (word: string, options?: EnqueueOptions): Promise<Enqueued> => words.enqueue(word, options)
-  const target: ForwardTarget<string> = { name: 'words', enqueue }
+  const target: ForwardTarget<string> = words
   const options: ToQueueOptions = { afterAbort: 'keep', whenStopped: 'cut' }
   expectTypeOf(toQueue(words.source(), [target, words], options)).resolves.toHaveProperty('stopped')
   expectTypeOf(enqueue).toExtend<Queue<string>['enqueue']>()

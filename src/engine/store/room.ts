@@ -1,0 +1,62 @@
+/**
+ * Repeats a call that a full queue has refused: the option `waitForRoom`.
+ *
+ * No store sends a hint when it has room again, so the call polls. It holds nothing in the store meanwhile.
+ */
+import { sizeOf } from '../../contract/ceilings.js'
+import type { Clock } from '../../contract/clock.js'
+import type { NewMessage } from '../../contract/driver.js'
+import { QueueFullError } from '../../contract/errors.js'
+import { deferred } from '../async/deferred.js'
+import { onAbort } from '../async/signals.js'
+
+const FIRST_PAUSE_MS = 5
+export const LONGEST_PAUSE_MS = 500
+
+/** Marks a refusal that an empty queue would give too. The queue may be one of another copy of Millrace. */
+const PERMANENT = Symbol.for('millrace.permanentRefusal')
+
+/** Calls `store` until the queue accepts it. `onFull` pauses between two tries, or throws to give up. */
+export async function retryWhileFull<R>(
+  store: () => Promise<R>,
+  onFull: (pauseMs: number, refusal: QueueFullError) => Promise<void>,
+): Promise<R> {
+  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+    try {
+      return await store()
+    } catch (error) {
+      if (!isTransientRefusal(error)) throw error
+      await onFull(pauseMs, error)
+    }
+  }
+}
+
+export function isTransientRefusal(error: unknown): error is QueueFullError {
+  return error instanceof QueueFullError && !(PERMANENT in error)
+}
+
+/** Throws the error of a call with these messages. If they alone exceed the bound, no caller waits for room. */
+export function rethrowRefusal(error: unknown, messages: readonly NewMessage[]): never {
+  if (!isTransientRefusal(error)) throw error
+  const counted = messages.filter(({ key }) => error.key === undefined || key === error.key)
+  const distinct = [...new Map(counted.map((message) => [message.id, message])).values()]
+  const needed = distinct.reduce((sum, message) => sum + (error.limit === 'maxBytes' ? sizeOf(message) : 1), 0)
+  if (needed > error.maximum) {
+    Object.defineProperty(error, PERMANENT, { value: true })
+    error.message = error.message.replace(
+      'Enqueue again later',
+      `This call alone needs ${needed}. Enqueue less at once`,
+    )
+  }
+  throw error
+}
+
+/** Fulfils after `ms`, or when one of the signals aborts. */
+export async function pause(clock: Clock, ms: number, ...signals: (AbortSignal | undefined)[]): Promise<void> {
+  const { promise, resolve } = deferred()
+  const timer = clock.after(ms, resolve)
+  const listeners = signals.map((signal) => onAbort(signal, resolve))
+  await promise
+  timer.stop()
+  for (const forget of listeners) forget()
+}

@@ -1,0 +1,72 @@
+/**
+ * Moves a delivery for a `toQueue` with `waitForRoom`. While a target is full, the delivery keeps its claim and blocks its lane.
+ */
+import type { Settlement } from '../contract/delivery.js'
+import type { CarriedMessage } from '../contract/driver.js'
+import type { ForwardTarget } from '../contract/queue.js'
+import { ACK, type Command } from '../engine/claims/commands.js'
+import { type StoreCopy, storeAlone } from '../engine/claims/copies.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import { endedWithClaim, isEndedWithClaim } from '../engine/claims/end-signal.js'
+import { carryOrStore } from '../engine/claims/forward.js'
+import { pause, rethrowRefusal, retryWhileFull } from '../engine/store/room.js'
+
+type Handle = DeliveryHandle<unknown>
+
+/** Stores the payload in each queue, and acks the delivery. */
+export async function moveWhenRoom<U>(
+  cause: Handle,
+  queues: readonly ForwardTarget<U>[],
+  payload: U,
+  storePart: StoreCopy | undefined,
+): Promise<void> {
+  const repeat = <R>(store: () => Promise<R>): Promise<R> => whenRoom(cause, store)
+  if (cause.settled) {
+    for (const queue of queues) await repeat(() => queue.enqueue(payload))
+    return
+  }
+  const send: StoreCopy = storePart ?? ((target, message) => repeat(() => storeAlone(target, message)))
+  const how = { send, repeat, lastTry: () => acking }
+  let carry: readonly CarriedMessage[] | undefined
+  // Only the ack is repeated, so middleware and the other backends get each copy once.
+  const prepare = async (): Promise<Command> => {
+    carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, { payload }, how)))).flatMap(
+      (each) => each ?? [],
+    )
+    return carry.length > 0 ? { kind: 'ack', carry } : ACK
+  }
+  const ack = (): Promise<Settlement> =>
+    cause.held.settleAfter(prepare).catch((error) => {
+      const refused = carry?.flatMap(({ queue, message }) => (queue === error?.queue ? message : []))
+      return rethrowRefusal(error, refused ?? [])
+    })
+  const acking: Promise<Settlement> = repeat(ack).catch((error) =>
+    isEndedWithClaim(error) ? 'stale' : Promise.reject(error),
+  )
+  await acking
+}
+
+/**
+ * Repeats `store` until it finds room. An abort releases the delivery.
+ *
+ * Each try is a heartbeat of the `waiting` deliveries. Otherwise `maxLeaseMs` would take backpressure for a handler that hangs.
+ */
+export function whenRoom<R>(
+  delivery: Handle,
+  store: () => Promise<R>,
+  waiting: () => readonly Handle[] = () => [delivery],
+): Promise<R> {
+  const { held } = delivery
+  const wasHeld = held.isHeld
+  return retryWhileFull(store, async (pauseMs) => {
+    for (const { root, renewals } of waiting()) {
+      if (root.abortReason) continue
+      renewals.heartbeat(root, undefined)
+      root.reporter.onMoved()
+    }
+    await pause(held.queue.clock, pauseMs, held.signal)
+    if (!held.abortReason && held.isHeld === wasHeld) return
+    held.release()
+    throw endedWithClaim()
+  })
+}

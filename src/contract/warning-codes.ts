@@ -77,7 +77,8 @@ export type WarningCode =
    */
   | 'MILLRACE_DELIVERY_LIMIT'
   /**
-   * A call in the background has failed, such as an ack that the store has refused. Event: `error`.
+   * A call in the background has failed, such as an ack that the store has refused (event `error`). Or `oneAtATime` or `bulkhead` finds no
+   * key in its deliveries.
    *
    * Intended: `ignoreWarnings`.
    */

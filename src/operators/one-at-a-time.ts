@@ -1,5 +1,5 @@
 /**
- * The operator `oneAtATime`. `keys/keyed-waits.ts` runs one subscription.
+ * The operator `oneAtATime`. `keys/key-sequencer.ts` runs one subscription.
  */
 
 import type { Observable } from 'rxjs'
@@ -7,19 +7,12 @@ import { checkArguments, notAsync } from '../contract/arguments.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, type Rules } from '../contract/options.js'
-import { DerivedFlow } from '../engine/flow/flow.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
-import { Offers } from '../engine/rxjs/offers.js'
-import { beforeHandler } from '../engine/stages/stage.js'
-import type { Key } from './keys/key.js'
-import { KeyedWaits, type KeyPlan } from './keys/keyed-waits.js'
+import { KeyFinder, type KeyOptions } from './keys/key.js'
+import { KeySequencer } from './keys/key-sequencer.js'
+import { keyedOperator } from './keys/keyed-waits.js'
 
-export interface OneAtATimeOptions<T = unknown> {
-  /**
-   * Returns the key of a delivery. A delivery whose key is `undefined` never waits. If the function throws or returns anything else, that
-   * delivery has failed. Default: the `key` of the message.
-   */
-  readonly by?: (delivery: Delivery<T>) => Key
+export interface OneAtATimeOptions<T = unknown> extends KeyOptions<T> {
   /**
    * How many more messages or parts it takes than the lanes behind it request, to find other keys after a busy one. When they all wait,
    * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.
@@ -71,14 +64,8 @@ export function oneAtATime<T>(
   options: OneAtATimeOptions<T> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
   checkArguments('oneAtATime({ by })', {}, options)
-  const { by = ({ key }: Delivery<T>) => key, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
+  const { by, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
   const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY, waitsForLaterSteps: true } as const
-  const plan: KeyPlan<T> = { subject, by, lookAhead, lines: new Map() }
-  return (source) => {
-    const flow = beforeHandler('oneAtATime', source)
-    return new DerivedFlow<Delivery<unknown>>(flow.clock, (scope) => {
-      const { handover, source } = new KeyedWaits(plan, flow, scope)
-      return new Offers(handover, scope, undefined, source.credit)
-    })
-  }
+  const plan = { subject, keys: new KeyFinder('oneAtATime', by), concurrency: 1, lookAhead, queues: new Map() }
+  return keyedOperator('oneAtATime', (flow, scope) => new KeySequencer(plan, flow, scope))
 }

@@ -1,5 +1,17 @@
 /** One pipeline of all stages on each real store. */
-import { batch, broadcast, drain, flatMapPayload, mapPayload, mergeMap, pipe, retryLater, route, run } from 'millrace'
+import {
+  batch,
+  broadcast,
+  bulkhead,
+  drain,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  retryLater,
+  route,
+  run,
+} from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
 import { queueOn } from '../support/queues.js'
@@ -45,5 +57,22 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s', (kind) 
     const rest = await drain(flow, quiet)
     expect([stopped.acked + rest.acked, stopped.requeued + rest.requeued]).toEqual([29, 1])
     expect(upTo(30).filter((n) => !isWhole(n))).toEqual([25])
+  })
+
+  it('a bulkhead lets a small file pass one whose rows hang', async () => {
+    const queue = queueOn<number>(stores.empty(kind).backend())
+    await queue.enqueueAll([
+      { payload: 200, key: 'slow' },
+      { payload: 20, key: 'quick', id: 'quick' },
+    ])
+    const quickIsDone = queue.outcome('quick')
+    const save = async ({ key }) => void (key === 'slow' && (await quickIsDone))
+    const flow = pipe(
+      queue.source(),
+      flatMapPayload(upTo, { concurrency: 2 }),
+      bulkhead({ concurrency: 2 }),
+      mergeMap(save, 3),
+    )
+    expect(await drain(flow)).toMatchObject({ acked: 2 })
   })
 })

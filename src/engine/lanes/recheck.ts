@@ -13,15 +13,16 @@ export class Recheck {
   }
 
   /** Ends early when all claims are over, for example after a stop. */
-  async findRefused(claims: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
+  async findRefused(waiting: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
+    const claims = [...waiting]
     const over = new AbortController()
-    void Promise.all(claims.map((held) => held.whenOver())).then(() => over.abort())
+    void abortWhenOver(claims, over)
     const refused = [...new Set(claims.map(({ queue }) => queue))].map((queue) => {
       const ofQueue = claims.filter((held) => held.queue === queue)
       // A store that cannot answer would grant no message either.
       return this.#findRefusedBy(queue, ofQueue, over.signal).catch(() => ofQueue)
     })
-    return new Set((await Promise.all(refused)).flat())
+    return new Set((await Promise.all(refused).finally(() => claims.splice(0))).flat())
   }
 
   async #findRefusedBy(queue: AnyQueue, claims: HeldClaim[], signal: AbortSignal): Promise<HeldClaim[]> {
@@ -38,6 +39,12 @@ export class Recheck {
     const pausedKeys = new Set<string | undefined>(keys.filter((_, index) => pauses?.areKeysPaused[index]))
     return claims.filter(({ claim }) => pausedKeys.has(claim.key))
   }
+}
+
+/** Awaits one claim at a time, until the caller empties the list. Otherwise each waiting claim would gain a listener each second. */
+async function abortWhenOver(claims: readonly HeldClaim[], over: AbortController): Promise<void> {
+  for (const held of claims) await held.whenOver()
+  over.abort()
 }
 
 /** The settings that decide whether a message may start. */

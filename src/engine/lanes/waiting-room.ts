@@ -41,6 +41,7 @@ export class WaitingRoom<V> {
   readonly #recheck = new Recheck()
   #confirmedAt = Number.NEGATIVE_INFINITY
   #isAsking = false
+  #hasSeenClaims = false
   #timer: Timer | undefined
 
   constructor(
@@ -57,6 +58,7 @@ export class WaitingRoom<V> {
     for (const held of claims) {
       if (waitsFor !== 'batch') held.beginWait(() => true)
       this.#recheck.onWait(held)
+      this.#hasSeenClaims ||= held.isSeen && held.stagesPassed === 0
     }
     if (waitsFor === 'limit') this.#timer ??= every(this.clock, RECHECK_MS, () => this.mayStart())
     return wait
@@ -98,6 +100,7 @@ export class WaitingRoom<V> {
 
   /** Call it when a consumer may be stopping. That consumer would keep a message for its grace if an RxJS operator has seen it. */
   releaseIfStopping(): void {
+    if (!this.#hasSeenClaims) return
     queueMicrotask(() =>
       this.release(({ claims }) => claims.some((held) => held.isStopping && held.stagesPassed === 0)),
     )

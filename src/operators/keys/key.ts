@@ -1,12 +1,61 @@
 /**
  * The rule by which all operators compare the results of their option `by`.
  */
+import { callSync } from '../../contract/arguments.js'
+import type { Delivery } from '../../contract/delivery.js'
+import { describeValue, PipelineError } from '../../contract/errors.js'
+import type { AnyDelivery } from '../../engine/claims/delivery.js'
+
+/** If an operator's first deliveries all lack a key, `by` probably reads a misspelt field. */
+const KEYLESS_DELIVERIES = 20
 
 /** An array is a compound key, such as `[tenant, table]`. */
-export type Key = string | number | undefined | readonly (string | number | boolean | null | undefined)[]
+export type Key = string | number | null | undefined | readonly (string | number | boolean | null | undefined)[]
+
+export interface KeyOptions<T> {
+  /**
+   * Returns the key of a delivery: a string, a number, or an array of those. A delivery whose key is `undefined` or `null` never waits. If
+   * the function throws or returns anything else, that delivery has failed. Default: the `key` of the message.
+   *
+   * If the first 20 keys are all `undefined`, Millrace warns once. Where keys are rare, return `null` instead.
+   */
+  readonly by?: (delivery: Delivery<T>) => Key
+}
 
 /** Makes text of an array of primitives, so that equal arrays are one key. Returns any other value as it is. */
 export function comparable(key: unknown): unknown {
   if (!Array.isArray(key) || key.some((member) => Object(member) === member)) return key
   return `[${key.map((member) => (typeof member === 'string' ? JSON.stringify(member) : String(member)))}]`
+}
+
+/** Calls the `by` of an operator in which deliveries wait for their key. */
+export class KeyFinder {
+  #keyless = 0
+  #hasFoundKey = false
+
+  constructor(
+    readonly operator: string,
+    readonly by: KeyOptions<never>['by'],
+  ) {}
+
+  keyOf(delivery: AnyDelivery): string | number | undefined {
+    const { operator, by } = this
+    const key = by ? comparable(callSync(`${operator}.by`, by, delivery as never)) : delivery.key
+    if (key === undefined) return void this.#onKeyless(delivery)
+    this.#hasFoundKey = true
+    if (key === null || typeof key === 'string' || typeof key === 'number') return key ?? undefined
+    throw new PipelineError(
+      `the function by of ${operator}() must return a string, a number, an array of those, or undefined, but has returned ${describeValue(key)}`,
+    )
+  }
+
+  #onKeyless({ held }: AnyDelivery): void {
+    this.#keyless += 1
+    if (this.#hasFoundKey || this.#keyless !== KEYLESS_DELIVERIES) return
+    const remedy = this.by
+      ? 'Check the field that its function by reads. If keys are rare, return null instead of undefined.'
+      : 'Enqueue the messages with a key, give a broker source the option key, or give the operator a function by.'
+    const message = `${this.operator}() has had no effect, because its first ${KEYLESS_DELIVERIES} deliveries had no key. ${remedy}`
+    held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_ERROR', message })
+  }
 }

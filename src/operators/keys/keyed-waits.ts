@@ -1,90 +1,107 @@
 /**
- * One subscription of `oneAtATime`. Each key has a line, and only the first of a line goes on.
+ * One subscription of an operator in which deliveries wait for their key, while those of other keys pass. A subclass says when a
+ * delivery has its turn, and how many may wait.
  *
- *     requested ──▶ waiting ──it is first──▶ in the handover, then at work ──its claim is over──▶ out of the line
- *                      └──a message before it was released──▶ going back ──its claim is over──▶ out of the line
+ *     requested ──▶ waiting ──its turn──▶ in the handover, then in flight
  *
- * Like a router, it has a throttle before it and a handover behind it. It is no stage, so the waiting messages count as not begun.
+ * Like a router, it has a throttle upstream and a handover downstream. It is not a stage, so the waiting messages count as not begun.
+ *
+ *   key.ts             finds the key of a delivery
+ *   key-queues.ts      lets a number of deliveries of each key be in flight
+ *   key-sequencer.ts   `oneAtATime`, which keeps the order through a release with open-claims.ts
+ *   key-isolator.ts    `bulkhead`, which bounds the waiting deliveries with look-ahead.ts
  */
 
-import { callSync } from '../../contract/arguments.js'
+import type { Observable } from 'rxjs'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
-import { describeValue, PipelineError } from '../../contract/errors.js'
 import { type Reader, stopAndRelease } from '../../engine/async/reader.js'
-import { assertDelivery, type DeliveryHandle } from '../../engine/claims/delivery.js'
+import { type AnyDelivery, assertDelivery } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { Demand } from '../../engine/consumer/demand.js'
 import type { Scope } from '../../engine/consumer/scope.js'
-import type { BaseFlow } from '../../engine/flow/flow.js'
-import { canAffordCrash } from '../../engine/lanes/prefetch.js'
-import { type Wait, WaitingRoom } from '../../engine/lanes/waiting-room.js'
+import type { ClaimThrottle } from '../../engine/consumer/throttles.js'
+import { type BaseFlow, DerivedFlow } from '../../engine/flow/flow.js'
+import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter, Subject } from '../../engine/reporting/meter.js'
+import { Offers } from '../../engine/rxjs/offers.js'
 import { type Feeder, Handover } from '../../engine/stages/handover.js'
+import { beforeHandler } from '../../engine/stages/stage.js'
 import { Upstream } from '../../engine/stages/upstream.js'
-import { comparable } from './key.js'
-import { OpenClaims } from './open-claims.js'
+import type { KeyFinder } from './key.js'
 
-/** If no delivery has gone on for so long while others wait, a batch goes as it is. They probably wait for its members. */
+/** If no delivery has passed for so long while a key is blocked, a downstream `batch` flushes. The key probably waits for its members. */
 const QUIET_MS = 20
 
-interface Place {
-  readonly held: HeldClaim
-  wait?: Wait<unknown>
-  /** Lets the delivery go on, if it still waits. */
-  readonly onFirst: () => void
-}
-
 /** All subscriptions of one operator share it. */
-export interface KeyPlan<T> {
-  readonly by: (delivery: Delivery<T>) => unknown
-  readonly lookAhead: number
+export interface KeyPlan {
+  readonly keys: KeyFinder
   readonly subject: Subject
-  /** Has only the keys of claims that have not ended. */
-  readonly lines: Map<unknown, Place[]>
 }
 
-export class KeyedWaits<T> implements Feeder {
+export function keyedOperator(
+  name: string,
+  subscribe: (flow: BaseFlow<unknown>, scope: Scope) => KeyedWaits,
+): (source: Observable<unknown>) => BaseFlow<Delivery<unknown>> {
+  return (source) => {
+    const flow = beforeHandler(name, source)
+    return new DerivedFlow<Delivery<unknown>>(flow.clock, (scope) => {
+      const { handover, source } = subscribe(flow, scope)
+      return new Offers(handover, scope, undefined, source.credit)
+    })
+  }
+}
+
+export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feeder {
   readonly handover: Handover
   readonly source: Reader<unknown>
-  readonly #plan: KeyPlan<T>
+  protected readonly waiting: WaitingRoom<AnyDelivery>
+  /** The claims in flight that their key waits for, and that may themselves wait in a downstream batch. */
+  protected readonly blockers = new Set<HeldClaim>()
+  protected readonly clock: Clock
   readonly #upstream: Upstream
   readonly #meter: Meter | undefined
-  readonly #waiting: WaitingRoom<unknown>
-  /** The waiting claims that cannot afford a crash. */
-  readonly #atRisk = new Set<HeldClaim>()
-  /** The claims that follow a released one, until the store has them. No later message may overtake them. */
-  readonly #goingBack = new Set<HeldClaim>()
-  readonly #openClaims = new OpenClaims()
-  readonly #clock: Clock
   readonly #alarm: Alarm
   #passedAt = Number.NEGATIVE_INFINITY
   #requests = 0
-  #state: 'open' | 'source-ended' | 'ended' = 'open'
+  #state: 'idle' | 'open' | 'source-ended' | 'ended' = 'idle'
 
-  constructor(plan: KeyPlan<T>, flow: BaseFlow<unknown>, scope: Scope) {
-    this.#plan = plan
-    this.#clock = flow.clock
+  constructor(
+    protected readonly plan: Plan,
+    flow: BaseFlow<unknown>,
+    scope: Scope,
+    { lanes, wantsOrder }: Pick<Demand, 'lanes' | 'wantsOrder'>,
+    throttle?: ClaimThrottle,
+  ) {
+    const { keys, subject } = plan
+    this.clock = flow.clock
     this.#alarm = new Alarm(flow.clock, () => this.onChange())
-    this.#waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
-    const demand = { stage: 'oneAtATime', lanes: 1, step: scope.demand.step, wantsOrder: true }
-    this.#upstream = new Upstream(scope, demand, () => {
-      this.#waiting.releaseIfStopping()
-      this.onChange()
+    this.waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
+    this.#upstream = new Upstream(scope, { stage: keys.operator, step: scope.demand.step, lanes, wantsOrder }, () => {
+      this.waiting.releaseIfStopping()
+      // A source with an aborted signal stops within `read`, before the subclass has its fields.
+      if (this.#state !== 'idle') this.onChange()
     })
     this.handover = new Handover(flow.clock, this.#upstream.throttlesBehind, this)
-    this.#meter = scope.addMeter(plan.subject)
-    this.source = flow.read(this.#upstream.scope.with({ meter: this.#meter }).throttledBy(this.#openClaims))
+    this.#meter = scope.addMeter(subject)
+    const upstream = this.#upstream.scope.with({ meter: this.#meter })
+    this.source = flow.read(throttle ? upstream.throttledBy(throttle) : upstream)
+    this.#state = 'open'
   }
 
+  /** Calls `passOn`, now or after a time in `waiting`. */
+  protected abstract enter(key: unknown, delivery: AnyDelivery): void
+  /** How many deliveries wait beyond the look-ahead. Each of them takes the place of one request. */
+  protected abstract get excess(): number
+
   onChange(): void {
-    const lookAhead = this.#atRisk.size > 0 ? 0 : this.#plan.lookAhead
     const { room } = this.handover
-    const wanted = this.#goingBack.size > 0 ? 0 : room - Math.max(0, this.#waiting.size - lookAhead)
+    const wanted = room - this.excess
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
     const isFull = room > 0 && wanted <= 0 && this.#requests === 0
-    this.#meter?.enter(room > 0 && this.#waiting.size > 0 ? 'limited' : undefined)
-    if (this.#isQuiet() || isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
-    if (this.#state !== 'source-ended' || this.#requests + this.#waiting.size > 0) return
+    this.#meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
+    if (this.#mustFlush() || isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
+    if (this.#state !== 'source-ended' || this.#requests + this.waiting.size > 0) return
     this.#state = 'ended'
     this.handover.complete()
   }
@@ -93,20 +110,38 @@ export class KeyedWaits<T> implements Feeder {
     this.#state = 'ended'
     this.#upstream.stop()
     await stopAndRelease(this.source, () => {
-      this.#waiting.release()
+      this.waiting.release()
       this.handover.abort(end)
     })
   }
 
+  protected passOn(delivery: AnyDelivery): void {
+    this.#meter?.onFinished(1)
+    this.#passedAt = this.clock.now()
+    void this.handover.put(delivery)
+  }
+
+  protected onFlush(): void {}
+
   /** Sets the alarm if time will change the answer. */
-  #isQuiet(): boolean {
-    if (this.#waiting.size === 0) {
+  #mustFlush(): boolean {
+    if (this.waiting.size === 0 || !this.#hasBlockers()) {
       this.#alarm.stop()
       return false
     }
     const quietAt = this.#passedAt + QUIET_MS
-    if (quietAt <= this.#clock.now()) return true
-    this.#alarm.setTo(quietAt)
+    const isQuiet = quietAt <= this.clock.now()
+    if (!isQuiet) this.#alarm.setTo(quietAt)
+    else if (this.handover.isEmpty) this.onFlush()
+    return isQuiet
+  }
+
+  /** Forgets those that have reached their handler. Otherwise a key that hangs would shrink the batches of all others. */
+  #hasBlockers(): boolean {
+    for (const held of this.blockers) {
+      if (held.isSplit || !held.handlers.isTaken) return true
+      this.blockers.delete(held)
+    }
     return false
   }
 
@@ -114,7 +149,7 @@ export class KeyedWaits<T> implements Feeder {
     this.#requests += 1
     try {
       const { done, value } = await this.source.next()
-      if (!done) this.#accept(value)
+      if (!done) this.#accept(value as AnyDelivery)
       else if (this.#state === 'open') this.#state = 'source-ended'
       this.#requests -= 1
       this.onChange()
@@ -123,91 +158,17 @@ export class KeyedWaits<T> implements Feeder {
     }
   }
 
-  #accept(value: unknown): void {
-    assertDelivery(value, 'oneAtATime')
-    const delivery = value as DeliveryHandle<T>
+  #accept(delivery: AnyDelivery): void {
+    assertDelivery(delivery, this.plan.keys.operator)
     if (this.#state === 'ended') return delivery.held.release()
     this.#upstream.releaseIfPaused(delivery.held)
     let key: unknown
     try {
-      key = delivery.passage.failure ? undefined : this.#keyOf(delivery)
+      key = delivery.passage.failure ? undefined : this.plan.keys.keyOf(delivery)
     } catch (error) {
-      return this.#passOn(delivery.with(delivery.payload, { failure: { error } }))
+      return this.passOn(delivery.with(delivery.payload, { failure: { error } }))
     }
-    if (key === undefined) this.#passOn(delivery)
-    else this.#joinLine(key, delivery)
+    if (key === undefined) this.passOn(delivery)
+    else this.enter(key, delivery)
   }
-
-  #keyOf(delivery: DeliveryHandle<T>): unknown {
-    const key = comparable(callSync('oneAtATime.by', this.#plan.by, delivery)) ?? undefined
-    if (key === undefined || typeof key === 'string' || typeof key === 'number') return key
-    throw new PipelineError(
-      `the function by of oneAtATime() must return a string, a number or undefined, but has returned ${describeValue(key)}`,
-    )
-  }
-
-  #joinLine(key: unknown, delivery: DeliveryHandle<T>): void {
-    const { held } = delivery
-    const { lines } = this.#plan
-    const line = lines.get(key) ?? []
-    // The same operator stands twice in a pipeline. The delivery would wait for itself.
-    if (line[0] && isWithin(held, line[0].held)) return this.#passOn(delivery)
-    const onFirst = (): void => {
-      if (this.#endWait(place)) this.#passOn(delivery)
-      this.onChange()
-    }
-    const place: Place = { held, onFirst }
-    lines.set(key, line)
-    line.push(place)
-    void held.whenDone().then(() => this.#onDone(held, () => this.#leaveLine(key, line, place)))
-    if (line.length === 1) return this.#passOn(delivery)
-    place.wait = this.#waiting.add(delivery, [held])
-    if (!held.parent && !canAffordCrash(held)) this.#atRisk.add(held)
-    if (this.#goingBack.size > 0 && line.some((other) => this.#goingBack.has(other.held))) this.#sendBack([place])
-  }
-
-  /** A released message keeps its place while a claim is on its way. That claim may bring a later message, which must go back too. */
-  #onDone(held: HeldClaim, leaveLine: () => void): void {
-    const mayBeOvertaken = held.endedAs === 'released' && !held.parent && !held.queue.backend.features.longPolls
-    const answering = mayBeOvertaken ? this.#openClaims.whenAnswered() : undefined
-    if (answering === undefined) return leaveLine()
-    this.#goingBack.add(held)
-    void answering.then(() => this.#clock.yieldToEventLoop()).then(leaveLine)
-  }
-
-  #leaveLine(key: unknown, line: Place[], place: Place): void {
-    const { held } = place
-    const at = line.indexOf(place)
-    line.splice(at, 1)
-    this.#endWait(place)
-    this.#goingBack.delete(held)
-    if (held.endedAs === 'released' && !held.parent) this.#sendBack(line.slice(at))
-    if (line.length === 0) this.#plan.lines.delete(key)
-    else if (at === 0) line[0]?.onFirst()
-    this.onChange()
-  }
-
-  /** Releases only its own messages, because those of another subscription have no order with them. */
-  #sendBack(places: readonly Place[]): void {
-    for (const { held, wait } of places.toReversed()) {
-      if (held.wouldRepeatParts || !wait || wait.hasEnded) continue
-      this.#goingBack.add(held)
-      held.release()
-    }
-  }
-
-  #passOn(delivery: DeliveryHandle<unknown>): void {
-    this.#meter?.onFinished(1)
-    this.#passedAt = this.#clock.now()
-    void this.handover.put(delivery)
-  }
-
-  #endWait({ held, wait }: Place): boolean {
-    this.#atRisk.delete(held)
-    return wait !== undefined && this.#waiting.remove(wait)
-  }
-}
-
-function isWithin(held: HeldClaim | undefined, whole: HeldClaim): boolean {
-  return held !== undefined && (held === whole || isWithin(held.parent, whole))
 }

@@ -88,14 +88,14 @@ export const PIPELINE_FAULTS = {
   },
   'two-of-one-key': {
     family,
-    file: 'src/operators/keys/keyed-waits.ts',
-    changes: { 'if (line.length === 1)': 'if (line.length <= 2)' },
+    file: 'src/operators/keys/key-queues.ts',
+    changes: { 'inFlight.size < concurrency': 'inFlight.size <= concurrency' },
     rule: 'oneAtATime lets the deliveries of a key pass one by one, in their order',
   },
   'newest-of-a-key-first': {
     family,
-    file: 'src/operators/keys/keyed-waits.ts',
-    changes: { 'line.push(place)': 'line.splice(1, 0, place)' },
+    file: 'src/operators/keys/key-queues.ts',
+    changes: { 'waiters.push(place)': 'waiters.unshift(place)' },
     rule: 'behind oneAtATime, the messages of a key end in the order of their queue, unless one fails',
   },
   'merge-without-ageing': {

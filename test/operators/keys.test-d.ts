@@ -1,4 +1,4 @@
-import { batch, type Delivery, type Flow, oneAtATime, pipe, type QueueSource } from 'millrace'
+import { batch, bulkhead, type Delivery, type Flow, oneAtATime, pipe, type QueueSource } from 'millrace'
 import { expectTypeOf, it } from 'vitest'
 
 type Step = { user: string }
@@ -12,4 +12,12 @@ it('keeps the payload, and infers it for by', () => {
   oneAtATime({ by: async () => 'ada' })
   // @ts-expect-error: a batch has no key
   pipe(steps, batch({ size: 2, withinMs: 1 }), byKey)
+})
+
+it('so does bulkhead', () => {
+  const [byKey, concurrency] = [bulkhead({ concurrency: 2 }), 2]
+  expectTypeOf(pipe(steps, byKey)).toEqualTypeOf<Flow<Delivery<Step>>>()
+  expectTypeOf(pipe(steps, bulkhead({ concurrency, by: (d) => [d.key, d.payload.user] }))).toEqualTypeOf<
+    Flow<Delivery<Step>>
+  >()
 })

@@ -1,0 +1,89 @@
+/**
+ * Lets `concurrency` deliveries of each key be in flight. The others queue up behind them, in the order of their arrival.
+ */
+import type { AnyDelivery } from '../../engine/claims/delivery.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { Wait } from '../../engine/lanes/waiting-room.js'
+import { KeyedWaits, type KeyPlan } from './keyed-waits.js'
+
+/** The deliveries of one key, from all subscriptions of the operator. */
+class KeyQueue {
+  /** The claims in flight, and the subscription of each. */
+  readonly inFlight = new Map<HeldClaim, KeyQueues>()
+  readonly waiters: Place[] = []
+
+  constructor(readonly key: unknown) {}
+}
+
+export interface QueuePlan extends KeyPlan {
+  readonly concurrency: number
+  readonly lookAhead: number
+  /** Has only the keys of claims that have not ended. */
+  readonly queues: Map<unknown, KeyQueue>
+}
+
+export class Place {
+  /** Set while the delivery waits. */
+  wait: Wait<AnyDelivery> | undefined
+
+  constructor(
+    readonly owner: KeyQueues,
+    readonly queue: KeyQueue,
+    readonly delivery: AnyDelivery,
+  ) {}
+}
+
+export abstract class KeyQueues extends KeyedWaits<QueuePlan> {
+  protected abstract onWait(place: Place): void
+  protected abstract onWaitEnded(place: Place): void
+
+  protected enter(key: unknown, delivery: AnyDelivery): void {
+    const { queues, concurrency } = this.plan
+    const queue = queues.get(key) ?? new KeyQueue(key)
+    if (hasPassed(delivery.held, queue)) return this.passOn(delivery)
+    const place = new Place(this, queue, delivery)
+    queues.set(key, queue)
+    void delivery.held.whenDone().then(() => this.onDone(place))
+    if (queue.inFlight.size < concurrency) return this.#start(place)
+    place.wait = this.waiting.add(delivery, [delivery.held])
+    if (queue.waiters.push(place) === 1) for (const [held, owner] of queue.inFlight) owner.blockers.add(held)
+    this.onWait(place)
+  }
+
+  /** The claim has ended, in flight or while it waited. */
+  protected onDone(place: Place): void {
+    const { key, inFlight, waiters } = place.queue
+    if (place.wait) {
+      waiters.splice(waiters.lastIndexOf(place), 1)
+      this.#endWait(place)
+    } else {
+      inFlight.delete(place.delivery.held)
+      this.blockers.delete(place.delivery.held)
+      const next = waiters.shift()
+      if (next) next.owner.#start(next)
+      if (next && next.owner !== this) next.owner.onChange()
+    }
+    if (inFlight.size === 0) this.plan.queues.delete(key)
+    this.onChange()
+  }
+
+  #start(place: Place): void {
+    const { queue, delivery } = place
+    queue.inFlight.set(delivery.held, this)
+    this.#endWait(place)
+    this.passOn(delivery)
+    if (queue.waiters.length > 0) this.blockers.add(delivery.held)
+  }
+
+  #endWait(place: Place): void {
+    if (!place.wait) return
+    this.waiting.remove(place.wait)
+    place.wait = undefined
+    this.onWaitEnded(place)
+  }
+}
+
+/** The same operator stands twice in a pipeline. The delivery would wait for itself, or for the message that it is a part of. */
+function hasPassed(held: HeldClaim | undefined, queue: KeyQueue): boolean {
+  return held !== undefined && (queue.inFlight.has(held) || hasPassed(held.parent, queue))
+}

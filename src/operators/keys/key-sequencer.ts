@@ -1,0 +1,71 @@
+/**
+ * One subscription of `oneAtATime`. When a message is released, so are the later ones of its key. Otherwise they would overtake it.
+ */
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import type { BaseFlow } from '../../engine/flow/flow.js'
+import { canAffordCrash } from '../../engine/lanes/prefetch.js'
+import { KeyQueues, type Place, type QueuePlan } from './key-queues.js'
+import { OpenClaims } from './open-claims.js'
+
+export class KeySequencer extends KeyQueues {
+  /** The waiting messages that cannot afford a crash. */
+  readonly #atRisk = new Set<Place>()
+  /** The released messages, until the store has them. No later message may overtake them. */
+  readonly #releasing = new Set<Place>()
+
+  constructor(
+    plan: QueuePlan,
+    flow: BaseFlow<unknown>,
+    scope: Scope,
+    readonly openClaims = new OpenClaims(),
+  ) {
+    super(plan, flow, scope, { lanes: 1, wantsOrder: true }, openClaims)
+  }
+
+  protected get excess(): number {
+    if (this.#releasing.size > 0) return Number.POSITIVE_INFINITY
+    return Math.max(0, this.waiting.size - (this.#atRisk.size > 0 ? 0 : this.plan.lookAhead))
+  }
+
+  protected onWait(place: Place): void {
+    const { held } = place.delivery
+    if (!held.parent && !canAffordCrash(held)) this.#atRisk.add(place)
+    if ([...this.#releasing].some(({ queue }) => queue === place.queue)) this.#release([place])
+  }
+
+  protected onWaitEnded(place: Place): void {
+    this.#atRisk.delete(place)
+  }
+
+  /** A released message keeps its place while a claim is on its way. That claim may bring a later message, which must be released too. */
+  protected override onDone(place: Place): void {
+    const { held } = place.delivery
+    const mayBeOvertaken = wasReleased(held) && !held.queue.backend.features.longPolls
+    const answering = mayBeOvertaken ? this.openClaims.whenAnswered() : undefined
+    if (answering === undefined) return this.#leave(place)
+    this.#releasing.add(place)
+    void answering.then(() => this.clock.yieldToEventLoop()).then(() => this.#leave(place))
+  }
+
+  #leave(place: Place): void {
+    const { waiters } = place.queue
+    this.#releasing.delete(place)
+    if (wasReleased(place.delivery.held)) this.#release(waiters.slice(waiters.indexOf(place) + 1))
+    super.onDone(place)
+  }
+
+  /** Releases only its own messages, because those of another subscription have no order with them. */
+  #release(places: readonly Place[]): void {
+    for (const place of places.toReversed()) {
+      const { held } = place.delivery
+      if (held.wouldRepeatParts || place.owner !== this) continue
+      this.#releasing.add(place)
+      held.release()
+    }
+  }
+}
+
+function wasReleased({ endedAs, parent }: HeldClaim): boolean {
+  return endedAs === 'released' && !parent
+}

@@ -1,0 +1,109 @@
+/**
+ * Bounds the deliveries that wait for their keys, in count and in bytes.
+ *
+ * A full look-ahead blocks all keys, and one large file would fill it at once. So each split has a window, as each stream of HTTP/2
+ * has: the split pauses while that many of its parts wait, and the other splits go on.
+ */
+import type { AnyDelivery } from '../../engine/claims/delivery.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { SplitTurns } from '../../engine/consumer/split-turns.js'
+import { hasFewAttempts } from '../../engine/lanes/prefetch.js'
+import { weigh } from '../../engine/store/stored-result.js'
+
+/** The parts that wait in one `bulkhead`. With more, it requests nothing until some have passed. @limit A worker */
+const MAX_WAITING_PARTS = 10_000
+/** Enough to keep a key's lanes busy until the next parts of its split arrive. */
+const WINDOW_PARTS = 64
+const WINDOW_SHARE_OF_BYTES = 1 / 64
+
+export interface Bounds {
+  readonly concurrency: number
+  readonly lookAhead: number
+  readonly lookAheadBytes: number
+}
+
+/** The waiting parts of one split, and of all splits inside it. */
+interface Window {
+  parts: number
+  bytes: number
+  /** Set while the split is paused. */
+  resume?: (() => void) | undefined
+}
+
+export class LookAhead {
+  readonly #weights = new Map<AnyDelivery, { readonly bytes: number; readonly isAtRisk: boolean }>()
+  readonly #windows = new Map<HeldClaim, Window>()
+  /** The messages that wait whole, or of which a part waits. */
+  #messages = 0
+  #atRisk = 0
+  #parts = 0
+  #bytes = 0
+
+  constructor(
+    readonly bounds: Bounds,
+    readonly turns: SplitTurns,
+  ) {
+    turns.enable()
+  }
+
+  /** How many deliveries wait beyond the bounds. */
+  get excess(): number {
+    const { lookAhead, lookAheadBytes } = this.bounds
+    if (this.#bytes > lookAheadBytes) return Number.POSITIVE_INFINITY
+    return Math.max(this.#atRisk, this.#messages - lookAhead, this.#parts - MAX_WAITING_PARTS)
+  }
+
+  add(delivery: AnyDelivery): void {
+    this.#weights.set(delivery, { bytes: bytesOf(delivery), isAtRisk: isAtRisk(delivery.held) })
+    this.#count(delivery, 1)
+  }
+
+  remove(delivery: AnyDelivery): void {
+    this.#count(delivery, -1)
+    this.#weights.delete(delivery)
+  }
+
+  #count(delivery: AnyDelivery, change: 1 | -1): void {
+    const { bytes = 0, isAtRisk = false } = this.#weights.get(delivery) ?? {}
+    const { parent } = delivery.held
+    this.#bytes += change * bytes
+    if (isAtRisk) this.#atRisk += change
+    if (parent) this.#parts += change
+    else this.#messages += change
+    for (let whole = parent; whole; whole = whole.parent) this.#moveWindow(whole, change, bytes)
+  }
+
+  #moveWindow(whole: HeldClaim, change: 1 | -1, bytes: number): void {
+    const window = this.#windows.get(whole) ?? { parts: 0, bytes: 0 }
+    const wasEmpty = window.parts === 0
+    window.parts += change
+    window.bytes += change * bytes
+    if (wasEmpty) this.#windows.set(whole, window)
+    if (window.parts === 0) this.#windows.delete(whole)
+    if (!whole.parent && (wasEmpty || window.parts === 0)) this.#messages += change
+    if (this.#isFull(window)) window.resume ??= this.turns.pause(whole)
+    else {
+      window.resume?.()
+      window.resume = undefined
+    }
+  }
+
+  #isFull({ parts, bytes }: Window): boolean {
+    const { concurrency, lookAheadBytes } = this.bounds
+    return parts >= Math.max(WINDOW_PARTS, concurrency) || bytes > lookAheadBytes * WINDOW_SHARE_OF_BYTES
+  }
+}
+
+/**
+ * Crashes alone could make a dead letter of such a message, so it may not wait in the look-ahead. A message that has used up attempts by its
+ * own failures may. Otherwise the retries of a failing key would block all other keys.
+ */
+function isAtRisk(held: HeldClaim): boolean {
+  return !held.parent && (Boolean(held.claim.lostLeases) || hasFewAttempts(held))
+}
+
+function bytesOf({ held, payload }: AnyDelivery): number {
+  const stored = held.claim.bytes.length
+  if (payload === held.payload) return stored
+  return (weigh(payload) ?? 0) + (held.parent ? 0 : stored)
+}

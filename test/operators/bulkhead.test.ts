@@ -1,0 +1,225 @@
+import { readFileSync } from 'node:fs'
+import {
+  batch,
+  broadcast,
+  bulkhead,
+  drain,
+  flatMapPayload,
+  InvalidOptionError,
+  mapBatch,
+  mapParts,
+  mapPayload,
+  mergeMap,
+  PipelineError,
+  pipe,
+  RetryAfter,
+  retryLater,
+  route,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
+
+const now = () => rx.asyncScheduler.now()
+const modulo = (keys: number, options = {}) =>
+  bulkhead<number>({ concurrency: 2, by: ({ payload }) => payload % keys, ...options })
+const hang = ({ signal }) => new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
+
+/** A split whose payload is its number of rows. It counts the rows that it has made. */
+function splitter(rowOf = (n: number): unknown => n) {
+  function* rows(count: number) {
+    for (let n = 0; n < count; n += 1) {
+      rows.made += 1
+      yield rowOf(n)
+    }
+  }
+  rows.made = 0
+  return rows
+}
+
+it('runs as the diagram in its doc comment shows', () =>
+  marbles(async ({ testQueue }) => {
+    const lines = ['', '']
+    const by = ({ payload }) => Number(payload === 'x')
+    const save = (delivery) => {
+      lines[by(delivery)] = `${lines[by(delivery)].padEnd(now(), '-')}${delivery.payload}===`
+      return wait(4)
+    }
+    await run(pipe(testQueue('abcx').source(), bulkhead({ concurrency: 1, by }), mergeMap(save, 2)), {
+      signal: stopAt(20),
+    })
+    expect(readFileSync('src/operators/bulkhead.ts', 'utf8')).toContain(`key 1   ${lines[0]}\n * key 2   ${lines[1]}\n`)
+  }))
+
+describe.each([
+  ['hang', hang],
+  ['get a 429', () => Promise.reject(new RetryAfter(4_000))],
+])('while the calls for one huge file %s, a small file of another key ends at once', (_, trouble) => {
+  const wall = () => bulkhead({ concurrency: 2 })
+  const split = (rows) => flatMapPayload(rows, { concurrency: 2 })
+  const guarded = (save) => (all) => pipe(all, wall(), mergeMap(save, 4))
+  it.each([
+    ['in a handler', (rows, save) => [split(rows), guarded(save)]],
+    [
+      'downstream of batches',
+      (rows, save) => [
+        split(rows),
+        batch({ size: 8, withinMs: 5 }),
+        mapBatch((all) => all, { concurrency: 2 }),
+        guarded(save),
+      ],
+    ],
+    ['downstream of an RxJS operator', (rows, save) => [split(rows), rx.tap(() => {}), guarded(save)]],
+    ['in a branch', (rows, save) => [split(rows), route(() => 'all', { all: guarded(save) })]],
+    ['in two branches', (rows, save) => [split(rows), broadcast([guarded(save), guarded(worker(1))])]],
+    [
+      'in a split of parts',
+      (rows, save) => [split(rows), wall(), flatMapPayload((n) => [n, n], { concurrency: 4 }), guarded(save)],
+    ],
+    ['inside mapParts', (rows, save) => [mapParts(rows, guarded(save), { concurrency: 2 }), mergeMap(worker(1), 1)]],
+  ])('%s', (_, stepsOf) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 0, { perKey: {} })
+      await queue.enqueue(50_000, { key: 'huge' })
+      void wait(100).then(() => queue.enqueue(10, { key: 'small', id: 'small' }))
+      const rows = splitter()
+      let calls = 0
+      const save = (delivery) => (++calls > 4 && delivery.key === 'huge' ? trouble(delivery) : wait(5))
+      await run(queue.source().pipe(...stepsOf(rows, save)), { signal: stopAt(200), ...quiet })
+      expect([seen.acks, queue.inspect().stats.claimed]).toEqual([['small'], 0])
+      expect(rows.made).toBeLessThan(140)
+    }),
+  )
+})
+
+describe('splits', () => {
+  it('a paused split goes on, and keeps the lanes of its key busy', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const [save, beganAt] = [worker(1), now()]
+      await drain(
+        pipe(
+          queue.source(),
+          flatMapPayload(() => upTo(200)),
+          modulo(1),
+          mergeMap(save, 8),
+        ),
+      )
+      expect([save.done, save.most, now() - beganAt]).toEqual([upTo(200), 2, 100])
+    }))
+
+  it('a failure ends a paused split', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      const fail = () => wait(5).then(() => Promise.reject(new Error('bad row')))
+      const flow = pipe(
+        queue.source(),
+        flatMapPayload(() => upTo(200)),
+        modulo(1),
+        mergeMap(fail, 8),
+      )
+      expect(await drain(flow, quiet)).toMatchObject({ deadLettered: 1 })
+    }))
+
+  it('open splits take turns in a batch', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 2)
+      const shares: number[] = []
+      const embed = (rows) => wait(shares.push(rows.filter(Boolean).length)).then(() => rows)
+      const split = flatMapPayload((n) => Array(32).fill(n), { concurrency: 2 })
+      await drain(
+        pipe(
+          queue.source(),
+          split,
+          batch({ size: 16, withinMs: 9 }),
+          mapBatch(embed, { concurrency: 1 }),
+          modulo(2),
+          mergeMap(worker(1), 4),
+        ),
+      )
+      expect(shares).toEqual([8, 8, 8, 8])
+    }))
+
+  it('a split with large parts pauses sooner', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 0)
+      await queue.enqueue(1_000, { key: 'a' })
+      const rows = splitter(() => new Uint8Array(200_000))
+      await run(pipe(queue.source(), flatMapPayload(rows), bulkhead({ concurrency: 2 }), mergeMap(hang, 4)), {
+        signal: stopAt(50),
+      })
+      expect(rows.made).toBeLessThan(10)
+    }))
+})
+
+describe('claims', () => {
+  const large = mapPayload(() => new Uint8Array(1_000))
+  const ofOneKey = (options) => modulo(1, { by: () => 'a', ...options })
+  it.each([
+    ['its lanes, while all keys differ', [modulo(99)], {}, 4],
+    ['its lanes and its look-ahead, for one key', [modulo(1, { lookAhead: 10 })], {}, 14],
+    ['as many from a broker', [modulo(1, { lookAhead: 10 })], { broker: {} }, 14],
+    ['as many and the lane of a split', [flatMapPayload((n) => [n]), modulo(1, { lookAhead: 10 })], {}, 15],
+    ['fewer if their payloads are large', [large, ofOneKey({ lookAheadBytes: 5_000 })], {}, 8],
+    ['its lanes, if a crash would cost the only attempt', [modulo(1)], { maxDeliveries: 1 }, 4],
+  ])('it holds %s', (_, steps, options, most) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 30, options)
+      const draining = drain(queue.source().pipe(...steps, mergeMap(worker(10), 4)))
+      await wait(5)
+      expect([queue.inspect().stats.claimed, (await draining).acked]).toEqual([most, 30])
+    }),
+  )
+
+  it('the last attempts of a failing key block no other key', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 20, { maxDeliveries: 3 })
+      void wait(100).then(() => queue.enqueue(-1, { id: 'other' }))
+      const save = (d) => (d.payload < 0 ? wait(1) : d.attempt < 3 ? Promise.reject(new Error('down')) : hang(d))
+      const steps = [
+        modulo(1, { by: ({ payload }) => Number(payload < 0) }),
+        retryLater({ baseMs: 1 }),
+        mergeMap(save, 4),
+      ]
+      await run(queue.source().pipe(...steps), { signal: stopAt(110), ...quiet })
+      expect(seen.acks).toEqual(['other'])
+    }))
+
+  it('a stop releases the waiting messages at once, also with drainMs', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 9)
+      const flow = pipe(queue.source(), modulo(1), mergeMap(worker(10), 4))
+      expect(await run(flow, { signal: stopAt(5), drainMs: 1_000 })).toMatchObject({ acked: 2, released: 7 })
+    }))
+
+  it('all pipelines of one operator share its bound', () =>
+    marbles(async (helpers) => {
+      const [wall, save] = [modulo(1), worker<number>(10)]
+      const work = async () => drain(pipe((await numbers(helpers, 5)).queue.source(), wall, mergeMap(save, 4)))
+      await Promise.all([work(), work()])
+      expect([save.done.length, save.most]).toEqual([10, 2])
+    }))
+})
+
+describe('mistakes', () => {
+  it.each([
+    undefined,
+    4,
+    {},
+    { concurrency: 0 },
+    { concurrency: 1, by: 'user' },
+    { concurrency: 1, lookAheadBytes: 0 },
+  ])('refuses the options %j', (options) => {
+    expect(() => bulkhead(options)).toThrow(InvalidOptionError)
+  })
+
+  it('refuses results, batches and autoAck', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      expect(() => pipe(queue.source(), mergeMap(worker(1), 1), modulo(1))).toThrow(PipelineError)
+      for (const source of [queue.source({ autoAck: true }), pipe(queue.source(), batch({ size: 1, withinMs: 1 }))])
+        await expect(drain(pipe(source, modulo(1), mergeMap(worker(1), 1)))).rejects.toThrow('bulkhead()')
+    }))
+})

@@ -1,18 +1,18 @@
 import { flatMapPayload, RetryAfter } from 'millrace'
 import { upTo, wait } from './kit.js'
 
-/** An API that takes `limit` calls in each second. A call takes 10 ms, and a refusal none. */
-export function limitedApi(limit: number) {
+/** An API that takes `limit` calls in each `perMs`. A call takes 10 ms, and a refusal none. */
+export function limitedApi(limit: number, perMs = 1_000) {
   const api = { paid: [] as unknown[], refusals: 0, call }
   let used = 0
   async function call<T>(value: T): Promise<T> {
     if (used === 0)
-      void wait(1_000).then(() => {
+      void wait(perMs).then(() => {
         used = 0
       })
     if (used >= limit) {
       api.refusals += 1
-      throw new RetryAfter(1_000)
+      throw new RetryAfter(perMs)
     }
     used += 1
     await wait(10)

@@ -267,7 +267,10 @@ describe('the process warns when finished work goes back uncounted', () => {
       'a retry in place that finds the limit used up by its own failed call',
       (calls = { count: 0 }) => [
         retryInPlace({ times: 2, baseMs: 1 }),
-        mergeMap(() => Promise.reject(++calls.count % 2 ? new Error('poison') : new RetryAfter(50)), 1),
+        mergeMap(
+          () => Promise.reject(++calls.count % 2 ? new Error('poison') : new RetryAfter(50, { inPlace: false })),
+          1,
+        ),
       ],
     ],
     [

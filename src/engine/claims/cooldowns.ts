@@ -1,6 +1,9 @@
 /**
  * The cooldowns of one consumer. After a `RetryAfter`, the store holds back the messages of the key, or of the queue. It cannot
  * hold back those that are claimed already, or on their way.
+ *
+ *   followers.ts                releases later messages too, where the pipeline keeps order
+ *   ../work/step-cooldowns.ts   lets a part wait in its lane instead
  */
 import { hasKeyQueues } from '../../contract/checks.js'
 import type { Claim } from '../../contract/driver.js'
@@ -10,56 +13,95 @@ export interface CoolingClaim {
   readonly claim: Claim
   readonly queue: Pick<OpenQueue<never>, 'clock' | 'settings'>
   readonly callsPassed: number
+  readonly isOver: boolean
 }
 
-interface Cooldown {
-  readonly until: number
+/** The claims of one key, or of the whole queue, and their cooldown. */
+class Group<C> {
+  /** With their numbers, in the order of arrival. */
+  readonly claims = new Map<C, number>()
+  /** The releases with a cooldown that the store has not confirmed. */
+  readonly unconfirmed = new Set<C>()
+  /** The store knew of the cooldown when it granted the claims with higher numbers. */
+  lastNumber = 0
+  until = Number.NEGATIVE_INFINITY
   /** How many calls come before the one that has met the limit. */
-  readonly callsBefore: number
+  callsBefore = 0
+
+  covers(held: C, now: number): boolean {
+    return now < this.until && (this.claims.get(held) ?? 0) <= this.lastNumber
+  }
 }
 
-export class Cooldowns {
+/** The groups outlast the last cooldown by so long. Otherwise each of many short cooldowns would sort all claims anew. */
+const KEEP_GROUPS_MS = 1_000
+
+export class Cooldowns<C extends CoolingClaim> {
   /** A store that cannot cool down delays only the message itself. The last such delay ends at this time. */
   delayedUntil = Number.NEGATIVE_INFINITY
-  /** The cooldowns that the store has not confirmed, by their causes. */
-  readonly #unconfirmed = new Map<CoolingClaim, (other: CoolingClaim) => void>()
-  /** Made at the first cooldown, so that other consumers pay for no look-up. */
-  #cooldowns: WeakMap<CoolingClaim, Cooldown> | undefined
+  /** By key. They exist only around cooldowns, so that other consumers pay for no look-up. */
+  #groups: Map<string | undefined, Group<C>> | undefined
+  #lastEnd = Number.NEGATIVE_INFINITY
+  #count = 0
 
-  constructor(readonly claims: Iterable<CoolingClaim>) {}
+  constructor(readonly claims: Iterable<C>) {}
 
-  begin(cause: CoolingClaim, ms: number): void {
-    this.#cooldowns ??= new WeakMap()
-    const cooldowns = this.#cooldowns
-    const key = cooldownKeyOf(cause)
-    const until = cause.queue.clock.now() + ms
-    const coolDown = (other: CoolingClaim): void => {
-      if (key !== undefined && other.claim.key !== key) return
-      const before = cooldowns.get(other)
-      const callsBefore = Math.max(before?.callsBefore ?? 0, cause.callsPassed)
-      cooldowns.set(other, { until: Math.max(before?.until ?? 0, until), callsBefore })
+  /** Returns the claims for which the cooldown holds, in the order of their arrival. */
+  begin(cause: C, ms: number): Iterable<C> {
+    if (!this.#groups) {
+      this.#groups = new Map()
+      for (const held of this.claims) if (!held.isOver) this.onArrived(held)
     }
-    for (const claim of this.claims) coolDown(claim)
-    this.#unconfirmed.set(cause, coolDown)
+    const group = this.#groups.get(cooldownKeyOf(cause))
+    if (!group) return []
+    const now = cause.queue.clock.now()
+    group.callsBefore = Math.max(now < group.until ? group.callsBefore : 0, cause.callsPassed)
+    group.until = Math.max(group.until, now + ms)
+    group.lastNumber = this.#count
+    group.unconfirmed.add(cause)
+    this.#lastEnd = Math.max(this.#lastEnd, group.until)
+    return group.claims.keys()
   }
 
-  onDelayed({ queue }: CoolingClaim, ms: number): void {
+  onDelayed({ queue }: C, ms: number): void {
     this.delayedUntil = Math.max(this.delayedUntil, queue.clock.now() + ms)
   }
 
   /** A message that has passed the limited step goes on. Otherwise each call that the limit allows could be work in vain. */
-  holdBack(held: CoolingClaim): boolean {
-    const cooldown = this.#cooldowns?.get(held)
-    return cooldown !== undefined && held.queue.clock.now() < cooldown.until && held.callsPassed <= cooldown.callsBefore
+  holdBack(held: C, callsPassed: number = held.callsPassed): boolean {
+    if (!this.#groups) return false
+    return cooldownKeysOf(held).some((key) => {
+      const group = this.#groups?.get(key)
+      return group?.covers(held, held.queue.clock.now()) && callsPassed <= group.callsBefore
+    })
   }
 
-  onClaimed(held: CoolingClaim): void {
-    if (this.#cooldowns) for (const coolDown of this.#unconfirmed.values()) coolDown(held)
+  /** Call it at the grant, and again after the decoding, which gives the message of a broker its key. */
+  onArrived(held: C): void {
+    if (!this.#groups) return
+    for (const key of cooldownKeysOf(held)) {
+      const group = this.#groups.get(key) ?? new Group()
+      this.#groups.set(key, group)
+      if (!group.claims.has(held)) group.claims.set(held, ++this.#count)
+      if (group.unconfirmed.size > 0) group.lastNumber = this.#count
+    }
   }
 
-  onClaimEnded(held: CoolingClaim): void {
-    if (this.#cooldowns) this.#unconfirmed.delete(held)
+  onClaimEnded(held: C): void {
+    if (!this.#groups) return
+    for (const key of cooldownKeysOf(held)) {
+      const group = this.#groups.get(key)
+      group?.unconfirmed.delete(held)
+      group?.claims.delete(held)
+      if (group?.claims.size === 0) this.#groups.delete(key)
+    }
+    if (held.queue.clock.now() > this.#lastEnd + KEEP_GROUPS_MS) this.#groups = undefined
   }
+}
+
+/** The keys whose cooldowns hold for this message. `undefined` stands for the whole queue. */
+export function cooldownKeysOf({ claim: { key } }: CoolingClaim): (string | undefined)[] {
+  return key === undefined ? [key] : [undefined, key]
 }
 
 /** The key for which a `RetryAfter` of this message holds. `undefined`: it holds for the whole queue. */

@@ -14,6 +14,16 @@ export interface Verdict {
   readonly settle: (parent: HeldClaim) => Promise<Settlement>
   /** The part at fault, if that part has ended earlier. */
   readonly part?: HeldClaim
+  /** The part has ended with a `RetryAfter`. */
+  readonly cooldownMs?: number | undefined
+}
+
+/** A `RetryAfter` that a part does not wait out in its lane. */
+export interface Refusal {
+  /** The store cools down until then. */
+  readonly until?: number | undefined
+  /** No later part may overtake the refused one. */
+  readonly keepsOrder?: boolean
 }
 
 /** The part has failed, and `setAside` decides on its item later. Meanwhile the other parts go on. */
@@ -50,13 +60,14 @@ export interface Aside {
 export interface Siblings {
   /** The parts that have not ended, or whose handlers have not. */
   readonly live: Set<PartClaim>
-  readonly hasVerdict: boolean
   readonly hasDonePart: boolean
   readonly areCopies: boolean
   readonly aside: Aside | undefined
   /** Returns a promise only for the last part. It fulfils when the parent has ended. */
   onSettled(part: PartClaim, end: PartEnd): Promise<void> | undefined
   onResult(part: PartClaim, result: unknown): void
+  holdsBack(part: PartClaim): boolean
+  cutAt(part: PartClaim, refusal: Refusal): void
 }
 
 let lastNumber = 0
@@ -98,6 +109,10 @@ export class PartClaim extends HeldClaim {
     return this.#callNumber > 0 || !this.#isUntouched
   }
 
+  get hasDoneSibling(): boolean {
+    return this.#siblings.hasDonePart
+  }
+
   /** Neither this part nor a sibling is done, is at work, or has passed a call since the split. */
   get areAllUntouched(): boolean {
     const { hasDonePart, live } = this.#siblings
@@ -123,7 +138,7 @@ export class PartClaim extends HeldClaim {
 
   /** A cooldown of the queue holds no part back, because the finished parts would be repeated. See `step-cooldowns.ts`. */
   get isHeldBack(): boolean {
-    return this.#siblings.hasVerdict || (this.parent instanceof PartClaim && this.parent.isHeldBack)
+    return this.#siblings.holdsBack(this) || (this.parent instanceof PartClaim && this.parent.isHeldBack)
   }
 
   get payload(): unknown {
@@ -160,6 +175,11 @@ export class PartClaim extends HeldClaim {
   /** Ends the part. Its parent follows the verdict when the other parts have ended, unless one of them has failed before. */
   settleParent(decide: () => Promise<PartEnd>): Promise<Settlement> {
     return this.sendAfter(decide, (verdict) => this.#report(verdict))
+  }
+
+  /** Leaves this part of a resumable split to the next delivery. */
+  cut(refusal: Refusal): void {
+    this.#siblings.cutAt(this, refusal)
   }
 
   /** The lease belongs to the message, which waits when all its parts do. */

@@ -62,6 +62,15 @@ export class Renewals {
     this.watch(held)
   }
 
+  /** The message, or one of its parts, waits out a `RetryAfter` in a lane. */
+  onLaneWait(held: StoreClaim, until: number): void {
+    const { lease, claim, queue } = held
+    if (held.isOver || queue.backend.features.longPolls) return
+    if (held.isSplit && !lease.hasOwnProgress) lease.showWait(this.#now, until)
+    else if (queue.backend.features.history) lease.logWait(this.#now, until, claim.attempt)
+    this.watch(held)
+  }
+
   log(held: StoreClaim, text: string): void {
     if (held.isOver) return
     const now = this.#now

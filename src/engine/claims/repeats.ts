@@ -17,11 +17,16 @@ const LONG_WORK_MS = 5_000
 
 type Returning = HeldClaim & { readonly lease: Lease; readonly isResumable: boolean }
 
-const retried = new WeakSet<HeldClaim>()
+const retried = new WeakSet<HeldClaim['claim']>()
 
-/** A call has failed, and runs again in place. If a `RetryAfter` always ends that retry, the message never uses up an attempt. */
-export function noteRetry(held: HeldClaim): void {
-  retried.add(held)
+/** A call for a message or for one of its parts has failed, and runs again in place. */
+export function noteRetry({ claim }: HeldClaim): void {
+  retried.add(claim)
+}
+
+/** If a `RetryAfter` always ends its retry in place, a message never uses up an attempt. So after many returns it waits in its lane. */
+export function keepsRetrying({ claim }: HeldClaim): boolean {
+  return retried.has(claim) && claim.deliveryCount - claim.attempt >= QUIET_RETURNS
 }
 
 export function warnIfRepeating(held: Returning, command: Command): void {
@@ -65,6 +70,6 @@ function describeLostWork(held: Returning, command: Command): string | undefined
   if (isCooldown && held.stagesPassed > 0)
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
   const returns = claim.deliveryCount - claim.attempt
-  if ((held.callsPassed === 0 && !retried.has(held)) || held.mayGoBack || returns < QUIET_RETURNS) return undefined
+  if ((held.callsPassed === 0 && !retried.has(claim)) || held.mayGoBack || returns < QUIET_RETURNS) return undefined
   return `Its earlier calls have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

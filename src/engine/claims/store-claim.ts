@@ -10,7 +10,9 @@ import type { SettledAs } from '../../contract/events.js'
 import type { AckWatch } from './ack-watch.js'
 import { type Command, endOf, forClaim, withNotes } from './commands.js'
 import type { ClaimContext } from './context.js'
+import type { StageOrder } from './followers.js'
 import { HeldClaim } from './held-claim.js'
+import type { LaneWaits } from './lane-waits.js'
 import { Lease } from './lease.js'
 import { warnIfRepeating } from './repeats.js'
 import { atRequestTimeout } from './request-timeout.js'
@@ -19,12 +21,16 @@ import type { Workload } from './workload.js'
 
 export type Context = ClaimContext<StoreClaim>
 
+const NO_STAGES: readonly StageOrder[] = []
+
 export class StoreClaim extends HeldClaim {
   readonly lease: Lease
   /** The cursor keeps the finished parts of the message's latest split. */
   isResumable = false
   /** Called when the consumer begins to stop. */
   onStop: (() => void) | undefined
+  /** See `followers.ts`. */
+  path: readonly StageOrder[] | 'parts' = NO_STAGES
   readonly #workload: Workload<StoreClaim>
   /** The store did not confirm the settlement in time. */
   #isUnknown = false
@@ -56,7 +62,20 @@ export class StoreClaim extends HeldClaim {
   }
 
   get isHeldBack(): boolean {
-    return this.#workload.cooldowns.holdBack(this) && !this.wouldRepeatParts
+    return (this.#workload.cooldowns.holdBack(this) && !this.wouldRepeatParts) || this.mustFollow
+  }
+
+  /** It was claimed before the store knew of a cooldown that still lasts. */
+  get isCooling(): boolean {
+    return this.#workload.cooldowns.holdBack(this, 0)
+  }
+
+  get mustFollow(): boolean {
+    return this.#workload.followers.has(this)
+  }
+
+  get laneWaits(): LaneWaits {
+    return this.#workload.laneWaits
   }
 
   get payload(): unknown {
@@ -79,6 +98,17 @@ export class StoreClaim extends HeldClaim {
 
   onDecoded(payload: unknown): void {
     this.#payload = payload
+    this.#workload.cooldowns.onArrived(this)
+    this.#workload.followers.onArrived(this)
+  }
+
+  enter(stage: StageOrder): void {
+    if (this.path !== 'parts' && this.path.at(-1) !== stage) this.path = [...this.path, stage]
+  }
+
+  override park(): void {
+    super.park()
+    if (this.mustFollow) this.release()
   }
 
   beginWork(): void {
@@ -220,12 +250,14 @@ export class StoreClaim extends HeldClaim {
   protected onEnded(isLast: boolean): void {
     this.#requestTimer?.stop()
     this.#ackWatch?.enter('stale')
+    this.#workload.followers.onClaimEnded(this)
     this.#workload.onClaimEnded(this, isLast)
   }
 
   #beforeReturn(command: Command): void {
-    const { cooldowns } = this.#workload
-    if (command.kind === 'release' && command.restMs) cooldowns.begin(this, command.restMs)
+    const { cooldowns, followers } = this.#workload
+    if (command.kind === 'release' && command.restMs !== undefined)
+      followers.follow(this, cooldowns.begin(this, command.restMs))
     if (command.kind === 'requeue' && command.isWait) cooldowns.onDelayed(this, command.delayMs)
     warnIfRepeating(this, command)
   }

@@ -136,6 +136,7 @@ export class Inbox<T> {
     if (held.claim.admit?.(payload, (error) => reporter.onError(error)) === false) return held.release()
     if (this.readers.demand === 0 || held.isStopping || held.isLeaseOverdue) return held.release()
     held.onDecoded(payload)
+    if (held.mustFollow) return held.release()
     const { id, attempt } = held.claim
     warnIfChanged(held)
     if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })

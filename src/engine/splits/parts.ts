@@ -11,7 +11,8 @@ import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { requeueRefused } from '../claims/failure.js'
 import type { HeldClaim, Split } from '../claims/held-claim.js'
-import { PartClaim, type PartEnd, type Siblings, type Verdict } from '../claims/part-claim.js'
+import { PartClaim, type PartEnd, type Refusal, type Siblings, type Verdict } from '../claims/part-claim.js'
+import { Cut } from './cut.js'
 import type { FinishedParts } from './finished-parts.js'
 import { PartResults } from './part-results.js'
 import type { SetAside } from './set-aside.js'
@@ -64,8 +65,9 @@ export class Parts implements Siblings, Split {
   #count = 0
   #unsettled = 1
   #verdict: Verdict | undefined
-  /** A stop has left items out. The message is released when the parts in flight have ended. */
+  /** A stop or a `RetryAfter` has left items out. The message is released when the parts in flight have ended. */
   #isDraining = false
+  #cut: Cut | undefined
 
   constructor(delivery: DeliveryHandle<unknown>, options: PartsOptions) {
     const { areCopies = false, finished, aside, cleanUp, onAllDone } = options
@@ -123,6 +125,18 @@ export class Parts implements Siblings, Split {
     this.onHalt?.()
   }
 
+  cutAt(part: PartClaim, refusal: Refusal): void {
+    this.#cut ??= new Cut()
+    this.#cut.add(part, refusal)
+    this.#isDraining = true
+    for (const other of [...this.live]) if (other.isStaged && !other.isInCall && this.holdsBack(other)) other.release()
+    this.onHalt?.()
+  }
+
+  holdsBack(part: PartClaim): boolean {
+    return this.hasVerdict || this.#delivery.root.mustFollow || (this.#cut?.leavesOut(part) ?? false)
+  }
+
   onResult(part: PartClaim, result: unknown): void {
     // The result lives in memory. So this part, and each later one, must run again in the next delivery.
     if (this.#finished) this.#delivery.root.isResumable = false
@@ -131,11 +145,11 @@ export class Parts implements Siblings, Split {
 
   onSettled(part: PartClaim, end: PartEnd): Promise<void> | undefined {
     const isSplitting = part === this.splitting
-    const isDropped = this.#isDraining && end?.as === 'released' && !part.hasBegun
+    const isDropped = this.#isDraining && end?.as === 'released' && (!part.hasBegun || this.#cut?.leavesOut(part))
     this.wasHandled ||= !isSplitting && part.wasHandled
     this.hasDonePart ||= !isSplitting && !end
     if (!end) this.#onDone(part)
-    else if ('settle' in end && !isDropped) this.#onVerdict(part, end)
+    else if ('settle' in end && !isDropped) this.#onNotDone(part, end)
     this.#unsettled -= 1
     return this.#unsettled === 0 ? this.#settle() : undefined
   }
@@ -148,6 +162,15 @@ export class Parts implements Siblings, Split {
     else if (root.isResumable || part === this.splitting || part.isSplit) renewals.heartbeat(root, undefined)
     else renewals.onPartDone(root)
     root.reporter.onPartDone()
+  }
+
+  /** If the function of a resumable split meets a limit, the parts that it has made still finish. */
+  #onNotDone(part: PartClaim, verdict: Verdict): void {
+    const { cooldownMs } = verdict
+    const { backend, clock } = part.queue
+    if (cooldownMs !== undefined && part === this.splitting && this.#finished && backend.features.claimLimits)
+      this.cutAt(part, { until: clock.now() + cooldownMs })
+    else this.#onVerdict(part, verdict)
   }
 
   /** A failure counts for more than a release. Of two failures, or of two releases, the first counts. */
@@ -164,7 +187,7 @@ export class Parts implements Siblings, Split {
 
   async #settle(): Promise<void> {
     const { held } = this.#delivery
-    if (this.#isDraining) this.#verdict ??= DRAINED
+    if (this.#isDraining) this.#verdict ??= this.#cut?.verdict ?? DRAINED
     if (this.aside) await this.#finishAside(this.aside)
     // Cleans up first, so that the next attempt does not overlap with that.
     if (this.#cleanUp) await held.whileLive(this.#runCleanUp())

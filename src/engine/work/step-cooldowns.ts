@@ -4,146 +4,132 @@
  * A whole message goes back to its queue, which then cools down. A part cannot: the finished parts of its message would be repeated, and
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
  *
- * A part waits only to protect finished work. If its message has done no work yet, the message goes back, and leaves the lanes to
- * other keys.
+ * A part waits only to protect finished work. If its message has done no work yet, or if the wait is long and a cursor keeps that work,
+ * the message is released, and leaves the lanes to other keys.
  */
 import { cooldownMsOf } from '../../contract/checks.js'
-import type { Clock, Timer } from '../../contract/clock.js'
 import type { RetryAfter } from '../../contract/errors.js'
-import { type Deferred, deferred } from '../async/deferred.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import { releaseCommand } from '../claims/failure.js'
+import type { StageOrder } from '../claims/followers.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { PartClaim } from '../claims/part-claim.js'
+import { keepsRetrying } from '../claims/repeats.js'
+import { MIN_WAIT_MS, refusalsOf, zeroWaitMs } from '../claims/zero-waits.js'
+import { CooldownWaits } from './cooldown-waits.js'
 
-type Deliveries = readonly DeliveryHandle<unknown>[]
-
-interface Cooldown {
-  readonly end: number
-  /** The user has asked that all messages stay. */
-  readonly inPlace: boolean
-}
-
-/** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
-const MIN_COOLDOWN_MS = 10
-const NEVER = Number.POSITIVE_INFINITY
+/** A resumable message waits out a longer `RetryAfter` in its store, and a shorter one in its lane. @limit A message */
+const MAX_RESUMABLE_WAIT_MS = 5_000
+/**
+ * The calls that a release repeats could use up the limit in each delivery, before any part is done. So in one of so many deliveries,
+ * a resumable message stays in its lane for a few waits, or until a part is done.
+ */
+const PATIENCE = { deliveries: 10, waits: 3 }
 
 export class StepCooldowns {
-  /** By queue and key. */
-  readonly #cooldowns = new Map<string, Cooldown>()
-  readonly #waitedMs = new WeakMap<HeldClaim, number>()
-  /** In the order in which the waits began. One timer serves them all. */
-  readonly #waiting = new Map<Deferred<void>, Deliveries>()
-  #timer: Timer | undefined
-  #wakesAt = NEVER
+  readonly #cooldowns = new CooldownWaits()
+  /** How often this step has refused a claim, and the sum of those waits. */
+  readonly #refused = new WeakMap<HeldClaim, { readonly refusals: number; readonly waitedMs: number }>()
 
-  /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, they go back. */
+  /** A handler has no `stage`. */
+  constructor(readonly stage?: StageOrder) {}
+
+  /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, they are released. */
   tryBegin(deliveries: Deliveries, error: unknown): boolean {
     const cooldownMs = cooldownMsOf(error)
     if (cooldownMs === undefined) return false
     const { inPlace } = error as RetryAfter
-    const waiter = deliveries.find(({ held }) => inPlace ?? held.wouldRepeatParts)?.held
+    const waiter = deliveries.find(({ held, root }) => inPlace ?? (held.wouldRepeatParts || keepsRetrying(root)))
     if (!waiter) return false
-    const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs)
-    const waitedMs = (this.#waitedMs.get(waiter) ?? 0) + ms
-    if (waitedMs >= waiter.options.maxLeaseMs) return false
-    this.#waitedMs.set(waiter, waitedMs)
-    for (const { held } of deliveries) {
-      const name = nameOf(held.queue.name, cooldownKeyOf(held))
-      const end = Math.max(this.#cooldowns.get(name)?.end ?? 0, held.queue.clock.now() + ms)
-      this.#cooldowns.set(name, { end, inPlace: inPlace ?? false })
-    }
+    const { held, root } = waiter
+    const earlier = hasDonePart(held) ? 0 : Math.max(0, refusalsOf(root.claim))
+    const { refusals = 0, waitedMs = 0 } = this.#refused.get(held) ?? {}
+    const ms = Math.max(MIN_WAIT_MS, cooldownMs || zeroWaitMs(earlier + refusals))
+    if (waitedMs + ms >= held.options.maxLeaseMs) return false
+    this.#refused.set(held, { refusals: refusals + 1, waitedMs: waitedMs + ms })
+    for (const each of deliveries) this.#cooldowns.begin(each.held, ms, inPlace ?? false)
     return true
   }
 
   /**
-   * Returns a promise if a cooldown holds the deliveries back. They are parked meanwhile, so a stop or the failure of another part
-   * releases them, and ends the wait. The waits end in the order in which they began.
+   * Call this before each call of the step. Returns a promise if a cooldown holds the deliveries back. They are parked meanwhile, so a
+   * stop or the failure of another part releases them, and ends the wait. The waits of a key end in the order in which they began.
    */
   waitFor(deliveries: Deliveries): Promise<void> | undefined {
-    const clock = this.#cooldowns.size > 0 ? deliveries[0]?.held.queue.clock : undefined
-    if (!clock) return undefined
-    const now = clock.now()
-    const end = Math.max(now, this.#endFor(deliveries))
-    // If earlier waits are due and their timer has not fired yet, these deliveries must not overtake them.
-    if (end > now || this.#wakesAt <= now) return this.#wait(deliveries, clock, end)
-    this.#forgetEnded(now)
-    return undefined
-  }
-
-  async #wait(deliveries: Deliveries, clock: Clock, end: number): Promise<void> {
-    const woken = deferred()
-    const unseen = deliveries.filter(({ held }) => !held.isSeen)
-    for (const { held } of deliveries) if (held.isSeen) held.park()
-    for (const { held } of unseen) held.beginWait(() => true)
-    this.#waiting.set(woken, deliveries)
-    this.#wakeAt(end, clock)
-    void Promise.all(deliveries.map(({ held }) => held.whenOver())).then(() => this.#wake(woken))
-    this.#sendBackIfNothingIsLost(deliveries, clock)
-    await woken.promise
-    for (const { held } of unseen) held.endWait()
-  }
-
-  /** Each part that begins to wait asks again. So a message goes back when its last part at work has met the limit too. */
-  #sendBackIfNothingIsLost(deliveries: Deliveries, clock: Clock): void {
-    for (const delivery of new Map(deliveries.map((each) => [each.root, each])).values()) {
-      const { held } = delivery
-      const cooldown = this.#cooldowns.get(nameOf(held.queue.name, cooldownKeyOf(held)))
-      const restMs = cooldown && !cooldown.inPlace ? Math.ceil(cooldown.end - clock.now()) : 0
-      if (restMs <= 0 || !shouldGoBack(delivery)) continue
-      // Settles in this tick. Otherwise a sibling could begin its work meanwhile.
-      held.settle({ kind: 'release', delivered: true, restMs }).catch((error) => held.reporter.onError(error))
-      // The other members of a batch need not wait for this key.
-      void held.whenOver().then(() => this.#wakeDue(clock))
+    for (const { held, root } of deliveries) {
+      if (held !== root && held.wouldRepeatParts) root.path = 'parts'
+      else if (this.stage) root.enter(this.stage)
     }
+    if (this.#cooldowns.isEmpty) return undefined
+    for (const delivery of deliveries) this.#endIfResumed(delivery)
+    return deliveries.some(({ held }) => this.#cooldowns.of(held).length > 0) ? this.#wait(deliveries) : undefined
   }
 
-  #wakeAt(at: number, clock: Clock): void {
-    if (at >= this.#wakesAt) return
-    this.#wakesAt = at
-    this.#timer?.stop()
-    this.#timer = clock.after(Math.max(0, at - clock.now()), () => this.#wakeDue(clock))
+  /** The store has granted the message although it knew of the cooldown. So `resume()` has ended that. */
+  #endIfResumed({ held, root }: AnyDelivery): void {
+    for (const cooldown of this.#cooldowns.of(held)) if (cooldown.isStored && !root.isCooling) cooldown.endNow()
   }
 
-  #wakeDue(clock: Clock): void {
-    const now = clock.now()
-    this.#wakesAt = NEVER
-    for (const [woken, deliveries] of this.#waiting) {
-      const end = this.#endFor(deliveries)
-      if (end <= now) this.#wake(woken)
-      else this.#wakeAt(end, clock)
-    }
-    this.#forgetEnded(now)
+  async #wait(deliveries: Deliveries): Promise<void> {
+    const claims = deliveries.map(({ held }) => held)
+    const unseen = claims.filter(({ isSeen }) => !isSeen)
+    for (const held of claims) if (held.isSeen) held.park()
+    for (const held of unseen) held.beginWait(() => true)
+    await this.#cooldowns.wait(claims, (until) => {
+      for (const delivery of deliveries) this.#releaseIfNothingIsLost(delivery)
+      for (const delivery of deliveries) if (delivery.held.isHeld) this.#announce(delivery, until)
+    })
+    for (const { held, root } of deliveries) root.laneWaits.delete(held)
+    for (const held of unseen) held.endWait()
   }
 
-  #wake(woken: Deferred<void>): void {
-    woken.resolve()
-    if (!this.#waiting.delete(woken) || this.#waiting.size > 0) return
-    this.#timer?.stop()
-    this.#wakesAt = NEVER
+  /** Tells other processes, and a stop, when the wait ends. */
+  #announce(delivery: AnyDelivery, until: number): void {
+    const { held, root, renewals } = delivery
+    renewals.onLaneWait(root, until)
+    root.laneWaits.set(held, { until, giveUp: () => this.#tryCut(delivery, undefined) || held.release() })
   }
 
-  /** When the last cooldown ends that holds one of the deliveries back. */
-  #endFor(deliveries: Deliveries): number {
-    let end = -NEVER
-    for (const { held } of deliveries.filter(({ held }) => held.isHeld))
-      for (const key of [undefined, held.claim.key])
-        end = Math.max(end, this.#cooldowns.get(nameOf(held.queue.name, key))?.end ?? end)
-    return end
+  /** Each part that begins to wait asks again. So a message is released when its last part in flight has met the limit too. */
+  #releaseIfNothingIsLost(delivery: AnyDelivery): void {
+    const { held, root } = delivery
+    const cooldown = held.isHeld && root.isHeld && this.#cooldowns.causedBy(held)
+    // A store that cannot cool down would hand out the next message.
+    if (!cooldown || cooldown.inPlace || cooldown.leftMs <= 0 || !root.queue.backend.features.claimLimits) return
+    if (!((cooldown.leftMs > MAX_RESUMABLE_WAIT_MS && this.#canResume(delivery)) || isUntouched(delivery))) return
+    if (!this.#tryCut(delivery, cooldown.end)) void releaseFor(held, Math.ceil(cooldown.leftMs))
+    void root.whenOver().then(() => {
+      cooldown.isStored ||= root.endedAs === 'released'
+    })
   }
 
-  #forgetEnded(now: number): void {
-    for (const [name, { end }] of this.#cooldowns) if (end <= now) this.#cooldowns.delete(name)
+  /** The cursor keeps all finished parts of the message. It does not keep those of a split inside a split. */
+  #canResume({ held, root }: AnyDelivery): boolean {
+    if (!root.isResumable || root.lease.partsDone > 0 || (held.parent ?? root) !== root) return false
+    const isPatient = root.claim.deliveryCount % PATIENCE.deliveries === 0 && !hasDonePart(held)
+    return !isPatient || (this.#refused.get(held)?.refusals ?? 0) > PATIENCE.waits
+  }
+
+  /** Returns false unless the delivery is a part of a resumable split. */
+  #tryCut({ held, root }: AnyDelivery, until: number | undefined): boolean {
+    if (!(held instanceof PartClaim) || held.parent !== root || !root.isResumable) return false
+    if (held.isHeld) held.cut({ until, keepsOrder: this.stage?.order === 'ordered' })
+    return true
   }
 }
 
-/** Only other keys are worth a repeat of the calls before the split. A store that cannot cool down would hand out the next message. */
-function shouldGoBack({ held, root }: DeliveryHandle<unknown>): boolean {
-  if (!(held instanceof PartClaim) || held.parent !== root || !root.isHeld || root.wouldRepeatParts) return false
-  if (!root.queue.backend.features.claimLimits) return false
+/** Releases a message, and lets the store cool down. It settles in this tick, before a neighbour can begin its work. */
+export function releaseFor(held: HeldClaim, restMs: number): Promise<unknown> {
+  return held.settle(releaseCommand(held, restMs)).catch((error) => held.reporter.onError(error))
+}
+
+/** Only other keys are worth a repeat of the calls before the split. */
+function isUntouched({ held, root }: AnyDelivery): boolean {
+  if (!(held instanceof PartClaim) || held.parent !== root || root.wouldRepeatParts || keepsRetrying(root)) return false
   return (cooldownKeyOf(root) !== undefined || root.callsPassed === 0) && held.areAllUntouched
 }
 
-function nameOf(queue: string, key: string | undefined): string {
-  return JSON.stringify([queue, key])
+function hasDonePart(held: HeldClaim): boolean {
+  return held instanceof PartClaim && held.hasDoneSibling
 }

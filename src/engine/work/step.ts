@@ -1,16 +1,20 @@
 /**
  * A stage or a handler of a running pipeline: what all its lanes share.
  */
+import type { StageOrder } from '../claims/followers.js'
 import type { StepName } from '../claims/held-claim.js'
 import { FailedBatches } from './failed-batches.js'
 import { StepCooldowns } from './step-cooldowns.js'
 
 export class Step implements StepName {
   readonly failedBatches = new FailedBatches()
-  readonly cooldowns = new StepCooldowns()
+  readonly cooldowns: StepCooldowns
 
   constructor(
     readonly name: string | undefined,
     readonly stage: string | undefined,
-  ) {}
+    order?: StageOrder['order'],
+  ) {
+    this.cooldowns = new StepCooldowns(order && { order })
+  }
 }

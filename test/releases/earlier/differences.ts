@@ -96,4 +96,9 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test expects a warning of an early ack, and the ack is early no more.',
     line: 'The ack waits for an array of promises',
   },
+  {
+    tests: { '45f73e93': ['after a retry in place that finds the limit used up by its own failed call'] },
+    reason: 'The test expects a poison message to circle for ever, with a warning. It now uses up its attempts.',
+    line: 'whose retry in place always met a `RetryAfter`',
+  },
 ]

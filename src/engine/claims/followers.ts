@@ -1,0 +1,77 @@
+/**
+ * Keeps the order of an `ordered` stage when a `RetryAfter` releases one of its messages. The later messages of the key, or of the
+ * queue, *follow*: they are released too, even with a result. A follower whose call is in flight is released when that call ends.
+ *
+ * The consumer claims nothing until the store has all followers. Otherwise a short cooldown would end first, and the store would grant
+ * the messages around them.
+ */
+import { type Deferred, deferred } from '../async/deferred.js'
+import { type CoolingClaim, cooldownKeyOf, cooldownKeysOf } from './cooldowns.js'
+
+/** One stage of a running pipeline. With `'one-lane'` it keeps the order that it gets, but nobody has asked for that. */
+export interface StageOrder {
+  readonly order: 'ordered' | 'one-lane' | 'unordered'
+}
+
+export interface FollowingClaim extends CoolingClaim {
+  /** The stages that the message has entered. `'parts'`: work on one of its parts has begun, so it never follows. */
+  readonly path: readonly StageOrder[] | 'parts'
+  readonly step: { readonly stage: string | undefined } | undefined
+  readonly isSplit: boolean
+  readonly mayGoBack: boolean
+  readonly wouldRepeatParts: boolean
+  release(): void
+}
+
+export class Followers {
+  /** The released messages and their followers, until the store has them. */
+  readonly #returning = new Set<FollowingClaim>()
+  /** A claim that is on its way may still bring later messages of these keys. */
+  readonly #keys = new Set<string | undefined>()
+  #allBack: Deferred<void> | undefined
+
+  /** `neighbours` are the claims that share the cooldown of `cause`, in the order of their arrival. */
+  follow(cause: FollowingClaim, neighbours: Iterable<FollowingClaim>): void {
+    if (!isInOrder(cause) || this.has(cause)) return
+    const all = [...neighbours]
+    const followers = all.slice(all.indexOf(cause) + 1).filter((other) => isOnSamePath(other, cause))
+    this.#keys.add(cooldownKeyOf(cause))
+    for (const held of [cause, ...followers]) this.#returning.add(held)
+    for (const held of followers.toReversed()) if (held.mayGoBack) held.release()
+  }
+
+  has(held: FollowingClaim): boolean {
+    return this.#returning.size > 0 && this.#returning.has(held)
+  }
+
+  onArrived(held: FollowingClaim): void {
+    if (this.#keys.size > 0 && cooldownKeysOf(held).some((key) => this.#keys.has(key))) this.#returning.add(held)
+  }
+
+  /** Returns a promise if the next claim must wait. Call it again then. */
+  beforeClaim(): Promise<void> | undefined {
+    if (this.#keys.size === 0) return undefined
+    if (this.#returning.size === 0) return void this.#keys.clear()
+    this.#allBack = deferred()
+    return this.#allBack.promise
+  }
+
+  onClaimEnded(held: FollowingClaim): void {
+    if (!this.has(held)) return
+    this.#returning.delete(held)
+    if (this.#returning.size === 0) this.#allBack?.resolve()
+  }
+}
+
+/** The message has entered an ordered stage, and no later stage has given that order up. */
+export function isInOrder({ path }: FollowingClaim): boolean {
+  return path !== 'parts' && path.findLast(({ order }) => order !== 'one-lane')?.order === 'ordered'
+}
+
+/** A message in another branch, in a handler or in the call of an unordered stage has no order with `cause`. */
+function isOnSamePath(other: FollowingClaim, { path: stages }: FollowingClaim): boolean {
+  const { path, step } = other
+  if (path === 'parts' || other.wouldRepeatParts || path.some((stage, at) => stage !== stages[at])) return false
+  if (other.mayGoBack) return true
+  return path.length > 0 && (other.isSplit || step?.stage !== undefined) && path.at(-1)?.order !== 'unordered'
+}

@@ -1,0 +1,35 @@
+/**
+ * Where a `RetryAfter` ends this delivery of a resumable split. The refused part is left to the next delivery, and so are the later
+ * parts that have come no further. The others finish first. Otherwise each call that the limit allows could be work in vain.
+ */
+import { RELEASE } from '../claims/commands.js'
+import type { PartClaim, Refusal, Verdict } from '../claims/part-claim.js'
+
+export class Cut {
+  /** The index of the first refused part, by the number of calls up to which later parts are left out. */
+  readonly #firsts = new Map<number, number>()
+  readonly #refused = new Set<PartClaim>()
+  #until: number | undefined
+
+  /** Releases the message, and lets the store keep the rest of the cooldown. */
+  readonly verdict: Verdict = {
+    as: 'released',
+    settle: (parent) => {
+      if (this.#until === undefined) return parent.settle(RELEASE)
+      const restMs = Math.max(0, Math.ceil(this.#until - parent.queue.clock.now()))
+      return parent.settle({ kind: 'release', delivered: true, restMs })
+    },
+  }
+
+  add(part: PartClaim, { until, keepsOrder }: Refusal): void {
+    if (until !== undefined) this.#until = Math.max(this.#until ?? until, until)
+    this.#refused.add(part)
+    const calls = keepsOrder ? Number.POSITIVE_INFINITY : part.callsPassed
+    if (part.isItem) this.#firsts.set(calls, Math.min(this.#firsts.get(calls) ?? part.index, part.index))
+  }
+
+  leavesOut(part: PartClaim): boolean {
+    for (const [calls, first] of this.#firsts) if (part.index > first && part.callsPassed <= calls) return true
+    return this.#refused.has(part)
+  }
+}

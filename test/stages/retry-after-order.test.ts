@@ -1,0 +1,157 @@
+/** A message that a `RetryAfter` releases keeps its place in a pipeline that keeps order. */
+import {
+  batch,
+  concatMap,
+  drain,
+  filter,
+  flatMapPayload,
+  mapBatch,
+  mapPayload,
+  mergeMap,
+  oneAtATime,
+  pipe,
+  RetryAfter,
+  retryLater,
+  route,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+
+const ORDERED = { concurrency: 4, ordered: true }
+const uneven = (n: number) => wait(5 + ((n * 7) % 30)).then(() => n)
+const even = (n: number) => wait(5).then(() => n)
+const oneKey = () => oneAtATime({ by: () => 'a' })
+
+describe.each([
+  ['no round trip', {}],
+  ['a round trip', { claim: { request: 3, reply: 3 }, settle: { request: 3, reply: 3 } }],
+  ['slow answers to claims', { claim: { request: 1, reply: 20 }, settle: { request: 1, reply: 1 } }],
+  ['slow releases', { claim: { request: 1, reply: 1 }, settle: { request: 20, reply: 1 } }],
+  ['a broker with keys', {}, { broker: { key: () => 'a' } }],
+])('with %s, the order survives a RetryAfter', (_, latencies, options = {}) => {
+  it.each([
+    ['in an ordered stage', (limit, save) => [mapPayload((n) => uneven(n).then(limit), ORDERED), concatMap(save)]],
+    [
+      'in an ordered stage with a prefetch',
+      (limit, save) => [mapPayload((n) => uneven(limit(n)), { ...ORDERED, prefetch: 6 }), concatMap(save)],
+    ],
+    [
+      'in the second of two ordered stages',
+      (limit, save) => [mapPayload(uneven, ORDERED), mapPayload((n) => even(n).then(limit), ORDERED), concatMap(save)],
+    ],
+    [
+      'in an ordered mapBatch',
+      (limit, save) => [
+        batch({ size: 3, withinMs: 5 }),
+        mapBatch((all) => uneven(all[0]).then(() => limit(all)), ORDERED),
+        concatMap(save),
+      ],
+    ],
+    [
+      'in an ordered split',
+      (limit, save) => [flatMapPayload(async (n) => [limit(await uneven(n))], ORDERED), concatMap(save)],
+    ],
+    [
+      'in a handler downstream of an ordered stage',
+      (limit, save) => [mapPayload(uneven, ORDERED), concatMap((d) => save(limit(d)))],
+    ],
+    [
+      'in a filter downstream of an ordered stage',
+      (limit, save) => [
+        mapPayload(uneven, ORDERED),
+        filter(async () => limit(true), { otherwise: 'ack' }),
+        concatMap(save),
+      ],
+    ],
+    [
+      'in a stage upstream of oneAtATime',
+      (limit, save) => [mapPayload((n) => uneven(n).then(limit), { concurrency: 4 }), oneKey(), mergeMap(save, 4)],
+    ],
+    [
+      'in a mapPayload without lanes upstream of oneAtATime',
+      (limit, save) => [mapPayload((n) => even(n).then(limit)), oneKey(), mergeMap(save, 4)],
+    ],
+    [
+      'in a handler downstream of a stage and oneAtATime',
+      (limit, save) => [mapPayload(uneven, { concurrency: 4 }), oneKey(), mergeMap((d) => save(limit(d)), 4)],
+    ],
+  ])('%s', async (_, operatorsOf) => {
+    // The shorter waits end while other calls are still in flight.
+    for (const ms of [0, 8, 200])
+      await marbles(async (helpers) => {
+        const { queue } = await numbers(helpers, 24, { latencies, ...options })
+        const save = worker<number>(2)
+        let calls = 0
+        const limit = (value) => {
+          if (++calls % 11 === 2) throw new RetryAfter(ms)
+          return value
+        }
+        await run(queue.source().pipe(...operatorsOf(limit, save)), { signal: stopAt(20_000) })
+        expect(save.done.join(), `a wait of ${ms} ms`).toBe(upTo(24).join())
+      })
+  })
+})
+
+describe('a RetryAfter in an ordered stage repeats no call', () => {
+  function refusingFirst(options?) {
+    const calls: number[] = []
+    const call = async (n: number) => {
+      const isFirst = calls.push(n) === 1
+      await wait(isFirst ? 5 : 10)
+      if (isFirst) throw new RetryAfter(100, options)
+      return n
+    }
+    return { calls, call }
+  }
+
+  it('of another key', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 0, { perKey: {} })
+      await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: `${payload % 2}` })))
+      const { calls, call } = refusingFirst()
+      const save = worker(1)
+      await drain(pipe(queue.source(), mapPayload(call, ORDERED), concatMap(save)))
+      expect([calls.toSorted().join(''), save.done.join('')]).toEqual(['001223', '1302'])
+    }))
+
+  it('in another branch', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 2)
+      const { calls, call } = refusingFirst()
+      const branch = (all) => pipe(all, mapPayload(call, ORDERED), concatMap(worker(1)))
+      await drain(
+        pipe(
+          queue.source(),
+          route(({ id }) => id, { 0: branch, 1: branch }),
+        ),
+      )
+      expect(calls).toEqual([0, 1, 0])
+    }))
+
+  it('with inPlace', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 4)
+      const { calls, call } = refusingFirst({ inPlace: true })
+      const save = worker(1)
+      await drain(pipe(queue.source(), mapPayload(call, ORDERED), concatMap(save)))
+      expect([calls.join(''), save.done.join('')]).toEqual(['01230', '0123'])
+    }))
+})
+
+it('the recipe for strict order keeps it through an outage, with two workers and a deploy', () =>
+  marbles(
+    async (helpers) => {
+      const latencies = { claim: { request: 3, reply: 3 }, settle: { request: 3, reply: 3 } }
+      const { queue } = await numbers(helpers, 0, { perKey: { concurrency: 1 }, maxDeliveries: 1_000, latencies })
+      await queue.enqueueAll([...upTo(6).map((payload) => ({ payload, key: 'down' })), { payload: 6, key: 'up' }])
+      const [outage, save] = [stopAt(600_000), worker(5)]
+      const send = (event) => (event.key === 'up' || outage.aborted ? save(event) : Promise.reject(new Error('503')))
+      const work = (ms: number) =>
+        run(pipe(queue.source(), retryLater({ maxMs: 60_000 }), mergeMap(send, 4)), { signal: stopAt(ms), ...quiet })
+      await Promise.all([work(30_000), work(670_000)])
+      expect(save.done).toEqual([6, ...upTo(6)])
+    },
+    { maxFrames: 700_000 },
+  ))

@@ -1,0 +1,165 @@
+/** A wait for a `RetryAfter` ends, and costs neither needless calls nor the time of a stop. */
+import {
+  broadcast,
+  drain,
+  filter,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  RetryAfter,
+  retryInPlace,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it, vi } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+import { rows } from './limited-api.js'
+
+describe('a poison message whose retry in place always meets the limit', () => {
+  const steps = [
+    ['a handler', (call) => [mergeMap(call, 1)]],
+    ['a split', (call) => [flatMapPayload(call), mergeMap(worker(1), 1)]],
+    ['its first part', (call) => [rows(1), mergeMap(call, 1)]],
+  ] as const
+
+  async function play(helpers, operatorsOf, options?) {
+    const { queue, seen } = await numbers(helpers, 1, { maxDeliveries: 1 })
+    let calls = 0
+    const call = () => Promise.reject(++calls % 2 ? new Error('poison') : new RetryAfter(50, options))
+    const flow = queue.source().pipe(retryInPlace({ times: 2, baseMs: 1 }), ...operatorsOf(call))
+    const { deadLettered } = await run(flow, { signal: stopAt(2_000), ...quiet })
+    return [deadLettered, seen.warnings]
+  }
+
+  it.each(steps)('in %s becomes a dead letter', (_, operatorsOf) =>
+    marbles(async (helpers) => expect(await play(helpers, operatorsOf)).toEqual([1, []])),
+  )
+
+  it.each(steps)('in %s is reported if it may not wait in place', (_, operatorsOf) =>
+    marbles(async (helpers) =>
+      expect(await play(helpers, operatorsOf, { inPlace: false })).toEqual([0, ['MILLRACE_STALLED']]),
+    ),
+  )
+})
+
+it('a mapPayload without lanes is not called for a copy whose message is being released', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    let checks = 0
+    const check = filter(async () => ++checks !== 3 || Promise.reject(new RetryAfter(50)), { otherwise: 'ack' })
+    const paid = vi.fn(async () => {})
+    await drain(
+      pipe(
+        queue.source(),
+        broadcast([(all) => all, check]),
+        mapPayload(paid),
+        mergeMap(async () => {}, 1, { prefetch: 2 }),
+      ),
+    )
+    expect(paid).toHaveBeenCalledTimes(8)
+  }))
+
+describe('a service that keeps answering Retry-After: 0 gets about one call a second from each lane', () => {
+  it.each([
+    ['for later parts', [rows()], 1, {}],
+    ['for first parts', [rows()], 0, {}],
+    ['for whole messages', [], 0, {}],
+    ['for the messages of a broker', [], 0, { broker: true }],
+    ['for the messages of a broker with keys', [], 0, { broker: { key: () => 'a' } }],
+  ])('%s', (_, split, allowed, options) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 4, options)
+      let calls = 0
+      const call = () => wait(5).then(() => ++calls <= allowed || Promise.reject(new RetryAfter('0')))
+      await run(queue.source().pipe(...split, mergeMap(call, 4)), { signal: stopAt(60_000) })
+      expect(calls).toBeGreaterThan(60)
+      expect(calls).toBeLessThan(600)
+    }),
+  )
+})
+
+it('one message that keeps meeting a wait of 0 does not slow a queue whose other messages succeed', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 101)
+    const call = ({ payload }) => wait(5).then(() => payload > 0 || Promise.reject(new RetryAfter(0)))
+    expect(await run(pipe(queue.source(), mergeMap(call, 2)), { signal: stopAt(510) })).toMatchObject({ acked: 100 })
+  }))
+
+describe('a stop does not drain a wait that would outlast drainMs', () => {
+  const refuse = ({ payload }) => wait(50).then(() => payload === '0.0' || Promise.reject(new RetryAfter(20_000)))
+  const inPlace = () => wait(100).then(() => Promise.reject(new RetryAfter(20_000, { inPlace: true })))
+
+  describe.each([
+    ['before', 150],
+    ['after', 75],
+  ])('if the wait begins %s the stop', (_, stopMs) => {
+    it.each([
+      ['of a part in a handler', () => [rows(), mergeMap(refuse, 1)]],
+      ['of a part in a filter', () => [rows(), filter(refuse, { otherwise: 'ack' }), mergeMap(worker(1), 1)]],
+      ['of a message that has passed a stage', () => [mapPayload((n) => n, { concurrency: 1 }), mergeMap(inPlace, 1)]],
+    ])('%s', (_, operatorsOf) =>
+      marbles(async (helpers) => {
+        const { queue } = await numbers(helpers, 1)
+        const working = run(queue.source().pipe(...operatorsOf()), { signal: stopAt(stopMs), drainMs: 10_000 })
+        expect(await Promise.race([working, wait(200)])).toMatchObject({ released: 1 })
+      }),
+    )
+  })
+
+  it('if a second stop shortens the drain', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const source = queue.source()
+      const working = run(pipe(source, rows(), mergeMap(refuse, 1)))
+      void wait(150).then(() => source.stop({ drainMs: 30_000 }))
+      void wait(300).then(() => source.stop({ drainMs: 10_000 }))
+      expect(await Promise.race([working, wait(299)])).toBe(0)
+      expect(await Promise.race([working, wait(10)])).toMatchObject({ released: 1 })
+    }))
+})
+
+it('resume() ends the cooldown of a message whose first part has met the limit', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const errors = [new RetryAfter(60_000)]
+    const save = mergeMap(() => errors.length === 0 || Promise.reject(errors.pop()), 1)
+    void wait(100).then(() => queue.resume())
+    expect(await run(pipe(queue.source(), rows(3), save), { signal: stopAt(200) })).toMatchObject({ acked: 1 })
+  }))
+
+it.each([true, false])('a short wait does not cut a longer one, with inPlace: %s', (inPlace) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const waits = [1_000, 20]
+    const call = vi.fn(() => wait(1).then(() => Promise.reject(new RetryAfter(waits.shift() ?? 0, { inPlace }))))
+    const slowThird = mapPayload((n) => wait(n === 2 ? 100 : 1), { concurrency: 3 })
+    await run(pipe(queue.source(), slowThird, mergeMap(call, 3)), { signal: stopAt(1_000) })
+    expect(call).toHaveBeenCalledTimes(2)
+  }),
+)
+
+it.each([true, false])(
+  'the work for the waits of many keys grows with their number, with inPlace: %s',
+  async (inPlace) => {
+    /** Counts how often the engine looks at the key of a claim. */
+    async function countLooks(keys: number) {
+      let looks = 0
+      await marbles(async (helpers) => {
+        const { queue } = await numbers(helpers, 0, { perKey: {} })
+        await queue.enqueueAll(upTo(keys).map((payload) => ({ payload, key: `${payload}` })))
+        const refused = new Set()
+        const call = async ({ held, key, payload }) => {
+          if (refused.has(key)) return
+          refused.add(key)
+          Object.defineProperty(held.claim, 'key', { get: () => ++looks && key })
+          await wait(1)
+          throw new RetryAfter(100 + payload, { inPlace })
+        }
+        expect(await drain(pipe(queue.source(), mergeMap(call, keys)))).toMatchObject({ acked: keys })
+      })
+      return looks
+    }
+    expect(await countLooks(200)).toBeLessThan(5 * (await countLooks(50)))
+  },
+)

@@ -1,4 +1,4 @@
-/** Releases that know no cursor share a queue with a worker that stores one. */
+/** Releases that know no cursor, or no resumable split, share a queue with a worker that stores one. */
 import { expect, it } from 'vitest'
 import { startStores } from '../stores/stores.js'
 import { TODAY, WITHOUT_TURNS } from '../versions.js'
@@ -37,3 +37,23 @@ it.each([
   await old.ask('add', 'q', [['a']])
   await expectCursor(undefined)
 })
+
+it.each(['sqlite', 'redis', 'postgres'] as const)(
+  '0.7.0 on %s sees no cursor of a split, and keeps it',
+  async (kind) => {
+    const store = empty(kind)
+    const [old, today] = [new Process('45f73e93', store), new Process(TODAY, store)]
+    await old.ask('add', 'q', [['file', 8]])
+    expect(await today.ask('importRows', 'q', { resumable: true }, 3)).toEqual([0, 1, 2])
+
+    expect(await old.ask('call', 'q', 'explain', 'file')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
+    expect(await old.ask('importRows', 'q', {}, 2)).toEqual([0, 1])
+    expect(await today.ask('importRows', 'q', { resumable: true }, 2)).toEqual([3, 4])
+
+    await old.ask('hold', 'q')
+    expect(await old.ask('cursor')).toBeUndefined()
+    await old.ask('advance', 1)
+    await old.ask('settle', 'release')
+    expect(await today.ask('importRows', 'q', { resumable: true })).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
+  },
+)

@@ -295,6 +295,18 @@ const tasks = {
 
   advance: async (cursor) => held[0].advance(cursor),
 
+  cursor: async () => held[0].cursor,
+
+  /** Splits the next message, whose payload is its number of rows, and stops after `most` rows. Returns the saved rows. */
+  async importRows(name, options, most) {
+    const { flatMapPayload, mergeMap, pipe, run } = millrace
+    const [saved, stop] = [[], new AbortController()]
+    const split = flatMapPayload((count) => new Array(count).keys(), options)
+    const save = mergeMap(({ payload }) => saved.push(payload) === most && stop.abort(), 1)
+    await run(pipe(queue(name).source({ until: 'empty' }), split, save), { signal: stop.signal })
+    return saved
+  },
+
   log: async (line) => held[0].log(line),
 
   /** Calls a method of a topic, and returns nothing. */

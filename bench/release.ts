@@ -8,6 +8,7 @@ import { ROOT } from '../test/releases/live/build-release.js'
 import { MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
 import { Server } from './support/redis/server.js'
 import { besideCommit, contender, type Store } from './support/release/beside.js'
+import type { Job } from './support/release/child.js'
 import { LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Scenario } from './support/scenario.js'
@@ -37,9 +38,17 @@ function row(subject: string, ...args: Parameters<typeof beside>): Scenario {
   return { ...scenario, title: `${subject} ${scenario.title}`, rounds, goal: { contender: 'today', ratio: 0.95 } }
 }
 
-/** The goal is that today's build takes at most this share of the time. */
-function inShareOfTime(share: number, scenario: Scenario): Scenario {
-  return { ...scenario, goal: { contender: 'today', ratio: Math.ceil(100 / share) / 100 } }
+/** Two pipelines of today's build. The goal is that `load` takes at most `times` the time of `baseline`. */
+function costOf(load: Job['load'], baseline: Job['load'], times: number, store: Store, operations: number): Scenario {
+  const job = { root: ROOT, store, lanes: 10, count: scaled(operations) }
+  return {
+    title: `pipeline: ${store}, ${load} beside ${baseline}, ${job.count} operations`,
+    baseline,
+    rounds,
+    staysWarm: true,
+    goal: { contender: load, ratio: 1 / times },
+    contenders: [load, baseline].map((each) => contender(server, each, { ...job, load: each })),
+  }
 }
 
 function withManyLanes(store: Store): Scenario {
@@ -66,11 +75,14 @@ const scenarios: Scenario[] = [
     row('perKey', 'sqlite', 10, 3_000, load),
     row('perKey', 'redis', 10, 4_000, load),
   ]),
-  inShareOfTime(0.85, row('pipeline', 'memory', 10, 10_000, 'three stages')),
-  inShareOfTime(0.6, row('pipeline', 'memory', 10, 15_000, 'timeoutMs')),
-  // 0.6.0 may need more than a minute for one round.
+  row('pipeline', 'memory', 10, 10_000, 'three stages'),
+  row('pipeline', 'memory', 10, 15_000, 'timeoutMs'),
+  row('pipeline', 'memory', 10, 40_000, 'a split'),
+  costOf('a resumable split', 'a split', 1.25, 'memory', 40_000),
+  costOf('a resumable split', 'a split', 1.25, 'redis', 40_000),
+  costOf('a bulkhead', 'a stage', 1, 'memory', 15_000),
   ...(['ackWithin at once', 'ackWithin in turn'] as const).map((load) => ({
-    ...inShareOfTime(0.2, row('transactions', 'postgres', 2, 5_000, load)),
+    ...row('transactions', 'postgres', 2, 5_000, load),
     rounds: 1,
     isCold: true,
   })),

@@ -1,7 +1,7 @@
 /** The work that a build does in a round. Only types come from `millrace` here, because the build is an argument. */
 import assert from 'node:assert/strict'
 import { randomInt } from 'node:crypto'
-import type { Backend, Delivery, HandlerOptions, Queue } from 'millrace'
+import type { Backend, Delivery, HandlerOptions, PartOptions, Queue } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
 import type { Client } from 'pg'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
@@ -53,6 +53,23 @@ export const threeStages: Load = ({ millrace: { drain, mapPayload, mergeMap, pip
   }
 }
 
+const ROWS_PER_FILE = 10_000
+
+/** An operation is a row with four fields. */
+export function splittingWith(options: PartOptions<unknown>): Load {
+  return ({ millrace: { drain, flatMapPayload, mergeMap, pipe }, queue }, lanes, count) => {
+    const files = Math.ceil(count / ROWS_PER_FILE)
+    function* rowsOf(): Generator<object> {
+      for (let id = 0; id < count / files; id += 1)
+        yield { id, name: `City ${id}`, region: 'North Holland', people: 7 * id }
+    }
+    return {
+      prepare: filling(queue, files),
+      run: () => drain(pipe(queue.source(), flatMapPayload(rowsOf, options), mergeMap(work, lanes))),
+    }
+  }
+}
+
 /** One transaction stores a batch of events and acks them: all at once, or each after the answer to the last. */
 export function ackingWithin(isInTurn: boolean): Load {
   return async ({ millrace: { batch, drain, mergeMap, pipe }, queue, connect }, lanes, count) => {
@@ -99,6 +116,22 @@ export function withKeys(isRandom: boolean): Load {
     const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
       queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: keyOf(index) })))
     return { ...(await working({ ...build, queue }, lanes, count)), prepare: () => fill(count, enqueue) }
+  }
+}
+
+/** One operator between a queue with keys and the handler. The bulkhead has room for all lanes, so it blocks nothing. */
+export function through(operator: 'stage' | 'bulkhead'): Load {
+  return ({ millrace: { bulkhead, drain, mapPayload, mergeMap, pipe }, queue }, concurrency, count) => {
+    const step =
+      operator === 'stage'
+        ? mapPayload(async (payload: Payload) => payload, { concurrency })
+        : bulkhead<Payload>({ concurrency })
+    const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
+      queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: `key ${index % KEYS}` })))
+    return {
+      prepare: () => fill(count, enqueue),
+      run: () => drain(pipe(queue.source(), step, mergeMap(work, concurrency))),
+    }
   }
 }
 

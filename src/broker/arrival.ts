@@ -1,9 +1,12 @@
 /** One delivery of the broker, from its arrival to its settlement there. The engine may claim it several times meanwhile. */
 
-import type { Clock } from '../contract/clock.js'
+import { type Clock, waitAtMost } from '../contract/clock.js'
 import type { Claim } from '../contract/driver.js'
 import { fieldsOf } from './answers.js'
 import type { Broker, BrokerMessage } from './broker.js'
+
+/** One extension without an answer must not keep other messages claimed. */
+const MAX_EXTENSION_WAIT_MS = 500
 
 let arrivals = 0
 
@@ -33,6 +36,11 @@ export class Arrival {
     return this.deliveryCount + this.failures
   }
 
+  /** Set while an extension is on its way. If the broker got it after a release, it would hide the message again. Never rejects. */
+  get extending(): Promise<unknown> | undefined {
+    return this.#extending
+  }
+
   /** `leaseMs` is the part of the lease that is left. */
   claim(token: string, leaseMs: number, lastAttempt: number | undefined): Claim {
     return {
@@ -52,8 +60,12 @@ export class Arrival {
   async extend(wantedMs: number): Promise<number | undefined> {
     const leaseMs = this.broker.hasFixedLease ? this.leaseMs : Math.ceil(wantedMs)
     const sentAt = this.clock.now()
-    this.#extending = Promise.resolve(this.broker.extend(this.message.receipt, leaseMs))
-    if ((await this.#extending) === false) return undefined
+    const answer = Promise.resolve(this.broker.extend(this.message.receipt, leaseMs))
+    const extending = Promise.allSettled([answer]).then(() => {
+      if (this.#extending === extending) this.#extending = undefined
+    })
+    this.#extending = extending
+    if ((await answer) === false) return undefined
     this.leaseExpiresAt = sentAt + leaseMs
     return leaseMs
   }
@@ -65,7 +77,7 @@ export class Arrival {
 
   async release(delayMs: number, { isFailure = false } = {}): Promise<unknown> {
     const { broker, message } = this
-    if (this.#extending !== undefined) await this.#afterExtension()
+    if (this.#extending !== undefined) await this.#extending
     try {
       if (isFailure && typeof broker.retry === 'function') return await broker.retry(message.receipt, wholeMs(delayMs))
     } catch (error) {
@@ -76,14 +88,15 @@ export class Arrival {
   }
 
   async deadLetter(reason: string): Promise<unknown> {
-    if (this.#extending !== undefined) await this.#afterExtension()
+    if (this.#extending !== undefined) await this.#extending
     return this.broker.deadLetter?.(this.message.receipt, reason)
   }
+}
 
-  /** An extension that the broker gets after a release would hide the message again. */
-  async #afterExtension(): Promise<void> {
-    await this.#extending?.catch(() => {})
-  }
+/** Returns the broker's answers. The releases await the extensions together, or each would leave when its own has ended. */
+export function releaseInOrder(all: readonly Arrival[], clock: Clock): Map<Arrival, Promise<unknown>> {
+  const extended = waitAtMost(clock, MAX_EXTENSION_WAIT_MS, Promise.all(all.map(({ extending }) => extending)))
+  return new Map(all.map((arrival) => [arrival, extended.then(() => arrival.release(0))]))
 }
 
 function wholeMs(ms: number): number {

@@ -37,6 +37,10 @@ export interface ReceiveTerms {
   readonly onBlocked?: (reason: string) => void
   /** Call it before an empty answer, if a long poll is still open. The source then does not take the queue for empty. */
   readonly onWaiting?: () => void
+  /** Call it if the broker has taken back its messages, because one was unsettled for too long. The source warns. */
+  readonly onTimeout?: (reason: string) => void
+  /** With `redeliversInReleaseOrder`: await it at a stop, before you release the messages that no `receive` has passed on. */
+  readonly whenReleased?: (() => Promise<void>) | undefined
 }
 
 /** The broker's own bound on the deliveries of one message. */
@@ -91,4 +95,6 @@ export interface Broker<Receipt = unknown> {
    * and so also across an upgrade or a rollback. Default false.
    */
   readonly hasUniqueIds?: boolean
+  /** Released messages come back in the order of their releases. A stop then releases the oldest first. Default false. */
+  readonly redeliversInReleaseOrder?: boolean
 }

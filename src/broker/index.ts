@@ -7,6 +7,7 @@
  *   receiver.ts    gets the messages for a claim. Each is an `arrival.ts` until the broker has its settlement
  *   shelf.ts       keeps a message claimed while it only waits, within the bounds of `load.ts`
  *   keys.ts        finds the key of a message, and keeps the cooldowns of the keys
+ *   ordered-stop.ts   releases the messages of a stop, oldest first
  *   limits.ts      compares `maxDeliveries` with the broker's own limit
  *   answers.ts     checks the messages and the errors of an adapter
  *   sqs/, jet-stream/, rabbit-mq/   the adapters

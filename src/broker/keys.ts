@@ -37,7 +37,6 @@ export function findKey(
 export class KeyCooldowns {
   /** The cooldown of `undefined` holds for all keys. */
   readonly #running = new Map<string | undefined, { readonly endsAt: number; readonly timer: Timer }>()
-  #lastEndsAt = Number.NEGATIVE_INFINITY
 
   constructor(
     readonly clock: Clock,
@@ -46,10 +45,6 @@ export class KeyCooldowns {
 
   get isAnyRunning(): boolean {
     return this.#running.size > 0
-  }
-
-  get lastEndsAt(): number {
-    return this.#lastEndsAt
   }
 
   /** Says why no message may be received, if that is so. */
@@ -77,7 +72,6 @@ export class KeyCooldowns {
       this.onEnd()
     })
     this.#running.set(key, { endsAt, timer })
-    this.#lastEndsAt = Math.max(this.#lastEndsAt, endsAt)
   }
 
   clear(): void {

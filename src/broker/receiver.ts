@@ -13,6 +13,7 @@ import type { Warn } from '../contract/warning-codes.js'
 import { checkMessages } from './answers.js'
 import { Arrival } from './arrival.js'
 import type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'
+import type { OrderedStop } from './ordered-stop.js'
 import type { Shelf } from './shelf.js'
 
 /** A stop awaits the receive, so the wait is short. */
@@ -38,17 +39,26 @@ export class Receiver {
   readonly #consumers = new Set<AbortSignal>()
   /** The receive of each consumer that has outlived its claim. */
   readonly #overtaken = new Map<AbortSignal, Promise<void>>()
+  readonly #whenReleased = async (): Promise<void> => this.orderedStop?.whenReleased()
+  readonly #onTimeout = (reason: string): void =>
+    this.warn('MILLRACE_STALLED', `all unsettled messages lose a delivery and will run again, because ${reason}.`)
   #isIdle = false
 
   constructor(
     readonly name: string,
     readonly broker: Broker,
     readonly shelf: Shelf,
+    readonly stop: OrderedStop | undefined,
     readonly clock: Clock,
     readonly warn: Warn,
   ) {
     this.#ofAdapter = consumersOf.get(broker) ?? new Set()
     consumersOf.set(broker, this.#ofAdapter)
+  }
+
+  /** Set while all consumers stop. Beside a running one, a stop has no order to keep. */
+  get orderedStop(): OrderedStop | undefined {
+    return this.#consumers.size > 0 && [...this.#consumers].every(({ aborted }) => aborted) ? this.stop : undefined
   }
 
   async receive(request: Request): Promise<Received> {
@@ -60,7 +70,7 @@ export class Receiver {
     if (due.length > 0) return { arrivals: due, areFromShelf: true }
     const { obstacle } = shelf
     const pause = obstacle === undefined ? this.#overtaken.get(signal) : this.#pause(obstacle)
-    if (pause === undefined && !this.#isIdle) return this.#ask(request, max, 0)
+    if (pause === undefined && !this.#isIdle) return this.#behindShelf(await this.#ask(request, max, 0), request)
     request.onWait?.()
     // After a wait the lanes may be busy. So only the next claim takes the due messages.
     return (await (pause === undefined ? this.#wait(request) : shelf.unlessDue(pause))) || { arrivals: [] }
@@ -72,8 +82,16 @@ export class Receiver {
     const overtaken = this.#overtaken.get(consumer)
     // An open receive would get the released messages again, which costs each of them a delivery.
     if (overtaken !== undefined) await waitAtMost(this.clock, 1.5 * WAIT_MS, overtaken)
-    if (this.#consumers.size === 0) await waitAtMost(this.clock, 2 * WAIT_MS, this.shelf.releaseAll())
+    if (this.#consumers.size > 0) this.stop?.passTurn()
+    else await waitAtMost(this.clock, 2 * WAIT_MS, Promise.all([this.stop?.finish(), this.shelf.releaseAll()]))
     if (this.#ofAdapter.delete(consumer) && this.#ofAdapter.size === 0) await this.broker.close?.()
+  }
+
+  /** New messages must not overtake those that the engine has released during the receive. */
+  #behindShelf(received: Received, { max, signal }: Request): Received {
+    if (!this.shelf.mayHaveReady || signal.aborted) return received
+    for (const arrival of received.arrivals) this.shelf.add(arrival, 0)
+    return { arrivals: this.shelf.take(max), areFromShelf: true }
   }
 
   /** Fulfils with `undefined` if a message on the shelf becomes due first. */
@@ -108,7 +126,18 @@ export class Receiver {
     const onBlocked = (reason: string): void => {
       obstacle = reason
     }
-    const messages = await broker.receive(max, { leaseMs, waitMs, signal, lanes, demand, onBlocked, onWaiting })
+    const [onTimeout, whenReleased] = [this.#onTimeout, this.stop && this.#whenReleased]
+    const messages = await broker.receive(max, {
+      leaseMs,
+      waitMs,
+      signal,
+      lanes,
+      demand,
+      onBlocked,
+      onWaiting,
+      onTimeout,
+      whenReleased,
+    })
     await this.#accept(messages, max, signal)
     this.#isIdle = messages.length === 0
     const arrivals = messages.map((message) => new Arrival(broker, message, leaseMs, clock))

@@ -9,11 +9,11 @@
  */
 import type { Clock, Timer } from '../contract/clock.js'
 import { deferred } from '../engine/async/deferred.js'
-import type { Arrival } from './arrival.js'
+import { type Arrival, releaseInOrder } from './arrival.js'
 import { KeyCooldowns } from './keys.js'
 import { Load } from './load.js'
 
-/** A due message with deliveries to spare then goes back, because its consumer is paused, and another one may be free. */
+/** The due messages then go back if they may, because their consumer is paused, and another one may be free. */
 const MAX_DUE_MS = 300_000
 /** A longer delay takes several extensions. SQS would refuse a single one of a day, and deliver the message after one lease. */
 const MAX_EXTENSION_MS = 3_600_000
@@ -37,7 +37,7 @@ export class Shelf {
 
   constructor(
     readonly clock: Clock,
-    readonly canSpareDelivery: (arrival: Arrival) => boolean,
+    readonly mayGoBack: (arrival: Arrival) => boolean,
   ) {
     this.cooldowns = new KeyCooldowns(clock, () => this.#onReady())
   }
@@ -45,6 +45,10 @@ export class Shelf {
   /** Says why no other message may be received, if that is so. */
   get obstacle(): string | undefined {
     return this.#load.obstacle ?? this.cooldowns.obstacle
+  }
+
+  get mayHaveReady(): boolean {
+    return this.#mayHaveReady
   }
 
   /** Whether the message must wait here: its key cools down, or it would overtake a due message of its key. */
@@ -69,8 +73,12 @@ export class Shelf {
     const entries: Entry[] = []
     for (const entry of this.#due) if (!this.cooldowns.holds(entry.arrival.key) && entries.push(entry) === max) break
     this.#mayHaveReady = entries.length === max
-    for (const entry of entries) this.#remove(entry)
-    return entries.map(({ arrival }) => arrival)
+    return entries.map((entry) => this.#remove(entry))
+  }
+
+  /** Ignores the cooldowns. */
+  takeAllDue(isWanted = (_: Arrival) => true): Arrival[] {
+    return this.#due.filter(({ arrival }) => isWanted(arrival)).map((entry) => this.#remove(entry))
   }
 
   /** Settles as `work` does. Fulfils with `undefined` if a message becomes due first. */
@@ -100,15 +108,15 @@ export class Shelf {
   async #extend(entry: Entry): Promise<void> {
     const { arrival, dueAt } = entry
     const leftMs = dueAt - this.clock.now()
-    const unwantedMs = this.clock.now() - Math.max(dueAt, this.cooldowns.lastEndsAt)
-    if (unwantedMs >= MAX_DUE_MS && this.canSpareDelivery(arrival)) return this.#release(entry)
+    if (leftMs <= -MAX_DUE_MS && entry.isDue && this.mayGoBack(arrival))
+      return void Promise.allSettled(releaseInOrder(this.takeAllDue(this.mayGoBack), this.clock).values())
     // The next extension then comes shortly before the end of the cooldown.
     const coolingMs = this.cooldowns.leftMs(arrival.key) - arrival.leaseMs / 2
     const extensionMs = Math.min(Math.max(0, leftMs, coolingMs), MAX_EXTENSION_MS)
     const grantedMs = await arrival.extend(extensionMs + arrival.leaseMs).catch(() => 0)
     if (!this.#entries.has(entry)) return
     const now = this.clock.now()
-    if (grantedMs === undefined || now >= arrival.leaseExpiresAt) return this.#remove(entry)
+    if (grantedMs === undefined || now >= arrival.leaseExpiresAt) return void this.#remove(entry)
     if (grantedMs === 0) entry.timer = this.clock.after(arrival.leaseMs / 30, () => void this.#extend(entry))
     else {
       // A timer may fire a millisecond early.
@@ -134,10 +142,11 @@ export class Shelf {
     await entry.arrival.release(entry.dueAt - this.clock.now()).catch(() => {})
   }
 
-  #remove(entry: Entry): void {
+  #remove(entry: Entry): Arrival {
     entry.timer?.stop()
     this.#entries.delete(entry)
     if (entry.isDue) this.#due.splice(this.#due.indexOf(entry), 1)
     this.#load.remove(entry.arrival.message.bytes)
+    return entry.arrival
   }
 }

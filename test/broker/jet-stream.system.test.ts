@@ -1,5 +1,18 @@
+import { randomUUID } from 'node:crypto'
 import { connect } from 'node:net'
-import { BackendError, consume, type Delivery, deadLetter, mergeMap, pipe, Queue, retryLater, run } from 'millrace'
+import {
+  BackendError,
+  batch,
+  consume,
+  type Delivery,
+  deadLetter,
+  mapPayload,
+  mergeMap,
+  pipe,
+  Queue,
+  retryLater,
+  run,
+} from 'millrace'
 import { brokerSource, jetStream } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -8,6 +21,7 @@ import { startNats } from '../support/servers/nats.js'
 import { startSlowLink } from '../support/servers/slow-link.js'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
+import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
 import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.system.js'
 import { type NatsQueue, natsRig, openNats } from './rigs/nats.js'
@@ -26,11 +40,24 @@ async function open(stream: string, config = {}, through = port): Promise<NatsQu
 }
 
 givesUp(filled)
+keepsOrder(() => openNats(port, randomUUID(), LONG_LEASE_MS), 30)
 runsPage('docs/manual/nats.md', async () => ({ NATS_URL: `127.0.0.1:${port}` }))
 
 it('refuses a lease that is longer than ack_wait', async () => {
   const { broker } = await filled('short', 1, SHORT_LEASE_MS)
   await expect(consume(brokerSource('short', broker), () => {})).rejects.toThrow(/leaseMs must be at most .* 3000 ms/)
+})
+
+it('fills large batches within tight limits of the consumer', async () => {
+  const { broker, send } = await open('tight', { max_waiting: 1, max_batch: 5, max_ack_pending: 100 })
+  await send(numbers(300))
+  const flow = pipe(
+    brokerSource('tight', broker, { ...untilEmpty, leaseMs: LONG_LEASE_MS, onWarning() {} }),
+    mapPayload((payload) => payload, { concurrency: 8 }),
+    batch({ size: 100, withinMs: LONG_LEASE_MS }),
+    mergeMap(() => {}, 1),
+  )
+  expect(await run(flow)).toMatchObject({ acked: 300 })
 })
 
 it('ends with a BackendError when the connection has closed for good', async () => {

@@ -18,14 +18,19 @@ import {
   run,
   toQueue,
 } from 'millrace'
-import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq } from 'millrace/broker'
+import { brokerSource, rabbitMq } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
+import { BehaviorSubject } from 'rxjs'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { REAL_CLOCK } from '../../src/contract/clock.js'
 import { startTcpProxy } from '../support/servers/tcp-proxy.js'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
+import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
+import { declareQueue } from './rabbit-mq-queue.js'
+import { openRabbit } from './rigs/rabbit.js'
 import { numbers, type Rig } from './rigs/rig.js'
 
 const QUORUM = { 'x-queue-type': 'quorum' }
@@ -45,37 +50,13 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
   connection.on('error', () => {})
   afterAll(() => connection.close())
 
-  /** Declares a queue, fills it, and makes sources that count their subscriptions and keep their warnings. */
-  async function declare(bodies: readonly string[], args: object = {}, declared: object = {}) {
-    const name = randomUUID()
-    const channel = await connection.createConfirmChannel()
-    onTestFinished(() => channel.close())
-    await channel.assertQueue(name, { arguments: args, ...declared })
-    for (const body of bodies) channel.sendToQueue(name, Buffer.from(body))
-    await channel.waitForConfirms()
-    const [subscribes, fetches] = [vi.fn(), vi.fn()]
-    const warnings: string[] = []
-    async function createChannel() {
-      const opened = await connection.createChannel()
-      const counted =
-        (count: () => void, call: (...all: unknown[]) => unknown) =>
-        (...all: unknown[]) => {
-          count()
-          return call.apply(opened, all)
-        }
-      return Object.assign(opened, { consume: counted(subscribes, opened.consume), get: counted(fetches, opened.get) })
-    }
-    function sourceOf(options: BrokerSourceOptions<number> = {}, ofAdapter: RabbitMqOptions = {}) {
-      const onWarning = ({ code }) => warnings.push(code)
-      const source = brokerSource<number>(name, rabbitMq({ createChannel }, name, ofAdapter), { onWarning, ...options })
-      onTestFinished(async () => void (await source.stop()))
-      return source
-    }
-    const ready = async () => (await channel.checkQueue(name)).messageCount
-    return { name, channel, subscribes, fetches, warnings, sourceOf, ready }
-  }
+  const declare = declareQueue.bind(undefined, connection)
 
   givesUp(filled)
+  // Without a delivery limit, RabbitMQ 3.10 requeues at the tail.
+  const openQuorum = () => openRabbit(port, `quorum-${randomUUID()}`, {}, { 'x-delivery-limit': 20 })
+  // More than 32 messages need the pacing, which gives up on a slow disk. So only the tests of a release have so many.
+  keepsOrder(openQuorum, major >= 4 ? 90 : 30)
   // One version is enough, because each program costs a process.
   if (major === 3) runsPage('docs/manual/rabbitmq.md', async () => ({ AMQP_URL: url }))
 
@@ -197,6 +178,57 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       await expect.poll(left).toBe(1)
     })
   })
+
+  describe('the prefetch', () => {
+    it.each(Object.entries(KINDS))('of a %s queue grows with five subscriptions at most', async (_, args) => {
+      const { sourceOf, subscribes } = await declare(numbers(600), args)
+      const seen: string[] = []
+      const flow = pipe(
+        sourceOf({ until: 'empty' }),
+        mapPayload((payload) => payload, { concurrency: 8, ordered: true }),
+        batch({ size: 100, withinMs: 600_000 }),
+        mergeMap((all) => seen.push(...all.map(({ payload, attempt }) => `${payload}/${attempt}`)), 1),
+      )
+      await run(flow)
+      expect(Math.max(...subscribes.mock.results.map(({ value }) => value))).toBeLessThanOrEqual(5)
+      expect(seen).toEqual(numbers(600).map((payload) => `${payload}/1`))
+    })
+
+    it('shrinks when pushed messages have waited for a minute, and costs none of them a delivery', async () => {
+      const { sourceOf, pushes } = await declare(numbers(100), QUORUM)
+      const { now } = REAL_CLOCK
+      onTestFinished(() => void Object.assign(REAL_CLOCK, { now }))
+      const lanes = new BehaviorSubject(10)
+      const attempts: number[] = []
+      const source = sourceOf({ leaseMs: 600_000 })
+      const hasPushed = (count: number) => until(`${count} messages have come`, () => pushes.mock.calls.length >= count)
+      async function work({ payload, attempt }: Delivery<number>): Promise<void> {
+        lanes.next(1)
+        attempts.push(attempt)
+        if (payload === 20) {
+          await hasPushed(30)
+          REAL_CLOCK.now = () => now() + 61_000
+        }
+        // The new subscription has pushed one message, and the old one is full, so it ends.
+        if (payload === 21) await hasPushed(32)
+        if (payload === 50) void source.stop({ drainMs: BUSY_MS })
+      }
+      await run(pipe(source, mergeMap(work, lanes)))
+      expect([attempts, pushes.mock.calls.length]).toEqual([Array(51).fill(1), 51])
+    })
+  })
+
+  // RabbitMQ 3.10 has no timeout for a single queue.
+  if (major >= 4)
+    it('names the consumer timeout that a wait has outlasted, and loses no message', async () => {
+      const { sourceOf } = await declare(['1'], { ...QUORUM, 'x-consumer-timeout': 1_000 })
+      const warnings: string[] = []
+      const source = sourceOf({ onWarning: ({ message }) => warnings.push(message) })
+      const work = ({ attempt }: Delivery<number>) =>
+        attempt === 1 ? Promise.reject(new RetryAfter(600_000)) : void source.stop({ drainMs: BUSY_MS })
+      expect(await consume(source, work)).toMatchObject({ acked: 1 })
+      expect(warnings).toContainEqual(expect.stringContaining('consumer_timeout of 1000 ms'))
+    })
 
   describe.each(Object.entries(KINDS))('the order of a %s queue', (_, args) => {
     const COUNT = 400

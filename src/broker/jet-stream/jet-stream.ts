@@ -69,7 +69,8 @@ export function jetStream(client: NatsClient, options: JetStreamOptions): Broker
     add([receipt, kind]).catch((error) => Promise.reject(judged(client, error)))
 
   const verbs: LeaseVerbs = {
-    release(receipt, delayMs) {
+    async release(receipt, delayMs) {
+      await pullers.afterLastRequests()
       if (delayMs <= 0) return send(receipt, '-NAK')
       const nanos = consumer.nakDelayMs(parseReceipt(receipt).deliveryCount, delayMs) * NANOS_PER_MS
       return send(receipt, `-NAK {"delay":${Math.round(nanos)}}`)
@@ -84,6 +85,7 @@ export function jetStream(client: NatsClient, options: JetStreamOptions): Broker
     ...verbs,
     hasFixedLease: true,
     hasUniqueIds: true,
+    redeliversInReleaseOrder: true,
     receive: (max, terms) => pullers.receive(max, terms),
     ack: (receipt) => send(receipt, '+ACK'),
     // Without the reason, because older servers would ignore the whole ack.

@@ -13,14 +13,27 @@ import type { AmqpChannel, AmqpMessage } from './client.js'
 type Requeue = 'release' | 'retry'
 type Settlement = Requeue | 'ack' | 'dead-letter'
 
+/** A message with its channel, because its tag would mean another message on any other channel. */
+export interface Arrived {
+  readonly channel: RabbitChannel
+  readonly message: AmqpMessage
+}
+
+/** The prefetch of one subscription. */
+export interface Window {
+  readonly size: number
+  unsettled: number
+}
+
 export class RabbitChannel {
-  readonly #unsettled = new Set<AmqpMessage>()
+  readonly #unsettled = new Map<AmqpMessage, Window | undefined>()
   readonly #leases = new Map<AmqpMessage, number>()
   readonly #delays = new Map<AmqpMessage, Timer>()
   readonly #alarm = new Alarm(clock, () => this.#endLeases())
   #closedBy: Error | undefined
-  /** Set while settlements wait. */
-  #heldBack: (() => unknown)[] | undefined
+  /** Settlements wait while a hold lasts. */
+  #holds = 0
+  readonly #heldBack: (() => unknown)[] = []
 
   constructor(
     readonly amqp: AmqpChannel,
@@ -35,13 +48,18 @@ export class RabbitChannel {
     return this.#closedBy
   }
 
-  /** How many messages RabbitMQ counts against the prefetch. */
   get unsettled(): number {
     return this.#unsettled.size
   }
 
-  onArrived(message: AmqpMessage): void {
-    this.#unsettled.add(message)
+  /** A fetched message has no window. */
+  onArrived(message: AmqpMessage, window: Window | undefined): void {
+    this.#unsettled.set(message, window)
+    if (window) window.unsettled += 1
+  }
+
+  windowOf(message: AmqpMessage): Window | undefined {
+    return this.#unsettled.get(message)
   }
 
   /** Each of these calls returns false if the channel does not own the message any more. */
@@ -57,12 +75,16 @@ export class RabbitChannel {
     return this.#leases.has(message) && this.claim(message, leaseMs)
   }
 
+  endLease(message: AmqpMessage): boolean {
+    return this.#leases.delete(message)
+  }
+
   settle(message: AmqpMessage, how: 'ack' | 'dead-letter'): boolean {
-    return this.#leases.delete(message) && this.send(message, how)
+    return this.endLease(message) && this.send(message, how)
   }
 
   requeue(message: AmqpMessage, delayMs: number, how: Requeue): boolean {
-    if (!this.#leases.delete(message)) return false
+    if (!this.endLease(message)) return false
     if (delayMs <= 0) return this.send(message, how)
     const onDue = (): void => {
       this.#endDelay(message)
@@ -74,20 +96,27 @@ export class RabbitChannel {
   }
 
   send(message: AmqpMessage, how: Settlement): boolean {
+    const window = this.windowOf(message)
     if (!this.#unsettled.delete(message)) return false
-    this.#heldBack?.push(() => this.#write(message, how))
-    return this.#heldBack !== undefined || this.#write(message, how)
+    if (this.#holds === 0) return this.#write(message, how, window)
+    this.#heldBack.push(() => this.#write(message, how, window))
+    return true
   }
 
   /** Sends no settlement until `work` has ended, for `maxMs` at most. So RabbitMQ pushes nothing into a full prefetch. */
-  async holdSettlements(maxMs: number, work: () => Promise<void>): Promise<void> {
-    this.#heldBack = []
-    const timer = clock.after(maxMs, () => this.#flush(), { unref: true })
+  async holdSettlements(maxMs: number, work: () => Promise<unknown>): Promise<void> {
+    let isHolding = true
+    const end = (): void => {
+      if (isHolding && --this.#holds === 0) this.#flush()
+      isHolding = false
+    }
+    this.#holds += 1
+    const timer = clock.after(maxMs, end, { unref: true })
     try {
       await work()
     } finally {
       timer.stop()
-      this.#flush()
+      end()
     }
   }
 
@@ -102,11 +131,11 @@ export class RabbitChannel {
   }
 
   #flush(): void {
-    for (const write of this.#heldBack ?? []) write()
-    this.#heldBack = undefined
+    for (const write of this.#heldBack.splice(0)) write()
   }
 
-  #write(message: AmqpMessage, how: Settlement): boolean {
+  #write(message: AmqpMessage, how: Settlement, window: Window | undefined): boolean {
+    if (window) window.unsettled -= 1
     try {
       if (how === 'ack') this.amqp.ack(message)
       else if (how === 'retry' && this.amqp.reject) this.amqp.reject(message, true)

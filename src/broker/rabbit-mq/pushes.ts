@@ -1,59 +1,81 @@
 /**
- * Makes RabbitMQ push messages to one channel, as many as the flow has wanted at once.
+ * Makes RabbitMQ push messages to one channel, as many as the flow wants at once.
  *
- * RabbitMQ fixes the prefetch of a subscription at its start, and a cancel would wake a standby. So the prefetch grows by one more
- * subscription on the same channel. With a single active consumer, that one waits and never pushes, and the prefetch stays.
+ * RabbitMQ fixes the prefetch of a subscription at its start, and a cancel would wake a standby. So the prefetch changes by one more
+ * subscription on the same channel, which may replace older ones. With a single active consumer it never pushes, and all stays as it is.
+ *
+ *     silent ──its first push──▶ active ──its successor's first push──▶ replaced ──its window is full──▶ cancelled
+ *
+ * A quorum queue requeues a push that meets a cancel, which costs its position and a delivery. A full window has no push on its way.
  */
-import type { AmqpChannel, AmqpMessage } from './client.js'
+import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
+import type { RabbitChannel, Window } from './channel.js'
+import type { AmqpMessage } from './client.js'
 
 /** The default priority changes nothing. But a stream refuses the argument, and so shows its type before it delivers a message. */
 const NO_STREAM = { arguments: { 'x-priority': 0 } }
 /** The prefetch grows by this share at least. Otherwise a batch that fills slowly would cause a subscription for each member. */
 const MIN_GROWTH = 1 / 4
+/** One more exists while it replaces others. A server may allow only ten on a channel, and closes the connection at the next. */
+const MAX_ACTIVE = 4
+/** A window that is not full so long after the last push shows an empty queue. */
+const PUSH_MS = 200
+/** How long settlements wait for a cancel. */
+const CANCEL_MS = 1_000
 
 export class Pushes {
-  readonly #tags: string[] = []
-  #prefetch = 0
+  /** The windows of the subscriptions that push. */
+  #windows: Window[] = []
+  #replaced: readonly Window[] = []
+  readonly #tags = new Map<Window, string>()
+  #pushedAt = Number.NEGATIVE_INFINITY
+  #isCancelled = false
   /** The last subscription, until its first push. It is a `'standby'` if a fetch has got a message in its place. */
   #added: 'silent' | 'standby' | undefined
   #adding: Promise<void> | undefined
   /** The channel's prefetch for its next subscription. */
   #asked = 0
 
-  /** `onMessage` gets `null` if RabbitMQ cancels a subscription. */
   constructor(
-    readonly amqp: AmqpChannel,
+    readonly channel: RabbitChannel,
     readonly queue: string,
-    readonly onMessage: (message: AmqpMessage | null) => void,
+    readonly onMessage: (message: AmqpMessage, window: Window) => void,
   ) {}
 
-  /** With so many unsettled messages, no push is to be expected. */
   get prefetch(): number {
-    return this.#prefetch
+    return this.#windows.reduce((sum, { size }) => sum + size, 0)
+  }
+
+  /** No push is to be expected. */
+  get isFull(): boolean {
+    return this.#windows.every(isFull)
   }
 
   /** RabbitMQ has confirmed the first subscription. */
   get isOpen(): boolean {
-    return this.#tags.length > 0
+    return this.#tags.size > 0
   }
 
-  open(prefetch: number): Promise<void> {
-    this.#prefetch = prefetch
-    return this.#subscribe(prefetch, this.onMessage)
+  open(size: number): Promise<void> {
+    const window = { size, unsettled: 0 }
+    this.#windows.push(window)
+    return this.#subscribe(window)
   }
 
   /** Returns a promise if it adds a subscription. */
   growTo(wanted: number): Promise<void> | undefined {
-    if (wanted <= this.#prefetch || this.#added || !this.isOpen) return undefined
-    let uncounted = Math.max(wanted - this.#prefetch, Math.floor(MIN_GROWTH * this.#prefetch))
-    this.#added = 'silent'
-    this.#adding = this.#subscribe(uncounted, (message) => {
-      if (uncounted > 0) this.#added = undefined
-      this.#prefetch += uncounted
-      uncounted = 0
-      this.onMessage(message)
-    })
-    return this.#adding
+    const { prefetch } = this
+    if (wanted <= prefetch) return undefined
+    const growth = Math.max(wanted - prefetch, Math.floor(MIN_GROWTH * prefetch))
+    if (this.#windows.length < MAX_ACTIVE) return this.#add(growth, [])
+    // The messages of a cancelled subscription come on top of the prefetch, until they are settled.
+    const smallest = this.#windows.reduce((a, b) => (b.size < a.size ? b : a))
+    return this.#add(growth + smallest.size, [smallest])
+  }
+
+  /** A failure closes the channel. */
+  shrinkTo(wanted: number): void {
+    if (wanted < this.prefetch) this.#add(wanted, [...this.#windows])?.catch(() => {})
   }
 
   /**
@@ -64,30 +86,77 @@ export class Pushes {
     const mayPush = this.#added === 'silent'
     const message = await fetch()
     if (!message || !mayPush) return message
-    await this.amqp.checkQueue?.(this.queue)
+    await this.channel.amqp.checkQueue?.(this.queue)
     if (this.#added) this.#added = 'standby'
     return message
   }
 
   /** Fulfils when RabbitMQ has answered a call that changes nothing. Unlike `checkQueue`, this call needs no permission. */
   async ping(): Promise<void> {
-    await this.amqp.prefetch(this.#asked)
+    await this.channel.amqp.prefetch(this.#asked)
   }
 
   /** Cancels the newest subscription first. Otherwise it could take over from the single active one. */
-  async cancel(): Promise<void> {
-    if (this.#adding !== undefined) await this.#adding
-    await Promise.all(
-      this.#tags
-        .splice(0)
-        .reverse()
-        .map((tag) => this.amqp.cancel(tag)),
-    )
+  cancel(): Promise<void> {
+    this.#isCancelled = true
+    return this.channel.holdSettlements(CANCEL_MS, async () => {
+      if (this.#adding !== undefined) await this.#adding
+      const endsAt = this.#pushedAt + PUSH_MS
+      while ((!this.isFull || this.#added === 'silent') && clock.now() < endsAt && !this.channel.closedBy)
+        await sleep(clock, 5)
+      await this.#unsubscribe([...this.#tags.keys()].reverse())
+    })
   }
 
-  async #subscribe(prefetch: number, onMessage: Pushes['onMessage']): Promise<void> {
-    this.#asked = prefetch
-    await this.amqp.prefetch(prefetch)
-    this.#tags.push((await this.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag)
+  #add(size: number, replaces: readonly Window[]): Promise<void> | undefined {
+    if (this.#added || this.#replaced.length > 0 || !this.isOpen) return undefined
+    const window = { size, unsettled: 0 }
+    this.#added = 'silent'
+    this.#adding = this.#subscribe(window, () => {
+      this.#added = undefined
+      this.#windows.push(window)
+      this.#replaced = replaces
+    })
+    return this.#adding
   }
+
+  async #subscribe(window: Window, onFirstPush?: () => void): Promise<void> {
+    const { channel } = this
+    let hasPushed = false
+    const onPush = (message: AmqpMessage | null): void => {
+      // RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too.
+      if (!message) return void channel.close(new Error('RabbitMQ has cancelled the subscription'))
+      if (!hasPushed) onFirstPush?.()
+      hasPushed = true
+      this.#pushedAt = clock.now()
+      this.onMessage(message, window)
+      if (this.#replaced.some(isFull) && !this.#isCancelled) this.#cancelReplaced()
+    }
+    this.#asked = window.size
+    await channel.amqp.prefetch(window.size)
+    this.#tags.set(window, (await channel.amqp.consume(this.queue, onPush, NO_STREAM)).consumerTag)
+  }
+
+  /** A failure closes the channel. */
+  #cancelReplaced(): void {
+    const full = this.#replaced.filter(isFull)
+    this.#replaced = this.#replaced.filter((window) => !full.includes(window))
+    this.#windows = this.#windows.filter((window) => !full.includes(window))
+    const cancel = async (): Promise<unknown> => {
+      // A push may come before the confirmation of its subscription.
+      await this.#adding
+      return this.#unsubscribe(full)
+    }
+    this.channel.holdSettlements(CANCEL_MS, cancel).catch(() => {})
+  }
+
+  #unsubscribe(windows: readonly Window[]): Promise<unknown> {
+    const tags = windows.flatMap((window) => this.#tags.get(window) ?? [])
+    for (const window of windows) this.#tags.delete(window)
+    return Promise.all(tags.map((tag) => this.channel.amqp.cancel(tag)))
+  }
+}
+
+function isFull({ size, unsettled }: Window): boolean {
+  return unsettled >= size
 }

@@ -9,15 +9,11 @@ import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
-import { RabbitChannel } from './channel.js'
-import { type AmqpChannel, type AmqpMessage, openChannel, type RabbitMqClient } from './client.js'
+import { type Arrived, RabbitChannel, type Window } from './channel.js'
+import { type AmqpChannel, type AmqpMessage, explainTimeout, openChannel, type RabbitMqClient } from './client.js'
+import type { Demand } from './demand.js'
 import { Pushes } from './pushes.js'
-
-/** A message with its channel, because its tag would mean another message on any other channel. */
-export interface Arrived {
-  readonly channel: RabbitChannel
-  readonly message: AmqpMessage
-}
+import { Returns } from './returns.js'
 
 /** The push that follows an ack needs a moment. */
 const MIN_WAIT_MS = 10
@@ -27,10 +23,13 @@ const POLL_MS = 200
 export class Subscription {
   readonly channel: RabbitChannel
   readonly #delayed = new Load()
-  readonly #arrived: Arrived[] = []
+  readonly #arrived: (Arrived & { readonly at: number })[] = []
   readonly #consumers = new Set<AbortSignal>()
   #subscribing: Promise<void> | undefined
   #pushes: Pushes
+  /** Set from the stop of the last consumer until the next one joins. */
+  #returns: Returns | undefined
+  #terms: ReceiveTerms | undefined
   #fetcher: Promise<RabbitChannel> | 'refused' | undefined
   #fetching: Promise<string | undefined> | undefined
   #pinging: Promise<void> | undefined
@@ -42,7 +41,7 @@ export class Subscription {
     readonly client: RabbitMqClient,
     amqp: AmqpChannel,
     readonly queue: string,
-    readonly wantedPrefetch: () => number,
+    readonly demand: Demand,
   ) {
     this.channel = this.#own(amqp)
     this.#pushes = this.#newPushes()
@@ -53,6 +52,7 @@ export class Subscription {
     if (consumer.aborted) return Promise.resolve()
     if (!this.#consumers.has(consumer)) consumer.addEventListener('abort', () => this.#leave(consumer))
     this.#consumers.add(consumer)
+    this.#returns = undefined
     this.#subscribing ??= this.#subscribe()
     return this.#subscribing
   }
@@ -60,6 +60,9 @@ export class Subscription {
   async take(max: number, terms: ReceiveTerms): Promise<Arrived[]> {
     const { leaseMs, waitMs, signal } = terms
     if (signal.aborted) return []
+    this.#terms = terms
+    const [oldest] = this.#arrived
+    if (oldest && this.demand.tryShrink(oldest.at)) this.#pushes.shrinkTo(this.demand.prefetch)
     const wasSubscribed = this.#pushes.isOpen
     // The stop of an earlier consumer has cancelled the subscription, and its drain keeps the channel open.
     if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
@@ -74,7 +77,17 @@ export class Subscription {
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
   }
 
+  /** Requeues a message that has not failed. Returns false if its claim has ended. */
+  release(arrived: Arrived): boolean {
+    const { channel, message } = arrived
+    if (!channel.endLease(message)) return false
+    this.#returns?.add(arrived)
+    return this.#returns !== undefined || channel.send(message, 'release')
+  }
+
   async close(): Promise<void> {
+    // A push or a fetch may bring one more message meanwhile.
+    for (this.#returnArrived(); this.#returns?.sending !== undefined; this.#returnArrived()) await this.#returns.sending
     const fetcher = this.#fetcher
     this.#fetcher = 'refused'
     const closeFetcher =
@@ -86,15 +99,15 @@ export class Subscription {
     await Promise.all([this.channel.close(), closeFetcher])
   }
 
-  get #isFull(): boolean {
-    return this.channel.unsettled >= this.#pushes.prefetch
-  }
-
   #mustWait(consumer: AbortSignal): boolean {
     return this.#arrived.length === 0 && !consumer.aborted && !this.channel.closedBy
   }
 
   #own(amqp: AmqpChannel): RabbitChannel {
+    amqp.on('error', (error) => {
+      const reason = explainTimeout(error)
+      if (reason) this.#terms?.onTimeout?.(reason)
+    })
     return new RabbitChannel(amqp, this.#delayed, () => this.#onChange())
   }
 
@@ -111,18 +124,12 @@ export class Subscription {
   }
 
   #newPushes(): Pushes {
-    const { channel } = this
-    // RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too.
-    const onMessage = (message: AmqpMessage | null): void =>
-      message
-        ? this.#onArrived(channel, message)
-        : void channel.close(new Error('RabbitMQ has cancelled the subscription'))
-    return new Pushes(channel.amqp, this.queue, onMessage)
+    return new Pushes(this.channel, this.queue, (message, window) => this.#onArrived(this.channel, message, window))
   }
 
   async #subscribe(): Promise<void> {
     try {
-      await this.#pushes.open(this.wantedPrefetch())
+      await this.#pushes.open(this.demand.prefetch)
       this.#cancelIfUnused()
     } catch (error) {
       void this.channel.close()
@@ -136,18 +143,20 @@ export class Subscription {
     if (!pushes.isOpen || this.#consumers.size > 0) return
     this.#pushes = this.#newPushes()
     this.#subscribing = undefined
-    const giveBack = (): void => {
-      if (this.#consumers.size > 0) return
-      for (const { channel, message } of this.#arrived.splice(0)) channel.send(message, 'release')
-    }
-    pushes.cancel().then(giveBack, () => {})
+    const cancelled = Promise.allSettled([pushes.cancel(), this.#fetching])
+    this.#returns = new Returns(this.client, this.queue, cancelled)
+    void Promise.all([cancelled, this.#terms?.whenReleased?.()]).then(() => this.#returnArrived())
+  }
+
+  #returnArrived(): void {
+    if (this.#returns) for (const arrived of this.#arrived.splice(0)) this.#returns.add(arrived)
   }
 
   async #awaitMessage(terms: ReceiveTerms): Promise<void> {
     const { waitMs, signal } = terms
     const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
     while (this.#mustWait(signal) && clock.now() < endsAt) {
-      if (this.#isFull) await this.#awaitFetch(terms)
+      if (this.#pushes.isFull) await this.#awaitFetch(terms)
       if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
     }
   }
@@ -182,7 +191,7 @@ export class Subscription {
 
   /** With `explains`, says why it cannot get the messages that the queue has. */
   async #fetch(leaseMs: number, explains: boolean): Promise<string | undefined> {
-    const growing = this.#pushes.growTo(this.wantedPrefetch())
+    const growing = this.#pushes.growTo(this.demand.prefetch)
     if (growing !== undefined) return void (await growing)
     const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch(leaseMs))
     if (obstacle === undefined || !explains) return undefined
@@ -198,7 +207,7 @@ export class Subscription {
     const fetcher = this.#fetcher
     try {
       const channel = await fetcher
-      if (this.#isFull && this.#consumers.size > 0)
+      if (this.#pushes.isFull && this.#consumers.size > 0)
         await this.channel.holdSettlements(leaseMs, async () => {
           const message = await this.#pushes.before(() => channel.amqp.get?.(this.queue))
           if (message) this.#onArrived(channel, message)
@@ -216,9 +225,9 @@ export class Subscription {
     }
   }
 
-  #onArrived(channel: RabbitChannel, message: AmqpMessage): void {
-    channel.onArrived(message)
-    this.#arrived.push({ channel, message })
+  #onArrived(channel: RabbitChannel, message: AmqpMessage, window?: Window): void {
+    channel.onArrived(message, window)
+    this.#arrived.push({ channel, message, at: clock.now() })
     this.#isIdle = false
     this.#onChange()
   }

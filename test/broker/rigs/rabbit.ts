@@ -14,7 +14,7 @@ export const rabbitRig: Rig = {
 export const rabbit4Rig: Rig = { ...rabbitRig, name: 'RabbitMQ 4', start: () => startRabbitMq(RABBITMQ_4) }
 
 /** A queue whose name begins with `quorum` is a quorum queue. `declared` are further arguments of the queue. */
-async function openRabbit(
+export async function openRabbit(
   port: number,
   queue: string,
   options: RabbitMqOptions = { deadLetters: 'reject' },

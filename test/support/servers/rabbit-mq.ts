@@ -12,7 +12,10 @@ export async function startRabbitMq(program: Program): Promise<BrokerServer> {
   const script = pathOf(program)
   const { port } = await reservePort([1])
   const folder = mkdtempSync(join(tmpdir(), 'millrace-rabbitmq-'))
-  writeFileSync(join(folder, 'rabbitmq.conf'), `listeners.tcp.1 = 127.0.0.1:${port}\nhandshake_timeout = ${HANG_MS}\n`)
+  const settings = [`listeners.tcp.1 = 127.0.0.1:${port}`, `handshake_timeout = ${HANG_MS}`]
+  // The limit of Amazon MQ. RabbitMQ 3.10 has no such setting.
+  if (program === RABBITMQ_4) settings.push('consumer_max_per_channel = 10')
+  writeFileSync(join(folder, 'rabbitmq.conf'), `${settings.join('\n')}\n`)
   // Erlang would start a port mapper that listens on all addresses, and that outlives the tests.
   const mapper = await spawnGuarded('epmd', ['-address', '127.0.0.1', '-port', `${port + 1}`])
   const variables = [
@@ -23,7 +26,8 @@ export async function startRabbitMq(program: Program): Promise<BrokerServer> {
     `ERL_EPMD_PORT=${port + 1}`,
     'ERL_CRASH_DUMP_SECONDS=0',
     'ERL_FLAGS=-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}',
-    'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-sname test@localhost +S 1 +sbwt none +sbwtdcpu none +sbwtdio none',
+    // A channel checks its consumer timeout at each tick, by default once a minute.
+    'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-sname test@localhost +S 1 +sbwt none +sbwtdcpu none +sbwtdio none -rabbit channel_tick_interval 500',
     'RABBITMQ_NODENAME=test@localhost',
     `RABBITMQ_CONF_ENV_FILE=${folder}/none`,
     `RABBITMQ_CONFIG_FILE=${folder}/rabbitmq.conf`,

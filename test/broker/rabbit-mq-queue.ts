@@ -1,0 +1,48 @@
+import { randomUUID } from 'node:crypto'
+import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq } from 'millrace/broker'
+import { onTestFinished, vi } from 'vitest'
+import type { clients } from './clients/index.js'
+
+type Connection = Awaited<ReturnType<typeof clients.connectAmqp>>
+
+/** Declares a queue, fills it, and makes sources that count their subscriptions and keep their warnings. */
+export async function declareQueue(
+  connection: Connection,
+  bodies: readonly string[],
+  args: object = {},
+  declared: object = {},
+) {
+  const name = randomUUID()
+  const channel = await connection.createConfirmChannel()
+  onTestFinished(() => channel.close())
+  await channel.assertQueue(name, { arguments: args, ...declared })
+  for (const body of bodies) channel.sendToQueue(name, Buffer.from(body))
+  await channel.waitForConfirms()
+  const [cancels, fetches, pushes] = [vi.fn(), vi.fn(), vi.fn()]
+  /** Returns how many subscriptions are open. */
+  const subscribes = vi.fn((): number => subscribes.mock.calls.length - cancels.mock.calls.length)
+  const warnings: string[] = []
+  async function createChannel() {
+    const opened = await connection.createChannel()
+    const counted =
+      (count: () => void, call: (...all: unknown[]) => unknown) =>
+      (...all: unknown[]) => {
+        count()
+        return call.apply(opened, all)
+      }
+    opened.on('delivery', pushes)
+    return Object.assign(opened, {
+      consume: counted(subscribes, opened.consume),
+      cancel: counted(cancels, opened.cancel),
+      get: counted(fetches, opened.get),
+    })
+  }
+  function sourceOf(options: BrokerSourceOptions<number> = {}, ofAdapter: RabbitMqOptions = {}) {
+    const onWarning = ({ code }) => warnings.push(code)
+    const source = brokerSource<number>(name, rabbitMq({ createChannel }, name, ofAdapter), { onWarning, ...options })
+    onTestFinished(async () => void (await source.stop()))
+    return source
+  }
+  const ready = async () => (await channel.checkQueue(name)).messageCount
+  return { name, channel, subscribes, fetches, pushes, warnings, sourceOf, ready }
+}

@@ -1,12 +1,17 @@
 /**
- * The report that `onReport` gets. It says how busy each step is, and names the limit of the pipeline.
+ * The report that `onReport` gets. It says how busy each step is, and names the limit of the pipeline. It is plain JSON.
  */
+import type { ClaimLimit } from './listings.js'
 
 export interface FlowReport {
   /** How many milliseconds the report covers. They begin at the last report. */
   readonly ms: number
   /** In the order in which a message passes them. A branch follows the branch before it. */
   readonly steps: readonly StepReport[]
+  /** One entry for each of the `steps`, at the same index. Only a report of version 0.7.0 lacks it. */
+  readonly details?: readonly StepDetails[]
+  /** The share of the time in which the event loop has run code. Only a report of version 0.7.0 lacks it. */
+  readonly eventLoop?: number
   readonly bottleneck: Bottleneck
 }
 
@@ -21,7 +26,7 @@ export interface StepReport {
   readonly kind: 'source' | 'stage' | 'handler' | 'limit'
   /** The average number of its lanes. A source and a limit have 1. */
   readonly lanes: number
-  /** How many messages or parts it has finished in a second. Each member of a batch counts. */
+  /** How many messages or parts it has finished in a second, with or without success. Each member of a batch counts. */
   readonly perSecond: number
   /** Its function runs. For a source: a claim is on its way to a queue that has messages. */
   readonly working: number
@@ -33,10 +38,80 @@ export interface StepReport {
   readonly limited: number
 }
 
+/** How the work of a step has ended since the last report. All but `calls` count messages or parts. For a limit, all are 0. */
+export interface StepCounts {
+  /** The calls of its function that have begun. For a source: the claims that got messages. */
+  readonly calls: number
+  /** For a source: its acked messages, which are the useful work of the pipeline. */
+  readonly succeeded: number
+  /**
+   * The function has thrown, timed out, or made a dead letter. If the error of a batch names no member, it counts once, because the
+   * members then run again. For a source: the failures of its whole messages, wherever they happen.
+   */
+  readonly failed: number
+  /** The part of `failed` that has exceeded `timeoutMs`. */
+  readonly timedOut: number
+  /** The function has thrown a `RetryAfter`. */
+  readonly refused: number
+  /**
+   * This step of this process has worked on them before: in a retry, a failed batch, or an earlier delivery of one of its last 10,000
+   * messages. For a source: all redeliveries.
+   */
+  readonly repeated: number
+}
+
+/** The counts of a step, its place in the pipeline, and the other figures from which the bottleneck is judged. */
+export interface StepDetails extends StepCounts {
+  /** The indexes of the steps that get its output. There are several upstream of a `route` or a `broadcast`, and none at the end. */
+  readonly feeds: readonly number[]
+  /** The average number of messages or parts in a call. 0 without a call. */
+  readonly batchSize: number
+  /** How full its batches were, from 0 to 1. Without batches, 1. */
+  readonly fill: number
+  /** The share of its batches that were flushed half empty, to make room for those of other keys. */
+  readonly crowded: number
+  /** Present if one key has taken this step, while messages of other keys wait. */
+  readonly blocking?: { readonly key: string; readonly sentence: string; readonly remedy: string }
+  /** The failures since its last success, including those of earlier reports. */
+  readonly failedInARow: number
+  /** The error of the last failure, in at most 200 characters. */
+  readonly lastError?: string
+  /** The wait of a `RetryAfter` of this step reaches into the time of this report. */
+  readonly isCoolingDown: boolean
+  /** Absent until a call has succeeded. */
+  readonly callMs?: CallTimes
+  /** For a limit: its operator. For a source: the causes that may have held its messages back. */
+  readonly limits: readonly (
+    | ClaimLimit
+    | 'pause'
+    | 'rateLimit'
+    | 'oneAtATime'
+    | 'bulkhead'
+    | 'circuitBreaker'
+    | (string & {})
+  )[]
+  /** The part of the share `waiting` in which the lanes wait for an ack. */
+  readonly settling: number
+  /** The part of the share `heldUp` in which results wait for those of earlier calls. */
+  readonly ordering: number
+  /** For a source: the share of the time since its stop. */
+  readonly stopped: number
+}
+
+/** How many milliseconds the successful calls of a step take. If even the quickest become slower, they queue up in their service. */
+export interface CallTimes {
+  /** The quickest of its first 16 calls. */
+  readonly first: number
+  /** The quickest of its latest calls, which are 16 at most. */
+  readonly latest: number
+  /** Its `timeoutMs`. */
+  readonly timeout?: number
+}
+
 /** The cause that keeps a pipeline from going faster. */
 export interface Bottleneck {
   /**
-   * - `'step'`: the function of a stage or a handler, or the code that reads the flow.
+   * - `'step'`: the function of a stage or a handler is slow or fails, or the code that reads the flow does.
    * - `'round-trip'`: lanes wait for the store.
    * - `'limit'`: a rate, a `RetryAfter`, a pause, an open circuit, or a limit of the queue.
    * - `'no-messages'`: the pipeline keeps up with its queues, or its sources have stopped.
@@ -45,7 +120,31 @@ export interface Bottleneck {
   readonly kind: 'step' | 'round-trip' | 'limit' | 'no-messages' | 'process'
   /** The step at which it shows. Absent if that is none of the report's steps. */
   readonly step?: StepReport
+  /** The key that blocks the messages of other keys at that step, if one does. */
+  readonly key?: string
   /** Says what limits the pipeline, with a figure. Its words may change in a later version. */
   readonly sentence: string
+  /** Says what to do. Empty if the figures show no sure remedy. */
   readonly remedy: string
+  /** The remedy as data. Absent if there is none, or if it asks for no change to the pipeline's steps or processes. */
+  readonly change?: Change
+}
+
+/** A change that lets a pipeline ack more messages. */
+export interface Change {
+  /** A later version may add kinds. */
+  readonly kind:
+    | 'more-lanes'
+    | 'fewer-lanes'
+    | 'prefetch'
+    | 'look-ahead'
+    | 'isolate-key'
+    | 'higher-limit'
+    | 'higher-quota'
+    | 'finer-keys'
+    | 'fix-failures'
+    | 'resume'
+    | 'more-processes'
+  /** The indexes of the steps to change. */
+  readonly steps: readonly number[]
 }

@@ -78,6 +78,13 @@ export function printable(text: string): string {
   return escaped(/[@=]|":/.test(text) ? text.replace(/(?:[^\s"]|"(?=:\S)|(?<=":)"){1,4096}/g, withoutSecrets) : text)
 }
 
+/** Cuts the middle out of a long text, because its end often says what to do. Mask passwords first: a cut URL is not recognised. */
+export function shortened(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const half = Math.floor((maxLength - ' … '.length) / 2)
+  return `${text.slice(0, half)} … ${text.slice(-half)}`.replace(/\p{Cs}/gu, '')
+}
+
 /** A name or an id as one word of a shell. Only one with control characters needs more than `sh`: bash or zsh. */
 export function shellWord(name: string): string {
   const word = withoutSecrets(name)

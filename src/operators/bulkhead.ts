@@ -36,8 +36,6 @@ const RULES = {
   lookAheadBytes: integer(1),
 } satisfies Rules<BulkheadOptions>
 
-const REMEDY = 'A few keys have most of the work. If they may take more lanes, raise its concurrency.'
-
 /**
  * Keeps one key from taking all lanes: at most `concurrency` of its messages or parts are in flight downstream, until they are settled.
  * Its other deliveries wait here, and those of other keys pass them.
@@ -82,7 +80,7 @@ export function bulkhead<T>(options: BulkheadOptions<T>): (source: Observable<De
   checkArguments('bulkhead({ concurrency })', {}, options)
   checkOptions(options, 'bulkhead', RULES, { required: ['concurrency'] })
   const { concurrency, by, lookAhead = 1_000, lookAheadBytes = 32 * 2 ** 20 } = options
-  const subject = { name: 'bulkhead', kind: 'limit', remedy: REMEDY, waitsForLaterSteps: true } as const
+  const subject = { name: 'bulkhead', kind: 'limit', operator: 'bulkhead' } as const
   const plan = {
     subject,
     keys: new KeyFinder('bulkhead', by),

@@ -24,8 +24,6 @@ export interface OneAtATimeOptions<T = unknown> extends KeyOptions<T> {
 
 const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATimeOptions>
 
-const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or choose finer keys.'
-
 /**
  * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and the store has
  * confirmed the settlement of a whole message. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
@@ -65,7 +63,7 @@ export function oneAtATime<T>(
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
   checkArguments('oneAtATime({ by })', {}, options)
   const { by, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
-  const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY, waitsForLaterSteps: true } as const
+  const subject = { name: 'oneAtATime', kind: 'limit', operator: 'oneAtATime' } as const
   const plan = { subject, keys: new KeyFinder('oneAtATime', by), concurrency: 1, lookAhead, queues: new Map() }
   return keyedOperator('oneAtATime', (flow, scope) => new KeySequencer(plan, flow, scope))
 }

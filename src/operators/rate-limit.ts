@@ -35,8 +35,6 @@ const RULES = {
   name: nameRule,
 } satisfies Rules<RateLimitOptions>
 
-const REMEDY = 'More lanes will not help. Raise its limit, or do more in each call.'
-
 /**
  * Paces deliveries or batches evenly, so that the next stage or handler begins at most `limit` calls in any `perMs`. The limit holds in
  * this process: for all processes together, give the queue a `rate`. Pipelines that use the same operator share one limit, and take turns.
@@ -73,7 +71,7 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
   checkArguments('rateLimit({ limit, perMs })', {}, options)
   const { limit, perMs, cost, name } = checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
-  const subject = { name: name ?? 'rateLimit', kind: 'limit', remedy: REMEDY } as const
+  const subject = { name: name ?? 'rateLimit', kind: 'limit', operator: 'rateLimit' } as const
   const rate = {
     subject,
     passes: new RateWindow(limit, perMs, 'even'),

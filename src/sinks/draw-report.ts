@@ -1,7 +1,7 @@
 import { has } from '../contract/options.js'
 import type { FlowReport, StepReport } from '../contract/report.js'
 import { printable } from '../contract/safe-text.js'
-import { percent } from '../engine/reporting/bottleneck.js'
+import { percent } from '../engine/reporting/readings.js'
 
 const BAR_WIDTH = 20
 const LEGEND = '█ working  ▓ limited  ░ held up  · waiting'

@@ -83,7 +83,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     readonly downstream: Downstream = {},
   ) {
     const { throttles = [], lanes = 1, onFailure, meter } = downstream
-    const reporter = new Reporter(queue.warnings, events, onFailure)
+    const reporter = new Reporter(queue.warnings, events, onFailure, meter?.outcomes)
     const context = { queue, options, reporter, workload: new Workload<StoreClaim>(() => this.#onProgress()) }
     const waiter = new Waiter(queue)
     this.#context = context

@@ -6,7 +6,7 @@
  */
 import type { ClaimReply } from '../../contract/driver.js'
 import type { Context } from '../claims/store-claim.js'
-import type { Meter } from '../reporting/meter.js'
+import type { Limit, Meter } from '../reporting/meter.js'
 
 export class SourceMeter {
   #queue: 'backlog' | 'empty' | 'limited' = 'backlog'
@@ -30,10 +30,15 @@ export class SourceMeter {
     this.#update()
   }
 
-  onReply({ claims, limited, paused }: ClaimReply, max: number): void {
-    this.meter.onFinished(claims.length)
+  onReply(reply: ClaimReply, max: number): void {
+    const { claims, limited, paused } = reply
+    const { meter } = this
+    meter.onFinished(claims.length)
+    if (claims.length > 0)
+      meter.outcomes.onCall(claims.length, claims.filter(({ deliveryCount }) => deliveryCount > 1).length)
     if (claims.length >= max) this.#queue = 'backlog'
     else this.#queue = limited || paused ? 'limited' : 'empty'
+    if (this.#queue === 'limited') meter.limits = this.#causesOf(reply)
   }
 
   onClaimEnded(): void {
@@ -41,7 +46,19 @@ export class SourceMeter {
     this.#update()
   }
 
+  /** The store does not say which limit holds. But the settings rule out most, and a cooldown is the only one that needs none. */
+  #causesOf({ paused, nextDueMs = Number.POSITIVE_INFINITY }: ClaimReply): Limit[] {
+    if (paused) return ['pause']
+    const { rate, perKey, limits } = this.context.queue.settings ?? {}
+    const causes: Limit[] = []
+    if (rate && nextDueMs <= rate.perMs + 1) causes.push('rate')
+    if (Number.isFinite(limits?.maxClaimed)) causes.push('maxClaimed')
+    if (Number.isFinite(perKey?.concurrency)) causes.push('perKey')
+    return causes.length > 0 ? causes : ['retryAfter']
+  }
+
   #update(): void {
+    if (this.#isDelaying) this.meter.limits = ['retryAfter']
     if (this.#queue === 'backlog') this.meter.enter(this.#claims > 0 ? 'working' : 'heldUp')
     else this.meter.enter(this.#queue === 'limited' || this.#isDelaying ? 'limited' : undefined)
   }

@@ -1,31 +1,37 @@
 /**
- * Decides from the readings of its steps what limits a pipeline.
+ * Decides from the times of its steps what limits a pipeline.
  *
  * The *load* of a step is the share of its time that it needs for itself. The slowest step has a load near 1. The steps before it are
  * held up, and those after it wait. If no step has such a load, the messages come too slowly: the queue has none, or holds them back, or
  * the lanes wait for the store.
  */
-import type { Bottleneck, StepReport } from '../../contract/report.js'
-import { describeName } from '../../contract/safe-text.js'
-import type { Reading } from './meter.js'
+import {
+  highest,
+  isSource,
+  loadOf,
+  NOTABLE,
+  nameOf,
+  percent,
+  type Reading,
+  type Readings,
+  readerOf,
+  SATURATED,
+  STARVED,
+  waitsForLaterSteps,
+} from './readings.js'
+import type { Finding } from './remedies.js'
 
-/** With this load, a step cannot go much faster. */
-const SATURATED = 0.9
 /** Two loads that differ by no more than this count as equal. */
 const AS_BUSY = 0.02
 /** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
 const NEARLY_SATURATED = 0.8
-/** A share of the time that a remedy should not ignore. */
-const NOTABLE = 0.2
-/** A source that finds nothing for less than this share of the time has a backlog. */
-const STARVED = 0.1
 /** Lanes that wait for this share of the time could do more. */
 const IDLE = 0.1
 
 /** `busyShare` is that of the event loop. */
-export function findBottleneck(readings: readonly Reading[], busyShare: number): Bottleneck {
+export function findBottleneck(readings: Readings, busyShare: number): Finding {
   if (busyShare >= SATURATED) return busyProcess(busyShare)
-  const sources = readings.filter(({ step }) => step.kind === 'source')
+  const sources = readings.filter(isSource)
   const allSources = (test: (source: Reading) => boolean): boolean => sources.length > 0 && sources.every(test)
   if (allSources(({ stopped }) => stopped >= NOTABLE)) return STOPPED
   const others = readings.filter(({ step }) => step.kind !== 'source')
@@ -39,141 +45,129 @@ export function findBottleneck(readings: readonly Reading[], busyShare: number):
   // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
   const hasBursts = allSources(({ step }) => step.limited >= SATURATED)
   const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
-  const pacing = findPacing(suspects, sources, isStarved)
+  const pacing = findPacing(suspects, readings, isStarved)
   if (pacing) return pacing
   if (isStarved) return starved(sources)
-  const claiming = highest(sources, ({ step }) => step.working)?.step
-  return claiming && claiming.working >= 0.5 ? slowStore(claiming, claiming.working) : SLOW_READER
+  const claiming = highest(sources, ({ step }) => step.working)
+  return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : SLOW_READER
 }
 
 /** A quicker step works all the time too while it fills a prefetch. So of two steps that are as busy, the later one is the slower. */
-function findSaturated(readings: readonly Reading[]): Reading | undefined {
+function findSaturated(readings: Readings): Reading | undefined {
   const saturated = readings.filter((reading) => loadOf(reading) >= SATURATED)
-  const busiest = highest(saturated, (reading) => (reading.meter.subject.waitsForLaterSteps ? 0 : loadOf(reading)))
+  const busiest = highest(saturated, (reading) => (waitsForLaterSteps(reading) ? 0 : loadOf(reading)))
   if (!busiest) return undefined
   const later = saturated.slice(saturated.indexOf(busiest))
   return later.findLast(({ step, fill }) => step.working * fill >= loadOf(busiest) - AS_BUSY) ?? busiest
 }
 
 /** No step is saturated. One may still set the pace, together with the store or with its neighbour. */
-function findPacing(
-  readings: readonly Reading[],
-  sources: readonly Reading[],
-  isStarved: boolean,
-): Bottleneck | undefined {
-  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
-  const slowest = highest(readings, (reading) => loadOf(reading) + storeShareOf(reading))
+function findPacing(suspects: Readings, readings: Readings, isStarved: boolean): Finding | undefined {
+  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, readings)
+  const slowest = highest(suspects, (reading) => loadOf(reading) + storeShareOf(reading))
   if (!slowest) return undefined
   const storeShare = storeShareOf(slowest)
   if (loadOf(slowest) + storeShare < (isStarved ? NEARLY_SATURATED : 0.5)) return undefined
-  if (loadOf(slowest) < storeShare) return slowStore(slowest.step, storeShare)
-  return slowStep(slowest, storeShare, isStarved ? undefined : remedyForTurns(slowest, readings))
-}
-
-function loadOf({ step, fill }: Reading): number {
-  return step.working * fill + step.limited
+  if (loadOf(slowest) < storeShare) return { ...slowStore(slowest, storeShare), change: 'prefetch' }
+  const finding = slowStep(slowest)
+  return isStarved || finding.kind === 'limit' ? finding : { ...finding, ...remedyForTurns(slowest, readings) }
 }
 
 /** The share of its time in which a step waits for the claims of its own source. */
-function claimShareOf({ meter, step, settling }: Reading, sources: readonly Reading[]): number {
-  const claiming = sources.filter((source) => source.meter.feeds === meter).map((source) => source.step.working)
-  return Math.min(step.waiting - settling, Math.max(0, ...claiming))
+function claimShareOf(reading: Reading, readings: Readings): number {
+  const sources = readings.filter((each) => isSource(each) && readerOf(each, readings) === reading)
+  return Math.min(reading.step.waiting - reading.settling, Math.max(0, ...sources.map(({ step }) => step.working)))
 }
 
-function highest(readings: readonly Reading[], scoreOf: (reading: Reading) => number): Reading | undefined {
-  return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
-}
-
-function slowStep({ step, meter }: Reading, storeShare = 0, remedy?: string): Bottleneck {
-  const name = describeName(step.name)
+function slowStep(at: Reading): Finding {
+  const { step } = at
+  const name = nameOf(at)
   if (step.kind === 'limit') {
     const sentence = `${name} holds messages back ${percent(step.limited)} of the time.`
-    return { kind: 'limit', step, sentence, remedy: meter.subject.remedy ?? '' }
+    return { kind: 'limit', at, sentence, change: changeOfLimit(at) }
   }
   if (step.lanes === 0)
-    return { kind: 'limit', step, sentence: `${name} is paused.`, remedy: 'Raise its concurrency above 0.' }
-  if (step.limited >= NOTABLE) {
-    const sentence = `${name} waits for a rateLimit or after a RetryAfter ${percent(step.limited)} of the time.`
     return {
       kind: 'limit',
-      step,
-      sentence,
-      remedy: 'More lanes will not help. Make fewer calls, in larger batches, or get a higher quota.',
+      at,
+      sentence: `${name} is paused.`,
+      change: 'resume',
+      remedy: 'Raise its concurrency above 0.',
     }
+  if (step.limited >= NOTABLE) {
+    const cause = at.isCoolingDown ? 'out a cooldown' : 'for a rateLimit'
+    return { kind: 'limit', at, sentence: `${name} waits ${cause} ${percent(step.limited)} of the time.` }
   }
   const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`
-  const prefetch =
-    storeShare >= NOTABLE ? ` A prefetch would save the ${percent(storeShare)} that it waits for the store.` : ''
-  return { kind: 'step', step, sentence, remedy: remedy ?? `Give it more lanes, or make its calls quicker.${prefetch}` }
+  return { kind: 'step', at, sentence, change: at.crowded > 0.5 ? 'look-ahead' : 'more-lanes' }
+}
+
+function changeOfLimit({ limits }: Reading): Finding['change'] {
+  return limits.length === 1 ? LIMITS.get(limits[0] as string)?.change : undefined
 }
 
 /** A stage and the next step take turns if each of them waits for the other. A prefetch lets work wait between them instead. */
-function remedyForTurns(slowest: Reading, readings: readonly Reading[]): string | undefined {
-  const pairs = readings.flatMap((stage) =>
-    readings.filter(({ meter }) => meter === stage.meter.feeds).map((next) => [stage, next] as const),
-  )
-  const pair = pairs.find(
-    ([stage, next]) =>
-      (stage === slowest || next === slowest) &&
-      stage.step.working >= NOTABLE &&
-      Math.min(stage.step.heldUp - stage.ordering, next.step.waiting - next.settling) >= IDLE,
-  )
-  if (!pair) return undefined
-  const [first, second] = pair.map(({ step }) => describeName(step.name))
-  return `${first} and ${second} take turns, and each waits for the other. Give ${second} a prefetch, or a larger one.`
-}
-
-function slowOrder({ step, ordering }: Reading): Bottleneck {
-  const sentence = `${describeName(step.name)} keeps its results in order, so they wait for a slower call ${percent(ordering)} of the time.`
-  return { kind: 'step', step, sentence, remedy: 'Give it more lanes. If you need no order, set ordered: false.' }
-}
-
-function slowStore(step: StepReport, share: number): Bottleneck {
-  const sentence = `${describeName(step.name)} waits for the round trip to the store ${percent(share)} of the time.`
-  const remedy =
-    step.kind === 'source'
-      ? 'Request more messages at once, with a prefetch or more lanes.'
-      : 'Give it a prefetch, or a larger one.'
-  return { kind: 'round-trip', step, sentence, remedy }
-}
-
-function starved(sources: readonly Reading[]): Bottleneck {
-  const { step } = highest(sources, ({ step }) => step.limited - step.waiting) as Reading
-  const name = describeName(step.name)
-  if (step.limited > step.waiting) {
-    const sentence = `The queue ${name} holds its messages back ${percent(step.limited)} of the time.`
-    return {
-      kind: 'limit',
-      step,
-      sentence,
-      remedy: 'Look for a pause, a RetryAfter, a rate, maxClaimed or perKey. queue.explain(id) names the cause.',
-    }
+function remedyForTurns(slowest: Reading, readings: Readings): Partial<Finding> | undefined {
+  for (const stage of readings.filter(({ step }) => step.kind === 'stage' && step.working >= NOTABLE)) {
+    const next = readerOf(stage, readings)
+    if (!next || (stage !== slowest && next !== slowest)) continue
+    if (Math.min(stage.step.heldUp - stage.ordering, next.step.waiting - next.settling) < IDLE) continue
+    const remedy = `${nameOf(stage)} and ${nameOf(next)} take turns, and each waits for the other. Give ${nameOf(next)} a prefetch, or a larger one.`
+    return { change: 'prefetch', targets: [next], remedy }
   }
-  const sentence = `The queue ${name} is empty ${percent(step.waiting)} of the time.`
-  return { kind: 'no-messages', step, sentence, remedy: 'The pipeline keeps up, so change nothing.' }
+  return undefined
 }
 
-function busyProcess(share: number): Bottleneck {
-  const sentence = `This process runs code ${percent(share)} of the time.`
+function slowOrder(at: Reading): Finding {
+  const sentence = `${nameOf(at)} keeps its results in order, so they wait for a slower call ${percent(at.ordering)} of the time.`
+  return { kind: 'step', at, sentence, change: 'more-lanes' }
+}
+
+function slowStore(at: Reading, share: number): Finding {
+  const sentence = `${nameOf(at)} waits for the round trip to the store ${percent(share)} of the time.`
+  return { kind: 'round-trip', at, sentence }
+}
+
+function starved(sources: Readings): Finding {
+  const at = highest(sources, ({ step }) => step.limited - step.waiting) as Reading
+  const { limited, waiting } = at.step
+  if (limited > waiting) {
+    const causes = at.limits.map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
+    const sentence = `The queue ${nameOf(at)} holds its messages back ${percent(limited)} of the time, because of ${causes}.`
+    return { kind: 'limit', at, sentence, change: changeOfLimit(at) }
+  }
+  const sentence = `The queue ${nameOf(at)} is empty ${percent(waiting)} of the time.`
+  return { kind: 'no-messages', at, sentence, remedy: 'The pipeline keeps up, so change nothing.' }
+}
+
+function busyProcess(share: number): Finding {
   return {
     kind: 'process',
-    sentence,
-    remedy: 'More lanes will not help. Start more processes, or move work to threads.',
+    sentence: `This process runs code ${percent(share)} of the time.`,
+    change: 'more-processes',
   }
 }
 
-const STOPPED: Bottleneck = {
+const LIMITS = new Map<string, { readonly change?: Finding['change']; readonly words?: string }>([
+  ['pause', { change: 'resume', words: 'a pause' }],
+  ['retryAfter', { words: 'a cooldown' }],
+  ['rate', { change: 'higher-limit', words: 'its rate' }],
+  ['maxClaimed', { change: 'higher-limit' }],
+  ['perKey', { change: 'higher-limit', words: 'perKey.concurrency' }],
+  ['rateLimit', { change: 'higher-limit' }],
+  ['bulkhead', { change: 'higher-limit' }],
+  ['oneAtATime', { change: 'finer-keys' }],
+  ['circuitBreaker', { change: 'fix-failures' }],
+])
+
+const STOPPED: Finding = {
   kind: 'no-messages',
   sentence: 'The sources have stopped.',
   remedy: 'The last messages are still at work, so change nothing.',
 }
 
-const SLOW_READER: Bottleneck = {
+const SLOW_READER: Finding = {
   kind: 'step',
   sentence: 'Code outside these steps holds the pipeline up, such as a loop or an operator of RxJS.',
   remedy: 'Do that work in a stage or a handler, with more lanes.',
-}
-
-export function percent(share: number): string {
-  return `${Math.round(100 * share)} %`
 }

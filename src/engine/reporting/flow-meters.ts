@@ -4,9 +4,9 @@
 import { performance as eventLoop } from 'node:perf_hooks'
 import { type Clock, every, REAL_CLOCK, type Timer } from '../../contract/clock.js'
 import type { FlowReport } from '../../contract/report.js'
-import { findBottleneck } from './bottleneck.js'
 import { callObserver } from './events.js'
-import { Meter, type Subject } from './meter.js'
+import { judge } from './judgement.js'
+import { Fork, Meter, type Subject } from './meter.js'
 
 export class FlowMeters {
   readonly #clock: Clock
@@ -28,11 +28,16 @@ export class FlowMeters {
   }
 
   /** Adds a step before `next`. Operators are read from the last to the first, and those before an operator of RxJS only later. */
-  add(subject: Subject, next: Meter | undefined): Meter {
+  add(subject: Subject, next: Meter | Fork | undefined): Meter {
     // A limit has no end, so each subscription through one operator uses the same meter.
-    const known = this.#meters.find((meter) => meter.subject === subject)
-    if (known) return known
-    const meter = new Meter(subject, this.#clock)
+    const meter =
+      this.#meters.find((each) => each.subject === subject) ?? this.#insert(new Meter(subject, this.#clock), next)
+    meter.feeds.add(next)
+    return meter
+  }
+
+  #insert(meter: Meter, next: Meter | Fork | undefined): Meter {
+    if (next instanceof Fork) return this.#insert(meter, next.next)
     const index = next ? this.#meters.indexOf(next) : -1
     this.#meters.splice(index < 0 ? this.#meters.length : index, 0, meter)
     return meter
@@ -52,9 +57,21 @@ export class FlowMeters {
     if (ms <= 0) return
     this.#reportedAt = now
     const readings = this.#meters.map((meter) => meter.read(ms))
+    const steps = readings.map(({ step }) => step)
+    const details = readings.map((each, index) => ({
+      ...each.details,
+      feeds: this.#indexesFedBy(this.#meters[index] as Meter),
+    }))
     this.#meters = this.#meters.filter(({ hasEnded }) => !hasEnded)
-    const bottleneck = findBottleneck(readings, this.#takeBusyShare(ms))
-    callObserver(() => this.#onReport({ ms, steps: readings.map(({ step }) => step), bottleneck }))
+    const report = judge({ ms, steps, details, eventLoop: this.#takeBusyShare(ms) })
+    callObserver(() => this.#onReport(report))
+  }
+
+  /** Also forgets the steps that have ended, which a limit would else collect. */
+  #indexesFedBy({ feeds }: Meter): number[] {
+    const indexes = [...feeds].flatMap(metersAt).map((meter) => this.#meters.indexOf(meter))
+    for (const next of feeds) if (metersAt(next).every(({ hasEnded }) => hasEnded)) feeds.delete(next)
+    return [...new Set(indexes)].filter((index) => index >= 0).sort((one, other) => one - other)
   }
 
   /** The share of the time in which the event loop has run code. It says nothing about virtual time, or about fake timers. */
@@ -64,4 +81,9 @@ export class FlowMeters {
     const { active, idle, utilization } = eventLoop.eventLoopUtilization(this.#loopTimes, before)
     return this.#clock === REAL_CLOCK && Math.abs(active + idle - ms) < ms / 50 ? utilization : 0
   }
+}
+
+function metersAt(place: Meter | Fork | undefined): Meter[] {
+  if (place instanceof Fork) return [...place.branches].flatMap(metersAt)
+  return place ? [place] : []
 }

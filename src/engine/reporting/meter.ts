@@ -2,7 +2,8 @@
  * Adds up where the time of one step of a pipeline goes. A meter exists only while a sink has `onReport`.
  */
 import type { Clock } from '../../contract/clock.js'
-import type { StepReport } from '../../contract/report.js'
+import type { StepDetails, StepReport } from '../../contract/report.js'
+import { Outcomes } from './outcomes.js'
 
 /** The state of a lane. `'settling'`: the store has not confirmed the settlement yet. A lane in none of these states waits for input. */
 export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
@@ -11,32 +12,27 @@ export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
 type Counts = Record<LaneState | 'lanes' | 'ordering', number>
 
 export interface Subject extends Pick<StepReport, 'name' | 'kind'> {
-  /** For a limit: what the user can do about it. */
-  readonly remedy?: string
-  /** The limit holds messages back until others have ended. So a slow step makes it look busy too. */
-  readonly waitsForLaterSteps?: boolean
+  /** For a limit. */
+  readonly operator?: Limit
 }
 
-/** The figures of a step since its last reading. */
-export interface Reading {
-  readonly meter: Meter
-  readonly step: StepReport
-  /** The part of `step.waiting` in which the lanes wait for an ack. */
-  readonly settling: number
-  /** The part of `step.heldUp` in which results wait for those of earlier calls. */
-  readonly ordering: number
-  /** How full its batches were, from 0 to 1. A lane that works on half a batch could do twice as much. */
-  readonly fill: number
-  /** For a source: the share of the time since its stop. */
-  readonly stopped: number
+export type Limit = StepDetails['limits'][number]
+
+/** The place where a flow divides. Its source is read before its branches are, so they register here later. */
+export class Fork {
+  readonly branches = new Set<Meter | Fork | undefined>()
+
+  /** `next` is downstream of all branches. */
+  constructor(readonly next: Meter | Fork | undefined) {}
 }
 
 export class Meter {
-  /** For a source or a stage: the stage or the handler whose lanes request its messages. */
-  feeds: Meter | undefined
+  /** Where its output goes. A limit has one entry for each flow through its operator. */
+  readonly feeds = new Set<Meter | Fork | undefined>()
+  readonly outcomes = new Outcomes()
+  limits: readonly Limit[]
   #hasEnded = false
   #stoppedAt = Number.POSITIVE_INFINITY
-  readonly #clock: Clock
   /** How many lanes are in each state now. */
   readonly #lanes: Counts = noCounts()
   /** The milliseconds of all lanes in each state. */
@@ -46,13 +42,14 @@ export class Meter {
   /** The calls of an ordered stage, from the oldest one that has no result yet. */
   readonly #inOrder: { hasResult: boolean }[] = []
   #finished = 0
-  #batches = { count: 0, fill: 0 }
+  #batches = { count: 0, fill: 0, crowded: 0 }
+  #blocking: StepDetails['blocking']
 
   constructor(
     readonly subject: Subject,
-    clock: Clock,
+    readonly clock: Clock,
   ) {
-    this.#clock = clock
+    this.limits = subject.operator ? [subject.operator] : []
     this.#spentUntil = clock.now()
     this.#lanes.lanes = 1
   }
@@ -63,7 +60,7 @@ export class Meter {
 
   /** The source claims no more. */
   onStop(): void {
-    this.#stoppedAt = this.#clock.now()
+    this.#stoppedAt = this.clock.now()
   }
 
   /** The next report is the last with this step. */
@@ -86,10 +83,12 @@ export class Meter {
     this.#onlyLane.enter(state)
   }
 
-  move(from: LaneState | undefined, to: LaneState | undefined): void {
+  /** Returns the time. */
+  move(from: LaneState | undefined, to: LaneState | undefined): number {
     this.#addUp()
     if (from) this.#lanes[from] -= 1
     if (to) this.#lanes[to] += 1
+    return this.#spentUntil
   }
 
   /** A call of an ordered stage begins. Returns the function to call at its first result, and at its end. */
@@ -109,13 +108,18 @@ export class Meter {
     this.#finished += count
   }
 
-  onBatch(fill: number): void {
+  onBlockingKey(blocking: StepDetails['blocking']): void {
+    this.#blocking = blocking
+  }
+
+  onBatch(fill: number, isCrowded = false): void {
+    if (isCrowded) this.#batches.crowded += 1
     this.#batches.count += 1
     this.#batches.fill += fill
   }
 
   /** Returns the figures of the last `ms` milliseconds, and begins anew. */
-  read(ms: number): Reading {
+  read(ms: number): { readonly step: StepReport; readonly details: Omit<StepDetails, 'feeds'> } {
     this.#addUp()
     const { name, kind } = this.subject
     const spent = this.#spent
@@ -126,24 +130,27 @@ export class Meter {
     const waiting = Math.max(0, 1 - working - heldUp - limited)
     const perSecond = (1_000 * this.#finished) / ms
     const fill = this.#batches.count > 0 ? this.#batches.fill / this.#batches.count : 1
+    const keys = {
+      crowded: this.#batches.crowded / (this.#batches.count || 1),
+      ...(this.#blocking && { blocking: this.#blocking }),
+    }
     const settling = Math.min(waiting, shareOf('settling'))
     const ordering = Math.min(heldUp, shareOf('ordering'))
     this.#spent = noCounts()
     this.#finished = 0
-    this.#batches = { count: 0, fill: 0 }
+    this.#batches = { count: 0, fill: 0, crowded: 0 }
+    this.#blocking = undefined
     const step = { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }
+    const stopped = Math.min(1, Math.max(0, this.#spentUntil - this.#stoppedAt) / ms)
+    const limits = kind === 'source' && limited === 0 ? [] : this.limits
     return {
-      meter: this,
       step,
-      settling,
-      ordering,
-      fill,
-      stopped: Math.max(0, this.#spentUntil - this.#stoppedAt) / ms,
+      details: { ...this.outcomes.read(this.#spentUntil - ms), ...keys, limits, fill, settling, ordering, stopped },
     }
   }
 
   #addUp(): void {
-    const now = this.#clock.now()
+    const now = this.clock.now()
     const ms = now - this.#spentUntil
     const [spent, lanes] = [this.#spent, this.#lanes]
     this.#spentUntil = now
@@ -159,13 +166,28 @@ export class Meter {
 export class LaneTimer {
   #state: LaneState | undefined
   #hasEnded = false
+  #enteredAt = 0
+  #workedMs = 0
 
   constructor(readonly meter: Meter) {}
+
+  /** How long the lane has worked since `beginCall`. */
+  get callMs(): number {
+    return this.#workedMs + (this.#state === 'working' ? this.meter.clock.now() - this.#enteredAt : 0)
+  }
+
+  beginCall(): void {
+    this.enter(undefined)
+    this.#workedMs = 0
+    this.enter('working')
+  }
 
   /** With `undefined`, the lane waits for input. */
   enter(state: LaneState | undefined): void {
     if (state === this.#state || this.#hasEnded) return
-    this.meter.move(this.#state, state)
+    const now = this.meter.move(this.#state, state)
+    if (this.#state === 'working') this.#workedMs += now - this.#enteredAt
+    this.#enteredAt = now
     this.#state = state
   }
 

@@ -4,6 +4,7 @@
 import type { LeaseLostError } from '../../contract/errors.js'
 import { type Failure, NOTHING_RELEASED, type OwnEvent, type SettledAs, type Summary } from '../../contract/events.js'
 import { callObserver, type EventSink } from './events.js'
+import type { Outcomes } from './outcomes.js'
 import type { Warnings } from './warnings.js'
 
 export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
@@ -25,6 +26,8 @@ export class Reporter {
     readonly warnings: Warnings,
     readonly events: EventSink,
     readonly onFailure: ((failure: Failure) => void) | undefined,
+    /** Those of the source, if the sink wants reports. */
+    readonly outcomes?: Outcomes,
   ) {
     this.#progressedAt = warnings.clock.now()
   }
@@ -64,6 +67,7 @@ export class Reporter {
   onFailedSilently(failure: Omit<Failure, 'queue'>): void {
     const full = { queue: this.warnings.queue, ...failure }
     const { onFailure } = this
+    if (!failure.batchSize && !failure.part) this.outcomes?.onFailed(1, failure.error)
     if (onFailure) callObserver(() => onFailure(full))
     this.events.emit({ type: 'failed', ...full })
   }
@@ -99,6 +103,7 @@ export class Reporter {
     else if (as === 'requeued') counts.requeued += 1
     else if (as === 'dead-lettered') counts.deadLettered += 1
     else if (as === 'released') counts.released += 1
+    if (as === 'acked') this.outcomes?.onSucceeded(1)
     if (isAfterStop && as !== 'released') counts.settledDuringGrace += 1
     if (this.events.isObserved) this.events.emit({ type: 'settled', id, as })
   }

@@ -106,7 +106,7 @@ export const PIPELINE_FAULTS = {
   },
   'held-up-counts-as-work': {
     family: 'chains',
-    file: 'src/engine/reporting/bottleneck.ts',
+    file: 'src/engine/reporting/readings.ts',
     changes: { 'step.working * fill + step.limited': 'step.working * fill + step.limited + step.heldUp' },
     rule: 'a report names the slowest step',
   },

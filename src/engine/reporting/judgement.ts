@@ -1,0 +1,24 @@
+/**
+ * Makes a report of figures. The judgement reads only plain data, so it also works on the sum of several workers' figures.
+ *
+ *   flow-meters.ts   reads the meter.ts of each step, which counts calls in outcomes.ts
+ *   sum.ts           adds up the figures of several workers
+ *   readings.ts      derives measures from the figures, such as the load
+ *   bottleneck.ts    finds where the time goes
+ *   troubles.ts      lets failures and refusals overrule that finding
+ *   remedies.ts      turns a finding into advice, unless a figure speaks against it
+ */
+import type { FlowReport, StepDetails } from '../../contract/report.js'
+import { findBottleneck } from './bottleneck.js'
+import { advise } from './remedies.js'
+import { findTrouble } from './troubles.js'
+
+/** A report without its judgement. */
+export type Figures = Required<Omit<FlowReport, 'bottleneck'>>
+
+export function judge(figures: Figures): Required<FlowReport> {
+  const { steps, details, eventLoop } = figures
+  const readings = steps.map((step, index) => ({ ...(details[index] as StepDetails), step, index }))
+  const byTime = findBottleneck(readings, eventLoop)
+  return { ...figures, bottleneck: advise(findTrouble(readings, byTime) ?? byTime, readings) }
+}

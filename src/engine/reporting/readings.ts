@@ -1,0 +1,57 @@
+/**
+ * The figures of a step, and the measures that the judgement derives from them.
+ */
+import type { StepDetails, StepReport } from '../../contract/report.js'
+import { describeName } from '../../contract/safe-text.js'
+
+/** With this load, a step cannot go much faster. */
+export const SATURATED = 0.9
+/** A share of the time, or of the calls, that a remedy should not ignore. */
+export const NOTABLE = 0.2
+/** A source that finds nothing for less than this share of the time has a backlog. */
+export const STARVED = 0.1
+
+export interface Reading extends StepDetails {
+  readonly step: StepReport
+  /** Its position in the report. */
+  readonly index: number
+}
+
+export type Readings = readonly Reading[]
+
+/** The share of its time that a step needs for itself. */
+export function loadOf({ step, fill }: Reading): number {
+  return step.working * fill + step.limited
+}
+
+export function isSource({ step }: Reading): boolean {
+  return step.kind === 'source'
+}
+
+export function hasLanes({ kind }: StepReport): boolean {
+  return kind === 'stage' || kind === 'handler'
+}
+
+/** Such a limit holds messages back until others have ended. So a slow step downstream makes it look busy too. */
+export function waitsForLaterSteps({ limits }: Reading): boolean {
+  return limits.includes('oneAtATime') || limits.includes('bulkhead')
+}
+
+/** The step whose lanes request the messages of this one. There is none across a branch or a look-ahead. */
+export function readerOf({ feeds, index }: Reading, readings: Readings): Reading | undefined {
+  const next = feeds.length === 1 ? readings[feeds[0] as number] : undefined
+  if (!next || next.index <= index || waitsForLaterSteps(next)) return undefined
+  return hasLanes(next.step) ? next : readerOf(next, readings)
+}
+
+export function highest(readings: Readings, scoreOf: (reading: Reading) => number): Reading | undefined {
+  return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
+}
+
+export function nameOf({ step }: Reading): string {
+  return describeName(step.name)
+}
+
+export function percent(share: number): string {
+  return `${Math.round(100 * share)} %`
+}

@@ -1,0 +1,72 @@
+/**
+ * Adds up the figures of several workers that run the same pipeline.
+ */
+import type { StepCounts, StepDetails, StepReport } from '../../contract/report.js'
+import type { Figures } from './judgement.js'
+import { NO_COUNTS } from './outcomes.js'
+import { hasLanes } from './readings.js'
+import { addUp } from './reporter.js'
+
+type Row = StepReport & StepDetails
+
+/** Lanes, rates and counts add up, and shares are averaged over all lanes. All workers must have the same steps. */
+export function sumFigures(workers: readonly Figures[]): Figures {
+  const rows = (workers[0]?.steps ?? []).map((_, index) =>
+    workers.map(({ steps, details }) => ({ ...steps[index], ...details[index] }) as Row),
+  )
+  return {
+    ms: meanOf(workers, 'ms'),
+    eventLoop: meanOf(workers, 'eventLoop'),
+    steps: rows.map(sumSteps),
+    details: rows.map(sumDetails),
+  }
+}
+
+function sumSteps(rows: readonly Row[]): StepReport {
+  const first = rows[0] as Row
+  return {
+    name: first.name,
+    kind: first.kind,
+    lanes: hasLanes(first) ? sumOf(rows, 'lanes') : 1,
+    perSecond: sumOf(rows, 'perSecond'),
+    working: meanOf(rows, 'working', 'lanes'),
+    waiting: meanOf(rows, 'waiting', 'lanes'),
+    heldUp: meanOf(rows, 'heldUp', 'lanes'),
+    limited: meanOf(rows, 'limited', 'lanes'),
+  }
+}
+
+function sumDetails(rows: readonly Row[]): StepDetails {
+  const lastError = rows.find((row) => row.lastError !== undefined)?.lastError
+  const blocking = rows.find((row) => row.blocking)?.blocking
+  const times = rows.flatMap(({ callMs }) => callMs ?? [])
+  // A worker that has joined an overloaded service has never seen a quick call.
+  const first = Math.min(...times.map((each) => each.first))
+  return {
+    ...addUp<keyof StepCounts>(NO_COUNTS, rows),
+    feeds: (rows[0] as Row).feeds,
+    limits: [...new Set(rows.flatMap(({ limits }) => limits))],
+    batchSize: meanOf(rows, 'batchSize', 'calls'),
+    fill: meanOf(rows, 'fill', 'calls'),
+    crowded: meanOf(rows, 'crowded', 'calls'),
+    failedInARow: rows.some((row) => row.succeeded > 0 && row.failedInARow === 0) ? 0 : sumOf(rows, 'failedInARow'),
+    isCoolingDown: rows.some((row) => row.isCoolingDown),
+    settling: meanOf(rows, 'settling', 'lanes'),
+    ordering: meanOf(rows, 'ordering', 'lanes'),
+    // The pipeline goes on while any worker claims.
+    stopped: Math.min(...rows.map(({ stopped }) => stopped)),
+    ...(lastError !== undefined && { lastError }),
+    ...(blocking && { blocking }),
+    ...(times[0] && { callMs: { ...times[0], first, latest: meanOf(times, 'latest') } }),
+  }
+}
+
+function sumOf<F extends string>(rows: readonly Record<NoInfer<F>, number>[], field: F): number {
+  return rows.reduce((sum, row) => sum + row[field], 0)
+}
+
+function meanOf<F extends string>(rows: readonly Record<NoInfer<F>, number>[], field: F, weight?: F): number {
+  const total = weight ? sumOf(rows, weight) : 0
+  if (!weight || total === 0) return sumOf(rows, field) / rows.length
+  return rows.reduce((sum, row) => sum + row[field] * row[weight], 0) / total
+}

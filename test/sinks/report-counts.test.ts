@@ -1,0 +1,178 @@
+/** A report counts how the calls of each step end, and says which step feeds which. */
+import {
+  BatchError,
+  batch,
+  broadcast,
+  type FlowReport,
+  flatMapPayload,
+  mapBatch,
+  mapParts,
+  mapPayload,
+  merge,
+  mergeMap,
+  pipe,
+  RetryAfter,
+  rateLimit,
+  retryInPlace,
+  retryLater,
+  route,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { expect, it } from 'vitest'
+import { judge } from '../../src/engine/reporting/judgement.js'
+import { sumFigures } from '../../src/engine/reporting/sum.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
+
+const stage = (name: string, work = (n) => n) => mapPayload(work, { concurrency: 1, name })
+const handler = (name: string, work = (_) => wait(1), options = {}) => mergeMap(work, 1, { name, ...options })
+const rows = (itemsOf = () => upTo(3)) => flatMapPayload(itemsOf, { name: 'rows' })
+const fours = () => batch({ size: 4, withinMs: 10 })
+
+/** Throws at one of its calls. */
+function throwing(error: unknown, at = 1) {
+  let calls = 0
+  return (value) => wait(1).then(() => (++calls === at ? Promise.reject(error) : value))
+}
+
+async function firstSecondOf(flow): Promise<Required<FlowReport>> {
+  const reports: Required<FlowReport>[] = []
+  await run(flow, { signal: stopAt(1_000), graceMs: 0, onReport: (each) => reports.push(each), ...quiet })
+  return reports[0]
+}
+
+it.each([
+  [
+    'a retry of the message',
+    () => [stage('a'), stage('b', throwing('no')), handler('c')],
+    { source: [4, 1, 0, 1], a: [5, 0, 0, 1], b: [4, 1, 0, 1], c: [4, 0, 0, 0] },
+  ],
+  [
+    'a retry in place',
+    () => [stage('a'), retryInPlace({ times: 1 }), handler('b', throwing('no'))],
+    { a: [4, 0, 0, 0], b: [4, 1, 0, 1] },
+  ],
+  ['a RetryAfter', () => [handler('a', throwing(new RetryAfter(50)))], { source: [4, 0, 0, 1], a: [4, 0, 1, 1] }],
+  [
+    'a RetryAfter of a part',
+    () => [rows(), handler('a', throwing(new RetryAfter(50), 2))],
+    { rows: [4, 0, 0, 0], a: [12, 0, 1, 1] },
+  ],
+  [
+    'a failed part, which is no failure of its split',
+    () => [rows(), handler('a', throwing('no', 2))],
+    { rows: [expect.any(Number), 0, 0, 1], a: [13, 1, 0, 2] },
+  ],
+  [
+    'a split that fails after its first item',
+    () => [
+      rows(async function* (n, { attempt }) {
+        yield n
+        if (attempt === 1) throw new Error('no')
+      }),
+      handler('a'),
+    ],
+    { rows: [4, 4, 0, 4] },
+  ],
+  ['a failed batch', () => [fours(), handler('a', throwing('no'))], { source: [4, 0, 0, 0], a: [4, 1, 0, 4] }],
+  [
+    'a BatchError',
+    () => [
+      fours(),
+      handler('a', (all) => all.length === 4 && Promise.reject(new BatchError('no', { failed: all.slice(2) }))),
+    ],
+    { a: [4, 2, 0, 4] },
+  ],
+  [
+    'dead letters that the handler makes',
+    () => [handler('a', (delivery) => delivery.deadLetter('no'))],
+    { a: [0, 4, 0, 0] },
+  ],
+  [
+    'a failure outside the steps',
+    () => [mapPayload(throwing('no')), handler('a')],
+    { source: [4, 1, 0, 1], a: [4, 0, 0, 0] },
+  ],
+])('counts successes, failures, refusals and repeats with %s', (_, operatorsOf, expected) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const { steps, details } = await firstSecondOf(queue.source().pipe(retryLater({ baseMs: 100 }), ...operatorsOf()))
+    const counts = details.map((each, index) => [
+      index ? steps[index].name : 'source',
+      [each.succeeded, each.failed, each.refused, each.repeated],
+    ])
+    expect(Object.fromEntries(counts)).toMatchObject(expected)
+  }),
+)
+
+it('gives the size of the batches', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 6)
+    const { details } = await firstSecondOf(
+      pipe(
+        queue.source(),
+        fours(),
+        mapBatch((all) => all, { concurrency: 1 }),
+        handler('save'),
+      ),
+    )
+    expect(details.slice(1)).toMatchObject([
+      { calls: 2, batchSize: 3, fill: 0.75 },
+      { calls: 6, batchSize: 1 },
+    ])
+  }))
+
+it.each([
+  [
+    'a route whose branches join again',
+    () => [
+      stage('a'),
+      route(() => 'b', { b: stage('b'), c: (flow) => flow.pipe(stage('c'), stage('d')), skip: (flow) => flow }),
+      handler('e'),
+    ],
+    'a a b+c+e e d e',
+  ],
+  [
+    'a broadcast inside a route',
+    () => [
+      route(() => 'a', {
+        a: handler('a'),
+        both: broadcast([
+          handler('b'),
+          (flow) =>
+            flow.pipe(
+              rx.tap(() => {}),
+              handler('c'),
+            ),
+        ]),
+      }),
+    ],
+    'a+b+c a+b+c',
+  ],
+  [
+    'mapParts and a limit',
+    () => [mapParts(() => [1], stage('a')), rateLimit({ limit: 9, perMs: 9 }), handler('b')],
+    'mapParts mapParts a rateLimit b',
+  ],
+])('says which step feeds which, with two sources and %s', (_, operatorsOf, expected) =>
+  marbles(async (helpers) => {
+    const sources = [await numbers(helpers, 1), await numbers(helpers, 1)].map(({ queue }) => queue.source())
+    const { steps, details } = await firstSecondOf(merge(sources).pipe(...operatorsOf()))
+    const fed = details.map(({ feeds }) => feeds.map((index) => steps[index].name).join('+'))
+    expect(fed.join(' ').trim()).toBe(expected)
+  }),
+)
+
+it('is plain JSON, and the sum of several workers can be judged', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 200)
+    const failing = () => wait(99).then(() => Promise.reject(new Error('401')))
+    const workers = [mergeMap(() => wait(99), 3), mergeMap(failing, 1)]
+    const reports = await Promise.all(workers.map((work) => firstSecondOf(pipe(queue.source(), work))))
+    expect(JSON.parse(JSON.stringify(reports))).toStrictEqual(reports)
+    expect(judge(sumFigures([reports[0]]))).toEqual(reports[0])
+    const { steps, bottleneck } = judge(sumFigures(reports))
+    expect(steps).toMatchObject([{ lanes: 1 }, { lanes: 4, perSecond: 40, working: 1 }])
+    expect(bottleneck.sentence).toBe('"mergeMap" has failed in 10 of 40 attempts, last with Error: 401.')
+  }))

@@ -15,8 +15,18 @@ export interface Reader<T> {
   readonly hasCredit?: boolean | undefined
   /** The option `credit` of the source, unless several sources are merged. */
   readonly credit?: number | undefined
+  /** Returns false if this reader needs a pending `next()` for each value that it may fetch. */
+  takeStandingOrder?(order: StandingOrder): boolean
   /** Pushes every value to an observer that cannot request values. Fulfils at the end. */
   each?(observer: (value: T) => void): Promise<void>
+}
+
+/** Requests values without a pending `next()` for each. Such calls cost memory for as long as a queue is empty. */
+export interface StandingOrder {
+  /** How many values are wanted. */
+  demand(): number
+  /** A value is about to come, so this must call `next()` at once. */
+  read(): void
 }
 
 /** Pushes every value of a reader to an observer. */

@@ -20,7 +20,7 @@ import { CancelledError, type CancelPhase } from '../../contract/errors.js'
 import type { Failure, Released, Summary } from '../../contract/events.js'
 import { Channel } from '../async/channel.js'
 import { deferred } from '../async/deferred.js'
-import type { Reader, Result } from '../async/reader.js'
+import type { Reader, Result, StandingOrder } from '../async/reader.js'
 import { onAbort } from '../async/signals.js'
 import type { ConsumerOptions } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
@@ -141,6 +141,11 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const message = this.#readers.next()
     if (this.isOpen && !this.downstream.isStopped) this.#loop.onDemand()
     return message
+  }
+
+  takeStandingOrder(order: StandingOrder): boolean {
+    this.#calls.claimant.standingOrder = order
+    return true
   }
 
   /** Stops without an error. So the signal is forgotten: a later abort must not make one. */

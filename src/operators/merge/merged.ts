@@ -1,8 +1,9 @@
 /**
  * Reads all sources of a `merge` at the same time, and gives each free lane to the source whose turn it is.
  *
- * Each source gets every request of the lanes, because the others may be empty. The throttles of the branches see to it that
- * together they claim no more than was requested.
+ * Each source gets every request of the lanes, because the others may be empty. The throttles of the inputs see to it that
+ * together they claim no more than was requested. An empty queue must cost nothing, because there may be hundreds. So it gets the requests
+ * as one standing order, and only the active inputs compete for lanes.
  */
 import type { Clock } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
@@ -10,13 +11,20 @@ import { eachOf, type Reader, type Result } from '../../engine/async/reader.js'
 import { cancelled, onAbort } from '../../engine/async/signals.js'
 import { assertDelivery, type DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
-import { Branch, type Share } from './branch.js'
+import { type Level, MergeInput, type Share } from './input.js'
 
 /** Sums of fractions such as 1/3 are not exact. Turns that differ by less are equal. */
 const ROUNDING = 1e-9
 
 export class Merged implements Reader<DeliveryHandle<unknown>> {
-  readonly #branches: Branch[] = []
+  readonly #inputs: MergeInput[] = []
+  /** The inputs that want lanes, or keep some for messages on their way. */
+  readonly #active = new Set<MergeInput>()
+  readonly #withReserve: MergeInput[] = []
+  /** The inputs that take no standing order, such as stages. `undefined` before the first request. */
+  #readEagerly: MergeInput[] | undefined
+  readonly #levels = new Map<number, Level>()
+  #tickets = 0
   readonly #deliveries = new Channel<DeliveryHandle<unknown>>()
   #willAssign = false
   #end: { readonly error?: unknown } = {}
@@ -35,11 +43,16 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 
   get hasCredit(): boolean {
-    return this.#branches.some(({ reader }) => reader.hasCredit)
+    return this.#inputs.some(({ reader }) => reader.hasCredit)
   }
 
   add(read: (throttle: ClaimThrottle) => Reader<unknown>, share: Share): void {
-    this.#branches.push(new Branch(read, share, () => this.#assignLanesSoon()))
+    const level = this.#levels.get(share.priority) ?? { turn: 0 }
+    this.#levels.set(share.priority, level)
+    const input = new MergeInput(read, share, level, (changed) => this.#onChange(changed))
+    input.ticket = this.#tickets++
+    this.#inputs.push(input)
+    if (share.reserve > 0) this.#withReserve.push(input)
   }
 
   /** At an abort, stops all sources and fails. */
@@ -54,14 +67,14 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 
   async each(observer: (delivery: DeliveryHandle<unknown>) => void): Promise<void> {
-    for (const branch of this.#branches) branch.isUnlimited = true
-    await Promise.all(this.#branches.map(({ reader }) => eachOf(reader, observer))).finally(this.#forgetSignal)
+    for (const input of this.#inputs) input.isUnlimited = true
+    await Promise.all(this.#inputs.map(({ reader }) => eachOf(reader, observer))).finally(this.#forgetSignal)
     if ('error' in this.#end) throw this.#end.error
   }
 
   async return(): Promise<void> {
     this.#forgetSignal?.()
-    await Promise.all(this.#branches.map(({ reader }) => reader.return()))
+    await Promise.all(this.#inputs.map(({ reader }) => reader.return()))
     this.#deliveries.end(this.#end)
   }
 
@@ -70,18 +83,26 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
    * busy. Otherwise it would come too late when one gets free.
    */
   #request(): void {
-    for (const branch of this.#branches)
-      while (!branch.hasEnded && branch.requests <= this.#deliveries.demand) void this.#read(branch)
+    this.#readEagerly ??= this.#inputs.filter((input) => !this.#placeStandingOrder(input))
+    for (const input of this.#readEagerly)
+      while (!input.hasEnded && input.requests <= this.#deliveries.demand) void this.#read(input)
     this.#assignLanesSoon()
   }
 
-  async #read(branch: Branch): Promise<void> {
-    branch.requests += 1
+  #placeStandingOrder(input: MergeInput): boolean {
+    const order = { demand: () => this.#deliveries.demand + 1, read: () => void this.#read(input) }
+    const isTaken = input.reader.takeStandingOrder?.(order) ?? false
+    order.read()
+    return isTaken
+  }
+
+  async #read(input: MergeInput): Promise<void> {
+    input.requests += 1
     try {
-      const { done, value } = await branch.reader.next()
-      branch.requests -= 1
-      if (done) this.#onEnd(branch)
-      else this.#pass(branch, value)
+      const { done, value } = await input.reader.next()
+      input.requests -= 1
+      if (done) this.#onEnd(input)
+      else this.#pass(input, value)
     } catch (error) {
       await this.#fail(error)
     }
@@ -93,32 +114,38 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     await this.return()
   }
 
-  #pass(branch: Branch, delivery: DeliveryHandle<unknown>): void {
+  #pass(input: MergeInput, delivery: DeliveryHandle<unknown>): void {
     assertDelivery(delivery, 'merge')
     const { held } = delivery
-    // The answer of a backend that was down comes late, when another branch has served the lane.
+    // The answer of a backend that was down comes late, when another input has served the lane.
     // The one message of a long poll waits for the next lane instead, because a broker counts each delivery.
-    if (this.#deliveries.demand === 0 && !held.queue.backend.features.longPolls) held.release()
+    if (this.#deliveries.demand === 0 && !held.releaseCostsDelivery) held.release()
     else {
-      branch.onArrived(held)
+      input.onArrived(held)
       this.#deliveries.push(delivery)
     }
     this.#request()
   }
 
-  #onEnd(branch: Branch): void {
-    branch.hasEnded = true
-    if (this.#branches.some(({ hasEnded }) => !hasEnded)) return this.#assignLanesSoon()
+  #onEnd(input: MergeInput): void {
+    input.hasEnded = true
+    if (this.#inputs.some(({ hasEnded }) => !hasEnded)) return this.#assignLanesSoon()
     this.#forgetSignal?.()
     this.#deliveries.end(this.#end)
   }
 
-  /** Waits one tick, so that all branches that are ready in it take part. */
+  #onChange(input: MergeInput): void {
+    this.#active.add(input)
+    this.#firstSince ??= input.age.since
+    this.#assignLanesSoon()
+  }
+
+  /** Waits one tick, so that all inputs that are ready in it take part. */
   #assignLanesSoon(): void {
     if (this.#willAssign) return
     this.#willAssign = true
     // Some backends need a few ticks more for their first claim. Otherwise a quicker source would get all lanes, whatever its priority.
-    const awaitsAll = !this.#hasAssigned && this.#branches.some(({ share }) => share.priority > 0)
+    const awaitsAll = !this.#hasAssigned && this.#inputs.some(({ share }) => share.priority > 0)
     void (awaitsAll ? this.clock.yieldToEventLoop() : Promise.resolve()).then(() => {
       this.#willAssign = false
       this.#hasAssigned = true
@@ -126,48 +153,56 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     })
   }
 
-  /** Gives each lane that waits to the branch whose turn it is. */
+  /** Gives each lane that waits to the input whose turn it is. */
   #assignLanes(): void {
     const admitted = new Set<Claimant>()
     let free = this.#deliveries.demand
-    for (const { incoming } of this.#branches) free -= incoming
-    for (; free > 0; free -= 1) {
-      const next = this.#nextBranch(free)
+    for (const input of this.#active) {
+      if (input.isIdle) this.#active.delete(input)
+      free -= input.incoming
+    }
+    if (free <= 0) return
+    const line = [...this.#active]
+      .filter(({ waitingLoop }) => waitingLoop)
+      .sort((one, other) => one.ticket - other.ticket)
+    const hasRivals = line.length > 1 || this.#withReserve.length > 0
+    while (free > 0) {
+      const next = this.#nextInput(line, free)
       if (!next) break
-      const { turn, share } = next
-      for (const branch of this.#branches) if (branch.share.priority === share.priority) branch.turn -= turn
-      admitted.add(next.admitOne())
-      // If two branches have the same turn, the branch that was served earlier goes first.
-      this.#branches.push(...this.#branches.splice(this.#branches.indexOf(next), 1))
+      const loop = next.waitingLoop as Claimant
+      free -= next.assign(loop, hasRivals ? 1 : free)
+      admitted.add(loop)
+      next.ticket = this.#tickets++
+      line.splice(line.indexOf(next), 1)
+      if (next.waitingLoop) line.push(next)
     }
     for (const loop of admitted) loop.resume()
   }
 
-  /** The lowest rank decides which priority is next. The branches of that priority take turns. */
-  #nextBranch(free: number): Branch | undefined {
-    const ready = this.#branches.filter((branch) => branch.waitingLoop && this.#mayTake(branch, free))
+  /** The lowest rank decides which priority is next. The inputs of that priority take turns. */
+  #nextInput(line: readonly MergeInput[], free: number): MergeInput | undefined {
+    const ready = this.#withReserve.length > 0 ? line.filter((input) => this.#mayTake(input, free)) : line
     let next = ready[0]
     if (!next) return undefined
-    for (const branch of ready) if (this.#rankOf(branch) < this.#rankOf(next)) next = branch
+    for (const input of ready) if (this.#rankOf(input) < this.#rankOf(next)) next = input
     const { priority } = next.share
     return ready
       .filter(({ share }) => share.priority === priority)
-      .reduce((best, branch) => (branch.turn < best.turn - ROUNDING ? branch : best))
+      .reduce((best, input) => (input.turn < best.turn - ROUNDING ? input : best))
   }
 
-  /** With ageing, it is the key by which one queue with ageing would sort the next message of the branch. */
-  #rankOf({ share: { priority }, age }: Branch): number {
+  /** With ageing, it is the key by which one queue with ageing would sort the next message of the input. */
+  #rankOf({ share: { priority }, age }: MergeInput): number {
     if (this.#stepMs === undefined) return priority
-    this.#firstSince ??= this.#branches.find((branch) => branch.age.since !== undefined)?.age.since
     return (age.since ?? this.#firstSince ?? 0) + priority * this.#stepMs
   }
 
-  /** Whether a branch may take one of the free lanes, although other branches have reserved some. */
-  #mayTake(branch: Branch, free: number): boolean {
-    if (branch.unusedReserve > 0) return true
+  /** Whether an input may take one of the free lanes, although other inputs have reserved some. */
+  #mayTake(input: MergeInput, free: number): boolean {
+    if (input.unusedReserve > 0) return true
     let reserved = 0
-    for (const { unusedReserve } of this.#branches) reserved += unusedReserve
-    // If all lanes are reserved and no branch has more than its own, one of them serves every branch.
-    return free > reserved || (reserved > 0 && this.#branches.every(({ hasOnlyReserved }) => hasOnlyReserved))
+    for (const { unusedReserve } of this.#withReserve) reserved += unusedReserve
+    // If all lanes are reserved and no input has more than its own, one of them serves every input.
+    return free > reserved || (reserved > 0 && this.#inputs.every(({ hasOnlyReserved }) => hasOnlyReserved))
   }
 }

@@ -30,6 +30,31 @@ describe('priority', () => {
     }),
   )
 
+  /** Four lanes work on bulk, and become free from frame 100 on, one in each frame. The urgent messages arrive in frame 50. */
+  async function playBurst(helpers: MarbleHelpers, options) {
+    const [bulk, urgent] = [await filled(helpers, 'b', 8), await filled(helpers, 'U', 0, options)]
+    const began: [string, number][] = []
+    const work = ({ payload }, index: number) =>
+      began.push([payload, now()]) && wait(index < 4 ? 100 + index - now() : 100)
+    void wait(50).then(() => urgent.enqueueAll(upTo(8).map(() => ({ payload: 'U' }))))
+    await run(pipe(merge([[bulk.source(), { priority: 1 }], urgent.source()]), mergeMap(work, 4)), {
+      signal: stopAt(900),
+    })
+    return began.slice(4)
+  }
+
+  it('holds at the start of a burst, for the lanes that become free during one round trip', () =>
+    marbles(async (helpers) => {
+      const began = await playBurst(helpers, { latencies: { claim: '--s--r' } })
+      expect(began.map(([payload]) => payload).join('')).toBe('UUUUUUUUbbbb')
+    }))
+
+  it('keeps lanes for 250 ms at most if the urgent store hangs at the start of a burst', () =>
+    marbles(async (helpers) => {
+      const began = await playBurst(helpers, { latencies: { claim: [{ reply: 1 }, { reply: 2_000 }] } })
+      expect(began[0]).toEqual(['b', 350])
+    }))
+
   it('shares one level by weight', () =>
     marbles(async (helpers) => {
       const [urgent, a, b] = [

@@ -19,9 +19,17 @@ export interface Share {
   readonly reserve: number
   readonly priority: number
   readonly keepsTurns: boolean
+  /** It outranks another source. So it also stays in line during its first claim after an idle time, which may find a burst. */
+  readonly isUrgent: boolean
 }
 
-export class Branch implements ClaimThrottle {
+/** The inputs of one priority. */
+export interface Level {
+  /** The turn that was served last. */
+  turn: number
+}
+
+export class MergeInput implements ClaimThrottle {
   readonly assignsLanes = true
   readonly reader: Reader<DeliveryHandle<unknown>>
   readonly age = new Age()
@@ -29,8 +37,10 @@ export class Branch implements ClaimThrottle {
   requests = 0
   hasEnded = false
   isUnlimited = false
-  /** Within a priority, the branch with the lowest turn is next. Each message adds 1 / weight. `Merged` then sets the lowest turn to 0. */
+  /** Within a priority, the input with the lowest turn is next. Each message adds 1 / weight. */
   turn: number
+  /** Of two inputs with the same turn, the one with the lower number goes first. It has waited longer. */
+  ticket = 0
   /**
    * The loops that want to claim, and how many lanes each was given. It keeps them until its claim goes out, because another
    * throttle may still be closed.
@@ -46,14 +56,15 @@ export class Branch implements ClaimThrottle {
   readonly #absent = new Map<Claimant, Timer>()
   /** When each loop has sent its last claim. */
   readonly #claimedAt = new WeakMap<Claimant, number>()
-  /** The loops whose last claim was granted in full, and in time. So they probably come back for more, and soon. */
-  readonly #withBacklog = new WeakSet<Claimant>()
+  /** Whether each loop stays in line during its next claim, because it probably comes back for more, and soon. */
+  readonly #staysInLine = new WeakMap<Claimant, boolean>()
 
   /** Calls `onChange` when it wants lanes, or gives some back. */
   constructor(
     read: (throttle: ClaimThrottle) => Reader<unknown>,
     readonly share: Share,
-    readonly onChange: () => void,
+    readonly level: Level,
+    readonly onChange: (input: MergeInput) => void,
   ) {
     this.turn = 1 / share.weight
     this.reader = read(this) as Reader<DeliveryHandle<unknown>>
@@ -72,6 +83,10 @@ export class Branch implements ClaimThrottle {
     return undefined
   }
 
+  get isIdle(): boolean {
+    return this.#loops.size === 0 && this.incoming === 0
+  }
+
   get unusedReserve(): number {
     return this.share.reserve === 0 || this.hasEnded ? 0 : Math.max(0, this.share.reserve - this.#occupiedLanes)
   }
@@ -87,11 +102,14 @@ export class Branch implements ClaimThrottle {
     return this.incoming + [...this.#arrived].filter(({ isHeld }) => isHeld).length
   }
 
-  admitOne(): Claimant {
-    const loop = this.waitingLoop as Claimant
-    this.#loops.set(loop, (this.#loops.get(loop) ?? 0) + 1)
-    this.#advanceTurn(1)
-    return loop
+  /** Gives lanes to the waiting loop, and returns how many it has taken. */
+  assign(loop: Claimant, lanes: number): number {
+    const given = this.#loops.get(loop) ?? 0
+    const taken = Math.min(lanes, loop.demand - given)
+    this.#loops.set(loop, given + taken)
+    this.#advanceTurn(taken)
+    this.level.turn = this.turn - 1 / this.share.weight
+    return taken
   }
 
   admit(loop: Claimant, wanted: number): number {
@@ -99,11 +117,11 @@ export class Branch implements ClaimThrottle {
     this.#endAbsence(loop)
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {
-      // A branch that had no messages has not saved up turns.
-      this.turn = Math.max(this.turn, 0)
+      // An input that had no messages has not saved up turns.
+      this.turn = Math.max(this.turn, this.level.turn)
       this.age.onReady(loop.clock.now())
       this.#loops.set(loop, 0)
-      this.onChange()
+      this.onChange(this)
     }
     return Math.min(wanted, this.#loops.get(loop) ?? 0)
   }
@@ -117,8 +135,10 @@ export class Branch implements ClaimThrottle {
 
   onAnswer(requested: number, granted: readonly HeldClaim[], loop: Claimant): void {
     const tookMs = loop.clock.now() - (this.#claimedAt.get(loop) ?? Number.NEGATIVE_INFINITY)
-    if (granted.length > 0 && granted.length === requested && tookMs < MAX_ABSENCE_MS) this.#withBacklog.add(loop)
-    else if (this.#absent.has(loop)) this.#takeBack(loop)
+    const isQuick = tookMs < MAX_ABSENCE_MS
+    const hasBacklog = granted.length > 0 && granted.length === requested
+    if (requested > 0) this.#staysInLine.set(loop, isQuick && (hasBacklog || this.share.isUrgent))
+    if (!(isQuick && hasBacklog) && this.#absent.has(loop)) this.#takeBack(loop)
     this.age.onAnswer(requested, granted, loop.clock.now())
     this.#requested -= requested
     this.#advanceTurn(granted.length - requested)
@@ -127,10 +147,10 @@ export class Branch implements ClaimThrottle {
       void held.whenOver().then(() => {
         this.#granted.delete(held)
         this.#arrived.delete(held)
-        this.onChange()
+        this.onChange(this)
       })
     }
-    this.onChange()
+    this.onChange(this)
   }
 
   /** A loop that stops, or that lets a message run alone, does not come back soon. */
@@ -145,7 +165,7 @@ export class Branch implements ClaimThrottle {
 
   #beginAbsence(loop: Claimant): void {
     this.#claimedAt.set(loop, loop.clock.now())
-    if (!this.#withBacklog.delete(loop)) return
+    if (!(this.#staysInLine.get(loop) ?? this.share.isUrgent)) return
     const timer = loop.clock.after(MAX_ABSENCE_MS, () => this.#takeBack(loop))
     this.#absent.set(loop, timer)
     this.#loops.set(loop, 0)
@@ -163,7 +183,7 @@ export class Branch implements ClaimThrottle {
     this.#loops.delete(loop)
     if (!given) return
     this.#advanceTurn(-given)
-    this.onChange()
+    this.onChange(this)
   }
 
   #advanceTurn(messages: number): void {

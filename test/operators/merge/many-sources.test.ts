@@ -1,0 +1,44 @@
+import { createHook } from 'node:async_hooks'
+import { batch, filter, merge, mergeMap, pipe, retryLater, run } from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { expect, it } from 'vitest'
+import { numbers, stopAt, upTo, wait } from '../../stages/kit.js'
+
+it.each([
+  ['sources', rx.identity],
+  [
+    'sources with operators',
+    rx.pipe(
+      retryLater({ baseMs: 5 }),
+      filter(async () => true, { otherwise: 'ack' }),
+    ),
+  ],
+])(
+  'a merge of 50 idle %s makes no request of each for each place in a batch, and still claims in bulk',
+  (_, operators) =>
+    marbles(async (helpers) => {
+      const queues = await Promise.all(upTo(50).map(async () => (await numbers(helpers, 0)).queue))
+      const sources = queues.map((queue) => queue.source())
+      const [claims, sizes] = [[] as number[], [] as number[]]
+      sources[7].events.subscribe((event) => event.type === 'claimed' && claims.push(event.count))
+      let promises = 0
+      const counting = createHook({
+        init: (_, type) => {
+          if (type === 'PROMISE') promises += 1
+        },
+      }).enable()
+      const flow = pipe(
+        merge(sources.map((source) => operators(source))),
+        batch({ size: 500, withinMs: 5 }),
+        mergeMap((all) => sizes.push(all.length), 2),
+      )
+      const working = run(flow, { signal: stopAt(50) })
+      await wait(10)
+      counting.disable()
+      await queues[7].enqueueAll(upTo(300).map((payload) => ({ payload })))
+      await working
+      expect(promises).toBeLessThan(50 * 1_000)
+      expect([claims, sizes]).toEqual([[300], [300]])
+    }),
+)

@@ -2,17 +2,18 @@ import type { Observable } from 'rxjs'
 import { checkArguments } from '../contract/arguments.js'
 import { BatchError } from '../contract/batch-error.js'
 import type { Delivery } from '../contract/delivery.js'
-import { describeValue, InvalidOptionError, PipelineError } from '../contract/errors.js'
+import { describeValue, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { boolean, checkOptions, type Rules } from '../contract/options.js'
 import { type DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { cleanUpLater } from '../engine/stages/result-clean-up.js'
 import { type Lane, type Leaving, stageOperator } from '../engine/stages/stage.js'
 import { StageWork } from '../engine/stages/stage-work.js'
 import { type Deliveries, MemberErrors } from '../engine/work/recovery.js'
 import { allOf, hasPromises } from '../engine/work/results.js'
 import { isError, warnIfError } from '../engine/work/returned-errors.js'
-import { type MapPayloadOptions, stageRules } from './map-payload.js'
+import { type MapPayloadOptions, type ResultCleanUpOption, stageRules } from './map-payload.js'
 
 /** The options of `mapPayload`. `concurrency` and `prefetch` count batches, and `timeoutMs` holds for one call. */
 export interface MapBatchOptions extends MapPayloadOptions {}
@@ -37,7 +38,7 @@ const RULES = { ...stageRules, returnsErrors: boolean } satisfies Rules<MapBatch
 /** A stage with one call for each batch, which returns a result or an `Error` for each payload. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: MapBatchOptions & { readonly returnsErrors: true },
+  options: MapBatchOptions & { readonly returnsErrors: true } & ResultCleanUpOption<NoInfer<WithoutErrors<Awaited<R>>>>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
  * A stage downstream of `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
@@ -54,27 +55,29 @@ export function mapBatch<T, R>(
  */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: MapBatchOptions & ReturnsErrorsOption,
+  options: MapBatchOptions & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
 export function mapBatch<T>(
   map: MapAll<T, unknown>,
-  options: MapBatchOptions & ReturnsErrorsOption,
+  options: MapBatchOptions & ReturnsErrorsOption & ResultCleanUpOption<unknown>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<unknown>> {
   checkArguments('mapBatch(map, { concurrency })', { map }, options)
-  const {
-    name,
-    concurrency,
-    ordered,
-    timeoutMs,
-    prefetch = 0,
-    returnsErrors,
-  } = checkOptions(options, 'mapBatch', RULES) ?? {}
-  if (concurrency === undefined) throw new InvalidOptionError('mapBatch.concurrency', undefined, 'given')
-  const work = async (members: Delivery<T>[]): Promise<readonly unknown[]> => {
+  const checked = checkOptions(options, 'mapBatch', RULES, { required: ['concurrency'] })
+  const { name, concurrency, ordered, timeoutMs, prefetch = 0, returnsErrors, cleanUp } = checked
+  /** One by one, because another promise of the array may reject, or the length may be wrong. */
+  const withCleanUps = (results: readonly unknown[], members: Deliveries): unknown[] =>
+    results.map(async (pending, index) => {
+      const result = await pending
+      const owner = members[Math.min(index, members.length - 1)] as DeliveryHandle<unknown>
+      if (!(returnsErrors && isError(result))) cleanUpLater(owner, () => cleanUp?.(result), timeoutMs)
+      return result
+    })
+  const work = async (members: DeliveryHandle<T>[]): Promise<readonly unknown[]> => {
     const payloads = members.map(({ payload }) => payload)
     // The function may change its arrays.
     const returned = await map(payloads, [...members])
-    return checkResults(hasPromises(returned) ? await allOf(returned) : returned, members.length)
+    const results = cleanUp && Array.isArray(returned) ? withCleanUps(returned, members) : returned
+    return checkResults(hasPromises(results) ? await allOf(results) : results, members.length)
   }
   const mapInLane = async (batch: readonly DeliveryHandle<T>[], lane: Lane): Promise<Leaving> => {
     const members = batch.flatMap((delivery) => lane.enter(delivery) ?? [])
@@ -97,7 +100,7 @@ export function mapBatch<T>(
       }
     }
     const call = { timeoutMs, work, onResult, errorsIn: returnsErrors ? errorsIn : undefined }
-    await new StageWork<Delivery<T>[], readonly unknown[]>(members, call, lane).run(members)
+    await new StageWork<DeliveryHandle<T>[], readonly unknown[]>(members, call, lane).run(members)
     if (waiting)
       for (const mapped of members.flatMap(({ held }) => waiting?.get(held) ?? [])) leaving.push(lane.put(mapped))
     return leaving

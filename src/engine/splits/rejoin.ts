@@ -19,6 +19,7 @@ import { NO_BORDER } from '../consumer/border.js'
 import type { Scope } from '../consumer/scope.js'
 import type { BaseFlow } from '../flow/flow.js'
 import { type Feeder, Handover } from '../stages/handover.js'
+import { keepResults } from '../stages/result-clean-up.js'
 import { Upstream } from '../stages/upstream.js'
 import { refuseIfHeapIsFull } from './full-heap.js'
 
@@ -114,6 +115,7 @@ export class Rejoin implements Feeder {
       )
     const held = part.held as PartClaim
     const results = this.#open.get(whole) as PartResult[]
+    keepResults(held, whole)
     const count = results.push({ indexes: indexesOf(held, whole), payload: part.payload, parent: held.parent })
     const error =
       count > this.#maxResults

@@ -3,10 +3,15 @@
  */
 import { MessageCancelledError } from '../../contract/errors.js'
 import type { AfterAbortOption } from '../../contract/handler.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
-import { mayHaveCutCall } from './batch-signal.js'
+import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 
-type Deliveries = readonly DeliveryHandle<unknown>[]
+/** The deliveries that user code has passed to `batchSignal`. */
+export const withBatchSignal = new WeakSet<object>()
+
+/** A function may have used the signal of one member for its whole batch. That is ruled out only if it took `batchSignal` instead. */
+export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
+  return delivery.abortReason !== undefined && (delivery.isSignalRead || !withBatchSignal.has(delivery))
+}
 
 /** Call this when a handler has returned. Says whether its result counts, and warns if the program has left that open. */
 export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, isCursor = false): boolean {

@@ -61,6 +61,8 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 
   next(): Promise<Result<DeliveryHandle<unknown>>> {
+    const surplus = this.#deliveries.hasValues ? this.#deliveries.values[0]?.held : undefined
+    if (surplus?.isHeld && !surplus.isStaged) surplus.endWait()
     const delivery = this.#deliveries.next()
     this.#request()
     return delivery
@@ -118,9 +120,12 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     assertDelivery(delivery, 'merge')
     const { held } = delivery
     // The answer of a backend that was down comes late, when another input has served the lane.
-    // The one message of a long poll waits for the next lane instead, because a broker counts each delivery.
-    if (this.#deliveries.demand === 0 && !held.releaseCostsDelivery) held.release()
+    // The one message of a long poll waits for the next lane instead.
+    const isSurplus = this.#deliveries.demand === 0
+    const releaseCostsDelivery = held.queue.backend.features.longPolls
+    if (isSurplus && !releaseCostsDelivery) held.release()
     else {
+      if (isSurplus) held.beginWait(() => true)
       input.onArrived(held)
       this.#deliveries.push(delivery)
     }

@@ -42,3 +42,20 @@ it.each([
       expect([claims, sizes]).toEqual([[300], [300]])
     }),
 )
+
+it.each([8, 25])(
+  'the surplus message of a long poll is not taken for stuck while it waits %i s for a lane',
+  (seconds) =>
+    marbles(async (helpers) => {
+      const brokers = [await numbers(helpers, 0, { broker: {} }), await numbers(helpers, 0, { broker: {} })]
+      const work = async ({ progress }, index: number) => {
+        if (index > 0) return wait(8_000)
+        for (const _ of upTo(seconds)) await wait(1_000).then(progress)
+      }
+      const sources = brokers.map(({ queue }) => queue.source({ leaseMs: 3_000, maxLeaseMs: 10_000 }))
+      const working = run(pipe(merge(sources), mergeMap(work, 1)), { signal: stopAt(40_000) })
+      for (const { queue } of brokers) await wait(10).then(() => queue.enqueue(1))
+      expect(await working).toMatchObject({ acked: 2, lost: 0 })
+      expect(brokers.flatMap(({ seen }) => seen.warnings)).toEqual([])
+    }),
+)

@@ -2,12 +2,11 @@
  * The signal of a call for several deliveries. It aborts with the last of them, because the others still need the call.
  */
 import { setMaxListeners } from 'node:events'
-import { areDeliveries } from '../../contract/batch-error.js'
-import type { Delivery } from '../../contract/delivery.js'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { DeliveryHandle } from '../claims/delivery.js'
-
-const withBatchSignal = new WeakSet<Delivery<unknown>>()
+import { areDeliveries } from '../contract/batch-error.js'
+import type { Delivery } from '../contract/delivery.js'
+import { InvalidOptionError } from '../contract/errors.js'
+import { DeliveryHandle } from '../engine/claims/delivery.js'
+import { withBatchSignal } from '../engine/work/after-abort.js'
 
 /**
  * Returns the signal for one call of `mapBatch`, or of the handler of a batch. It aborts when the signals of all unsettled members have aborted, as
@@ -42,9 +41,4 @@ export function batchSignal(deliveries: readonly Delivery<unknown>[]): AbortSign
     else signal.addEventListener('abort', () => onAbort(member), { once: true })
   }
   return controller.signal
-}
-
-/** A function may have used the signal of one member for its whole batch. That is ruled out only if it took `batchSignal` instead. */
-export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
-  return delivery.abortReason !== undefined && (delivery.isSignalRead || !withBatchSignal.has(delivery))
 }

@@ -30,8 +30,9 @@ export interface StepLanes {
   /** How many lanes the step has, also if they keep an order. */
   readonly concurrency: number | BehaviorSubject<number>
   readonly meter: Meter | undefined
-  /** Only a step with a `prefetch` or a changing concurrency has these two. A batch that it requests may have to wait for a lane. */
+  /** Only a step with a `prefetch` or a changing concurrency has these three. A batch that it requests may have to wait for a lane. */
   readonly needsFullBatches?: () => boolean
+  readonly letBatchesFill?: () => void
   readonly onFreeLane?: (listener: () => void) => void
 }
 

@@ -66,7 +66,10 @@ export class Capacity implements ClaimThrottle {
     const onFreeLane = (listener: () => void): void => {
       this.#onFreeLane = listener
     }
-    const step = demand.step && { ...demand.step, needsFullBatches, onFreeLane }
+    const letBatchesFill = (): void => {
+      this.letsBatchesFill = true
+    }
+    const step = demand.step && { ...demand.step, letBatchesFill, needsFullBatches, onFreeLane }
     return scope.with({ demand: { ...demand, step } }).throttledBy(this)
   }
 

@@ -4,6 +4,10 @@
  * For each batch that a lane waits for, it gathers as many messages as one batch may have, whatever their keys. While no lane
  * waits, its throttle is closed, and nothing is claimed. Behind a stage or a `rateLimit`, the next batch of a busy lane fills too.
  * Otherwise that step would stand still while the handler works.
+ *
+ *   members.ts       the key and the bytes of a delivery
+ *   byte-budget.ts   gathers fewer deliveries if they are heavy
+ *   early-flush.ts   does not wait for messages that cannot come
  */
 
 import type { Clock, Timer } from '../../contract/clock.js'
@@ -13,18 +17,19 @@ import { assertDelivery, type DeliveryHandle } from '../../engine/claims/deliver
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { lanesOf, type StepLanes } from '../../engine/consumer/demand.js'
 import type { Scope } from '../../engine/consumer/scope.js'
-import { areEnding, areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
+import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { letsBatchesFill } from '../../engine/lanes/capacity.js'
 import { RECHECK_MS } from '../../engine/lanes/recheck.js'
 import { type Wait, WaitingRoom } from '../../engine/lanes/waiting-room.js'
+import { ByteBudget } from './byte-budget.js'
+import { EarlyFlush, type FlushLimits } from './early-flush.js'
 import { describe, type Measures, type Member } from './members.js'
 
-export interface BatchLimits<T> extends Measures<T> {
+export interface BatchLimits<T> extends Measures<T>, FlushLimits {
   readonly size: number
-  readonly withinMs: number
+  readonly lookAhead: number
   readonly bytes: number
-  readonly waitsWhenHeldBack: boolean
 }
 
 /** The deliveries of one key. */
@@ -45,6 +50,10 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   readonly #results = new Channel<DeliveryHandle<T>[]>()
   /** In the order of their first members. */
   readonly #batches: Batch<T>[] = []
+  /** The batch of each key that is not full. */
+  readonly #open = new Map<unknown, Batch<T>>()
+  /** How many batches are due or full. */
+  #ready = 0
   /** How many calls of `next()` wait for a delivery. */
   #requests = 0
   /** The members of all batches. */
@@ -53,10 +62,10 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   /** The deliveries that wait for an async `by`. */
   readonly #unkeyed = new Set<DeliveryHandle<T>>()
 
-  /** The consumers that feed the batches, and those of them that may not claim now. */
-  readonly #claimants = new Set<Claimant>()
+  /** The consumers that may not claim now. */
   readonly #blocked = new Set<Claimant>()
-  #lastCall: Timer | undefined
+  readonly #earlyFlush: EarlyFlush
+  readonly #budget: ByteBudget | undefined
 
   #fillsAhead = false
   /** A loop or an RxJS operator does not say how many lanes it has, so there each unsettled batch stands for a lane. */
@@ -64,7 +73,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   #unsettled = 0
 
   #lastReleasedId: string | undefined
-  /** A released message has come back. So no other consumer wants the batches that wait for a lane. */
+  /** Batches that wait for a lane stay here: the user has asked for that, or a released message has come back. */
   #keepsWaiting = false
 
   constructor(flow: BaseFlow<unknown>, scope: Scope, limits: BatchLimits<T>) {
@@ -72,6 +81,12 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     this.#clock = flow.clock
     this.#step = scope.demand.step
     this.#step?.onFreeLane?.(() => this.#serve())
+    this.#earlyFlush = new EarlyFlush(flow.clock, limits, () => this.#flush())
+    this.#budget = limits.bytesOf && new ByteBudget(limits.bytes)
+    if (limits.lookAhead > 0) {
+      this.#fillsAhead = this.#keepsWaiting = true
+      this.#step?.letBatchesFill?.()
+    }
     this.#waiting = new WaitingRoom(flow.clock, {
       waitsFor: 'batch',
       onReleased: (member) => this.#waiting.remove(member),
@@ -93,26 +108,32 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   }
 
   admit(loop: Claimant, wanted: number): number {
-    const isOpen = this.#wanted > 0
-    this.#claimants.add(loop)
+    const isOpen = this.#wanted > 0 && this.#byteRoom > 0
+    this.#earlyFlush.claimants.add(loop)
     if (isOpen || wanted === 0) this.#blocked.delete(loop)
     else this.#blocked.add(loop)
-    return isOpen ? wanted : 0
+    return isOpen ? Math.min(wanted, this.#byteRoom) : 0
   }
 
-  /** Lets the batches go if no more messages can come before. Waits a moment for those that are on their way here. */
   onExhausted(): void {
-    if (this.#lastCall || !this.#mustGo) return
-    this.#lastCall = this.#clock.after(0, () => {
-      this.#lastCall = undefined
-      if (!this.#mustGo) return
-      for (const batch of this.#batches) makeDue(batch)
-      this.#serve()
-    })
+    this.#earlyFlush.schedule()
   }
 
-  get #mustGo(): boolean {
-    return this.#limits.waitsWhenHeldBack ? areEnding(this.#claimants) : areExhausted(this.#claimants)
+  #flush(): HeldClaim[] {
+    const filling = this.#batches.filter(({ state }) => state === 'filling')
+    for (const batch of filling) this.#makeDue(batch)
+    this.#serve()
+    return filling.flatMap(claimsOf)
+  }
+
+  /** How many more deliveries the budget of bytes allows. */
+  get #byteRoom(): number {
+    return this.#budget?.roomFor(this.#wanted) ?? Number.POSITIVE_INFINITY
+  }
+
+  /** No more deliveries can come until a batch leaves, although none may be full. */
+  get #isAtLimit(): boolean {
+    return this.#requests === 0 && this.#byteRoom > 0
   }
 
   /** For how many batches it gathers messages. */
@@ -124,8 +145,10 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
   /** Requests messages, and hands out batches as long as lanes wait for them. */
   #serve(): void {
+    const { size, lookAhead } = this.#limits
     for (;;) {
-      const room = this.#limits.size * this.#wanted - this.#waiting.size
+      const places = this.#wanted > 0 ? Math.max(size * this.#wanted, lookAhead) : 0
+      const room = Math.min(places - this.#waiting.size, this.#byteRoom)
       while (!this.#hasSourceEnded && this.#requests < room) void this.#request()
       const next = this.#results.demand > 0 ? this.#nextBatch() : undefined
       if (!next || !this.#waiting.mayStart(next.dueAt)) break
@@ -137,15 +160,17 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
   /** If no more messages may be gathered, the oldest batch goes as it is. Otherwise a rare key would wait for ever. */
   #nextBatch(): Batch<T> | undefined {
-    if (this.#requests === 0) return this.#batches[0]
+    if (this.#isAtLimit) return this.#batches[0]
+    if (this.#ready === 0) return undefined
     // In a prefetch, a batch would take no more members.
     const mustBeFull = this.#fillsAhead && this.#step?.needsFullBatches?.()
     return this.#batches.find(({ state }) => state === 'full' || (state === 'due' && !mustBeFull))
   }
 
   #handOut(batch: Batch<T>): void {
-    const isFull = batch.state === 'full' || this.#requests === 0
-    this.#step?.meter?.onBatch(isFull ? 1 : batch.members.length / this.#limits.size)
+    const fill = batch.state === 'full' ? 1 : batch.members.length / this.#limits.size
+    const isCrowded = this.#isAtLimit && !this.#hasSourceEnded && fill < 0.5
+    this.#step?.meter?.onBatch(this.#isAtLimit ? 1 : fill, isCrowded)
     this.#remove(batch)
     if (this.#keepsWaiting) for (const held of claimsOf(batch)) if (!held.isStaged) held.endWait()
     if (this.#fillsAhead && !this.#step) void this.#countUntilOver(claimsOf(batch))
@@ -187,28 +212,40 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     const { size, bytes: maxBytes } = this.#limits
     this.#fillsAhead ||= letsBatchesFill(delivery)
     this.#keepsWaiting ||= delivery.id === this.#lastReleasedId
-    let batch = this.#batches.find((each) => each.key === key && each.state !== 'full')
-    if (batch && batch.bytes + bytes > maxBytes) {
-      batch.state = 'full'
-      batch = undefined
-    }
-    batch ??= this.#begin(key)
+    const open = this.#open.get(key)
+    if (open && open.bytes + bytes > maxBytes) this.#makeFull(open)
+    const batch = this.#open.get(key) ?? this.#begin(key)
     batch.members.push(this.#waiting.add(delivery, [delivery.held], batch.dueAt))
     batch.bytes += bytes
-    if (batch.members.length === size || batch.bytes >= maxBytes || delivery.passage.failure) batch.state = 'full'
-    this.onExhausted()
+    this.#budget?.onMember(bytes)
+    if (batch.members.length === size || batch.bytes >= maxBytes || delivery.passage.failure) this.#makeFull(batch)
+    this.#earlyFlush.onMember(delivery.held, this.#waiting.size)
+  }
+
+  #makeDue(batch: Batch<T>): void {
+    if (batch.state !== 'filling') return
+    batch.state = 'due'
+    this.#ready += 1
+  }
+
+  #makeFull(batch: Batch<T>): void {
+    this.#makeDue(batch)
+    batch.state = 'full'
+    this.#open.delete(batch.key)
+    this.#budget?.countFull(batch.bytes, 1)
   }
 
   #begin(key: unknown): Batch<T> {
     const { withinMs } = this.#limits
     const onTime = (): void => {
-      makeDue(batch)
+      this.#makeDue(batch)
       batch.timer = this.#clock.after(RECHECK_MS, () => this.#onNoLane(batch))
       this.#serve()
     }
     const timer = this.#clock.after(withinMs, onTime)
     const batch: Batch<T> = { key, members: [], bytes: 0, state: 'filling', dueAt: this.#clock.now() + withinMs, timer }
     this.#batches.push(batch)
+    this.#open.set(key, batch)
     return batch
   }
 
@@ -237,14 +274,19 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     batch.timer.stop()
     this.#batches.splice(this.#batches.indexOf(batch), 1)
     for (const member of batch.members) this.#waiting.remove(member)
+    if (batch.state !== 'filling') this.#ready -= 1
+    if (batch.state !== 'full') return void this.#open.delete(batch.key)
+    if (!this.#budget) return
+    this.#budget.countFull(batch.bytes, -1)
+    for (const loop of this.#blocked) loop.resume()
   }
 
   /** Keeps only batches with members that can still be handled. A stop has released the others. */
   #onEnd(): void {
     this.#hasSourceEnded = true
-    this.#lastCall?.stop()
+    this.#earlyFlush.stop()
     for (const batch of [...this.#batches]) {
-      makeDue(batch)
+      this.#makeDue(batch)
       if (!claimsOf(batch).some(({ isHeld }) => isHeld)) this.#remove(batch)
     }
     this.#serve()
@@ -253,8 +295,4 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
 
 function claimsOf<T>({ members }: Batch<T>): HeldClaim[] {
   return members.map(({ value }) => value.held)
-}
-
-function makeDue<T>(batch: Batch<T>): void {
-  if (batch.state === 'filling') batch.state = 'due'
 }

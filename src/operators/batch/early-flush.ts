@@ -1,0 +1,92 @@
+/**
+ * Flushes the batches before `withinMs` if no more messages can come until their members are settled.
+ *
+ * With `perKey` that is only a guess. The store says that it holds back some key, but not which, and that key may be paused or in flight
+ * elsewhere. So each early flush is a probe. If it unblocks no message, the next one waits longer, up to `withinMs`.
+ */
+import { hasKeyQueues } from '../../contract/checks.js'
+import { type Clock, claimedAtOf, type Timer } from '../../contract/clock.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import { areEnding, areExhausted, type Claimant } from '../../engine/consumer/throttles.js'
+
+const FIRST_PAUSE_MS = 20
+const GROWTH = 4
+
+export interface FlushLimits {
+  readonly withinMs: number
+  readonly waitsWhenHeldBack: boolean
+}
+
+/** The members of the last probe that came from one queue. */
+interface Members {
+  readonly keys: Set<string | undefined>
+  /** By the clock of the store. */
+  lastClaimedAt: number
+}
+
+export class EarlyFlush {
+  /** The consumers and stages that feed the batches. */
+  readonly claimants = new Set<Claimant>()
+  #timer: Timer | undefined
+  #isDelayed = false
+  #probedAt = Number.NEGATIVE_INFINITY
+  #pauseMs = 0
+  readonly #probed = new Map<HeldClaim['queue'], Members>()
+
+  /** `flush` returns the members of the batches that were still filling. */
+  constructor(
+    readonly clock: Clock,
+    readonly limits: FlushLimits,
+    readonly flush: () => readonly HeldClaim[],
+  ) {}
+
+  /** `gathered` counts the members of all batches. */
+  onMember(held: HeldClaim, gathered: number): void {
+    if (this.#pauseMs > 0 && (this.#wasUnblocked(held) || gathered >= maxClaimedOf(held))) this.#pauseMs = 0
+    this.schedule()
+  }
+
+  /** Even without a pause it sets a timer, for the messages that are on their way here. */
+  schedule(): void {
+    if ((this.#timer && !this.#isDelayed) || !this.#mustFlush) return
+    const waitMs = areEnding(this.claimants) ? 0 : Math.max(0, this.#probedAt + this.#pauseMs - this.clock.now())
+    if (this.#timer && waitMs > 0) return
+    this.stop()
+    this.#isDelayed = waitMs > 0
+    this.#timer = this.clock.after(waitMs, () => {
+      this.#timer = undefined
+      if (this.#mustFlush) this.#onProbe(this.flush())
+    })
+  }
+
+  stop(): void {
+    this.#timer?.stop()
+  }
+
+  get #mustFlush(): boolean {
+    return this.limits.waitsWhenHeldBack ? areEnding(this.claimants) : areExhausted(this.claimants)
+  }
+
+  #onProbe(members: readonly HeldClaim[]): void {
+    if (!members.some(({ queue }) => queue.settings && hasKeyQueues(queue.settings))) return
+    this.#probedAt = this.clock.now()
+    this.#pauseMs = Math.min(Math.max(FIRST_PAUSE_MS, this.#pauseMs * GROWTH), this.limits.withinMs)
+    this.#probed.clear()
+    for (const { queue, claim } of members) {
+      const probed = this.#probed.get(queue) ?? { keys: new Set(), lastClaimedAt: 0 }
+      if (claim.key !== undefined) probed.keys.add(claim.key)
+      probed.lastClaimedAt = Math.max(probed.lastClaimedAt, claimedAtOf(claim))
+      this.#probed.set(queue, probed)
+    }
+  }
+
+  /** The next message of a key may go to another worker. So any message counts that a claim before the probe has passed over. */
+  #wasUnblocked({ queue, claim }: HeldClaim): boolean {
+    const probed = this.#probed.get(queue)
+    return probed !== undefined && (probed.keys.has(claim.key) || claim.enqueuedAt < probed.lastClaimedAt - 1)
+  }
+}
+
+function maxClaimedOf({ queue }: HeldClaim): number {
+  return queue.settings?.limits.maxClaimed || Number.POSITIVE_INFINITY
+}

@@ -31,7 +31,7 @@ export class StoreClaim extends HeldClaim {
   onStop: (() => void) | undefined
   /** See `followers.ts`. */
   path: readonly StageOrder[] | 'parts' = NO_STAGES
-  readonly #workload: Workload<StoreClaim>
+  readonly workload: Workload<StoreClaim>
   /** The store did not confirm the settlement in time. */
   #isUnknown = false
   #isAckedInTransaction = false
@@ -42,10 +42,10 @@ export class StoreClaim extends HeldClaim {
   constructor(claim: Claim, context: Context, sentAt: number) {
     super(claim, context)
     this.lease = new Lease(context.options, claim, sentAt)
-    this.#workload = context.workload
+    this.workload = context.workload
     // The time without any message is no stall.
-    if (!this.#workload.hasClaims) this.reporter.onMoved()
-    this.#workload.add(this)
+    if (!this.workload.hasClaims) this.reporter.onMoved()
+    this.workload.add(this)
     this.#requestTimer = atRequestTimeout(claim, this.queue.clock, (reason) => this.isHeld && this.abort(reason))
   }
 
@@ -54,7 +54,7 @@ export class StoreClaim extends HeldClaim {
   }
 
   get isStopping(): boolean {
-    return !this.#workload.isOpen
+    return !this.workload.isOpen
   }
 
   get isLeaseOverdue(): boolean {
@@ -62,20 +62,20 @@ export class StoreClaim extends HeldClaim {
   }
 
   get isHeldBack(): boolean {
-    return (this.#workload.cooldowns.holdBack(this) && !this.wouldRepeatParts) || this.mustFollow
+    return (this.workload.cooldowns.holdBack(this) && !this.wouldRepeatParts) || this.mustFollow
   }
 
   /** It was claimed before the store knew of a cooldown that still lasts. */
   get isCooling(): boolean {
-    return this.#workload.cooldowns.holdBack(this, 0)
+    return this.workload.cooldowns.holdBack(this, 0)
   }
 
   get mustFollow(): boolean {
-    return this.#workload.followers.has(this)
+    return this.workload.followers.has(this)
   }
 
   get laneWaits(): LaneWaits {
-    return this.#workload.laneWaits
+    return this.workload.laneWaits
   }
 
   get payload(): unknown {
@@ -98,8 +98,8 @@ export class StoreClaim extends HeldClaim {
 
   onDecoded(payload: unknown): void {
     this.#payload = payload
-    this.#workload.cooldowns.onArrived(this)
-    this.#workload.followers.onArrived(this)
+    this.workload.cooldowns.onArrived(this)
+    this.workload.followers.onArrived(this)
   }
 
   enter(stage: StageOrder): void {
@@ -113,12 +113,12 @@ export class StoreClaim extends HeldClaim {
 
   beginWork(): void {
     this.handlers.add()
-    this.#workload.onHandlerBegan(this, this.isOver)
+    this.workload.onHandlerBegan(this, this.isOver)
   }
 
   endWork(): void {
     this.handlers.remove()
-    this.#workload.onHandlerEnded(this, this.leaveIfDone())
+    this.workload.onHandlerEnded(this, this.leaveIfDone())
   }
 
   // --- settlements
@@ -221,7 +221,7 @@ export class StoreClaim extends HeldClaim {
     try {
       result = await this.queue.settlements.settle(
         withNotes(forClaim(command, this.claim, this.queue, this.lease.tried), this.lease),
-        this.#workload.settleBoundMs?.(),
+        this.workload.settleBoundMs?.(),
       )
       // User code has left the message, and will not settle it again.
       if (result.state === 'refused' && this.isRevoked) throw result.error
@@ -250,12 +250,12 @@ export class StoreClaim extends HeldClaim {
   protected onEnded(isLast: boolean): void {
     this.#requestTimer?.stop()
     this.#ackWatch?.enter('stale')
-    this.#workload.followers.onClaimEnded(this)
-    this.#workload.onClaimEnded(this, isLast)
+    this.workload.followers.onClaimEnded(this)
+    this.workload.onClaimEnded(this, isLast)
   }
 
   #beforeReturn(command: Command): void {
-    const { cooldowns, followers } = this.#workload
+    const { cooldowns, followers } = this.workload
     if (command.kind === 'release' && command.restMs !== undefined)
       followers.follow(this, cooldowns.begin(this, command.restMs))
     if (command.kind === 'requeue' && command.isWait) cooldowns.onDelayed(this, command.delayMs)
@@ -264,7 +264,7 @@ export class StoreClaim extends HeldClaim {
 
   /** No release can undo the ack in an open transaction. After a later rollback, the end of the lease brings the message back. */
   async #releaseIfEnded(watch: AckWatch): Promise<void> {
-    await watch.check(this.#workload.settleBoundMs?.())
+    await watch.check(this.workload.settleBoundMs?.())
     if (watch.isOpen) this.#onUnknown(new SettlementUnknownError('the transaction of an ackWithin() is still open'))
     else this.release()
   }
@@ -285,7 +285,7 @@ export class StoreClaim extends HeldClaim {
     this.holdAgain()
     // Delivery at most once: the message must not come back, although the store has refused the ack.
     if (this.options.autoAck) this.lose('expired')
-    else if (this.#workload.isReleasing) this.release()
+    else if (this.workload.isReleasing) this.release()
   }
 
   /** The store says that the claim is not live: the caller's own transaction has acked it, or another consumer has it. */

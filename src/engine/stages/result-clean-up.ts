@@ -15,7 +15,7 @@ export function cleanUpLater(
   cleanUp: () => unknown,
   timeoutMs: number | undefined,
 ): void {
-  const { workload } = delivery.renewals.context
+  const { workload } = delivery.root
   workload.expectCleanUp()
   addTask(delivery.held, (owner) => runCleanUp(owner, cleanUp, timeoutMs).then(() => workload.onCleanedUp()))
 }

@@ -101,4 +101,9 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test expects a poison message to circle for ever, with a warning. It now uses up its attempts.',
     line: 'whose retry in place always met a `RetryAfter`',
   },
+  {
+    tests: { '45f73e93': ['fails all members with one call if the function returns [1]'] },
+    reason: 'One missing row made dead letters of all good members of its batch.',
+    line: 'runs again with fewer members',
+  },
 ]

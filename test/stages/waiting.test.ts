@@ -1,8 +1,8 @@
 /** Messages that wait for a lane follow one rule, wherever they wait. */
-import { batch, concatMap, drain, mapPayload, mergeMap, pipe, route, run } from 'millrace'
+import { batch, concatMap, drain, mapPayload, mergeMap, pipe, retryLater, route, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from './kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
 
 const clicks = (count) => (all) => pipe(all, batch({ size: 100, withinMs: 10 }), mergeMap(count, 2))
 const ordersAndClicks = (order, isClick = (_: number) => false, count = worker(1)) =>
@@ -76,5 +76,56 @@ describe('a branch whose messages cannot afford a crash', () => {
       const flow = pipe(queue.source(), ordersAndClicks(concatMap(charge), isClick, count))
       expect(await run(flow, { signal: stopAt(600) })).toMatchObject({ acked: 1_000 })
       expect(charge.done).toEqual(upTo(1_000).filter((n) => !isClick(n)))
+    }))
+})
+
+describe('retries that cannot afford a crash', () => {
+  it.each([
+    [1, 1, 10],
+    [2, 1, 10],
+    [2, 5, 900],
+  ])('in a slow branch of %i lanes, %i of them delay the other branch by less than %i ms', (lanes, failures, ms) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 60, { maxDeliveries: 3 })
+      const count = worker<number>(1)
+      const charge = ({ payload, attempt }) =>
+        payload < failures && attempt === 1 ? Promise.reject(new Error('busy')) : wait(400)
+      const branches = route(({ payload }) => (payload < 0 ? 'click' : 'order'), {
+        order: mergeMap(charge, lanes),
+        click: mergeMap(count, 100),
+      })
+      const working = drain(
+        pipe(
+          queue.source(),
+          retryLater(() => 50),
+          branches,
+        ),
+        quiet,
+      )
+      await wait(100)
+      await queue.enqueue(-1)
+      await wait(ms)
+      expect(count.done).toEqual([-1])
+      expect(await working).toMatchObject({ acked: 61 })
+    }),
+  )
+
+  it('wait only for the next lanes of their branch', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 20, { maxDeliveries: 3 })
+      const save = worker<number>(400)
+      const charge = (d) => (d.payload < 10 && d.attempt === 1 ? Promise.reject(new Error('busy')) : save(d))
+      const working = drain(
+        pipe(
+          queue.source(),
+          retryLater(() => 50),
+          ordersAndClicks(mergeMap(charge, 2)),
+        ),
+        quiet,
+      )
+      await wait(100)
+      expect(queue.inspect().stats).toMatchObject({ claimed: 12, ready: 8 })
+      await working
+      expect(save.done.slice(0, 6)).toEqual([10, 11, 0, 1, 2, 3])
     }))
 })

@@ -64,6 +64,13 @@ export class WaitingRoom<V> {
     return wait
   }
 
+  /** Lets a wait pass `next` and all later ones. */
+  moveBefore(wait: Wait<V>, next: Wait<V>): void {
+    this.#link(wait.previous, wait.next)
+    this.#link(next.previous, wait)
+    this.#link(wait, next)
+  }
+
   /** Returns false if the wait has ended before. */
   remove(wait: Wait<V>): boolean {
     if (wait.hasEnded) return false
@@ -91,7 +98,7 @@ export class WaitingRoom<V> {
   }
 
   release(mustGo: (wait: Wait<V>) => boolean = () => true): void {
-    for (const wait of this.#waits.reverse()) {
+    for (const wait of this.waits.reverse()) {
       if (wait.hasEnded || !mustGo(wait) || this.owner.mayRelease?.(wait) === false) continue
       releaseNewestFirst(wait.claims)
       this.owner.onReleased?.(wait)
@@ -106,14 +113,14 @@ export class WaitingRoom<V> {
     )
   }
 
-  get #waits(): Wait<V>[] {
+  get waits(): Wait<V>[] {
     const waits: Wait<V>[] = []
     for (let wait = this.first; wait; wait = wait.next) waits.push(wait)
     return waits
   }
 
   async #askStore(): Promise<void> {
-    const claims = this.#waits.flatMap(({ claims }) => claims).filter((held) => held.isHeld && held.stagesPassed === 0)
+    const claims = this.waits.flatMap(({ claims }) => claims).filter((held) => held.isHeld && held.stagesPassed === 0)
     this.#confirmedAt = this.clock.now()
     if (claims.length === 0) return
     this.#isAsking = true

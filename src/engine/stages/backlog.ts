@@ -5,6 +5,9 @@
  * that cannot afford a crash, the bound drops to the lanes of its branch, and the messages beyond it go back. The bound then grows by
  * one for each message that had no such trouble.
  *
+ * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead.
+ * If a retry waits for each lane already, the next one is released, and the backlog stops growing.
+ *
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
@@ -20,6 +23,8 @@ export class Backlog implements ClaimThrottle {
   readonly allowsSecondClaim = true
   #max = Number.POSITIVE_INFINITY
   #size = 0
+  /** How many of the waiting messages cannot afford a crash. */
+  #atRisk = 0
   /** The last release for each branch, until the store has it. No later message may overtake the released ones. */
   readonly #releasing = new Map<Handover, HeldClaim>()
   readonly #waiting = new Set<Claimant>()
@@ -48,13 +53,18 @@ export class Backlog implements ClaimThrottle {
     if (held.isSeen || !this.#consumers.has(held.reporter)) return void branch.put(delivery)
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
-    if (isAtRisk) this.#max = Math.max(branch.lanes, ...(hasFewAttempts(held) ? this.#steps.map(lanesOf) : []))
+    const isRetry = isAtRisk && !held.claim.lostLeases && !hasFewAttempts(held)
+    if (isRetry && this.#atRisk >= branch.lanes) this.#max = this.#size
+    if (isAtRisk && !isRetry)
+      this.#max = Math.max(branch.lanes, ...(hasFewAttempts(held) ? this.#steps.map(lanesOf) : []))
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
-    const waiting = branch.put(delivery)
+    const waiting = branch.put(delivery, isRetry)
     if (waiting === undefined) return this.#onLeft(isAtRisk)
     this.#size += 1
+    if (isAtRisk) this.#atRisk += 1
     void waiting.then(() => {
       this.#size -= 1
+      if (isAtRisk) this.#atRisk -= 1
       this.#onLeft(isAtRisk)
     })
   }

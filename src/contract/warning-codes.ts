@@ -36,6 +36,7 @@ export type WarningCode =
   | 'MILLRACE_BINARY_NAMESPACE'
   /**
    * A broker withholds messages, because too many are unsettled. Meanwhile a source with `until: 'empty'` does not complete.
+   * Or one key has held most lanes of a step for seconds, or fills a look-ahead, while messages of other keys wait.
    *
    * Intended: `ignoreWarnings`.
    */

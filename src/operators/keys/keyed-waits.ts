@@ -22,6 +22,7 @@ import type { Demand } from '../../engine/consumer/demand.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import type { ClaimThrottle } from '../../engine/consumer/throttles.js'
 import { type BaseFlow, DerivedFlow } from '../../engine/flow/flow.js'
+import { KeyWatch } from '../../engine/lanes/key-watch.js'
 import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter, Subject } from '../../engine/reporting/meter.js'
 import { Offers } from '../../engine/rxjs/offers.js'
@@ -32,6 +33,9 @@ import type { KeyFinder } from './key.js'
 
 /** If no delivery has passed for so long while a key is blocked, a downstream `batch` flushes. The key probably waits for its members. */
 const QUIET_MS = 20
+
+const WHEN_FULL =
+  'Keep its backlog in the store, with a perKey.concurrency on the queue. Or let more wait here: see lookAhead.'
 
 /** All subscriptions of one operator share it. */
 export interface KeyPlan {
@@ -62,6 +66,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
   readonly #upstream: Upstream
   readonly #meter: Meter | undefined
   readonly #alarm: Alarm
+  readonly #watch: KeyWatch
   #passedAt = Number.NEGATIVE_INFINITY
   #requests = 0
   #state: 'idle' | 'open' | 'source-ended' | 'ended' = 'idle'
@@ -84,6 +89,15 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     })
     this.handover = new Handover(flow.clock, this.#upstream.throttlesBehind, this)
     this.#meter = scope.addMeter(subject)
+    this.#watch = new KeyWatch({
+      scope,
+      meter: this.#meter,
+      sample: () => {
+        const busy = this.#isFull ? this.waiting.waits.map(({ claims }) => claims) : []
+        return this.waiting.size > 0 ? { busy, places: busy.length } : undefined
+      },
+      describe: () => [`fills the look-ahead of ${keys.operator}`, WHEN_FULL],
+    })
     const upstream = this.#upstream.scope.with({ meter: this.#meter })
     this.source = flow.read(throttle ? upstream.throttledBy(throttle) : upstream)
     this.#state = 'open'
@@ -98,16 +112,17 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     const { room } = this.handover
     const wanted = room - this.excess
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
-    const isFull = room > 0 && wanted <= 0 && this.#requests === 0
     this.#meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
-    if (this.#mustFlush() || isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
+    if (this.#mustFlush() || this.#isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
     if (this.#state !== 'source-ended' || this.#requests + this.waiting.size > 0) return
     this.#state = 'ended'
+    this.#watch.stop()
     this.handover.complete()
   }
 
   async return(end?: { readonly error: unknown }): Promise<void> {
     this.#state = 'ended'
+    this.#watch.stop()
     this.#upstream.stop()
     await stopAndRelease(this.source, () => {
       this.waiting.release()
@@ -122,6 +137,12 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
   }
 
   protected onFlush(): void {}
+
+  /** Lanes are free, but no more deliveries may wait. */
+  get #isFull(): boolean {
+    const { room } = this.handover
+    return this.#requests === 0 && room > 0 && room <= this.excess
+  }
 
   /** Sets the alarm if time will change the answer. */
   #mustFlush(): boolean {
@@ -162,6 +183,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     assertDelivery(delivery, this.plan.keys.operator)
     if (this.#state === 'ended') return delivery.held.release()
     this.#upstream.releaseIfPaused(delivery.held)
+    this.#watch.onArrival(delivery.held)
     let key: unknown
     try {
       key = delivery.passage.failure ? undefined : this.plan.keys.keyOf(delivery)

@@ -142,16 +142,21 @@ describe('splits', () => {
       expect(shares).toEqual([8, 8, 8, 8])
     }))
 
-  it('a split with large parts pauses sooner', () =>
+  it.each([
+    ['text', 'x'.repeat(200_000)],
+    ['a buffer', new Uint8Array(200_000)],
+    ['a row with a bigint and a map', { id: 1n, files: new Map([['a', new ArrayBuffer(200_000)]]) }],
+  ])('a split pauses sooner if its parts are large: %s', (_, row) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 0)
       await queue.enqueue(1_000, { key: 'a' })
-      const rows = splitter(() => new Uint8Array(200_000))
+      const rows = splitter(() => row)
       await run(pipe(queue.source(), flatMapPayload(rows), bulkhead({ concurrency: 2 }), mergeMap(hang, 4)), {
         signal: stopAt(50),
       })
       expect(rows.made).toBeLessThan(10)
-    }))
+    }),
+  )
 })
 
 describe('claims', () => {

@@ -8,13 +8,14 @@ import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import type { SplitTurns } from '../../engine/consumer/split-turns.js'
 import { hasFewAttempts } from '../../engine/lanes/prefetch.js'
-import { weigh } from '../../engine/store/stored-result.js'
 
 /** The parts that wait in one `bulkhead`. With more, it requests nothing until some have passed. @limit A worker */
 const MAX_WAITING_PARTS = 10_000
 /** Enough to keep a key's lanes busy until the next parts of its split arrive. */
 const WINDOW_PARTS = 64
 const WINDOW_SHARE_OF_BYTES = 1 / 64
+/** Ends the estimate of a payload that refers to much of the heap. */
+const MAX_OBJECTS = 10_000
 
 export interface Bounds {
   readonly concurrency: number
@@ -105,5 +106,30 @@ function isAtRisk(held: HeldClaim): boolean {
 function bytesOf({ held, payload }: AnyDelivery): number {
   const stored = held.claim.bytes.length
   if (payload === held.payload) return stored
-  return (weigh(payload) ?? 0) + (held.parent ? 0 : stored)
+  return estimateBytes(payload) + (held.parent ? 0 : stored)
+}
+
+/** JSON would not do: it is slow for an object with a large `Buffer`, and sees nothing of a `Map`. */
+function estimateBytes(payload: unknown): number {
+  const objects = new Set<object>()
+  let bytes = 0
+  const count = (value: unknown): void => {
+    if (typeof value === 'string') bytes += value.length
+    else if (ArrayBuffer.isView(value) || value instanceof ArrayBuffer) bytes += value.byteLength
+    else bytes += 8
+    if (objects.size < MAX_OBJECTS && isData(value)) objects.add(value)
+  }
+  try {
+    count(payload)
+    for (const object of objects)
+      for (const member of object instanceof Map || object instanceof Set ? object.values() : Object.values(object))
+        count(member)
+  } catch {
+    // A getter has thrown, which is no reason to fail the delivery here.
+  }
+  return bytes
+}
+
+function isData(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
 }

@@ -1,6 +1,7 @@
 import { batch, broadcast, checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, rateLimit } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { fingerprintOf } from '../../src/engine/splits/fingerprint.js'
 import { upTo, wait, worker } from '../stages/kit.js'
 import { fileOf, listed, sorted } from './kit.js'
 
@@ -228,6 +229,18 @@ describe('the process warns at a stop', () => {
       for (const _ of upTo(2)) await work([flatMapPayload(slowRows, { resumable }), mergeMap(worker(1), 1)], 5_500)
       expect(warnings).toEqual([expect.stringContaining('yield checkpoint(cursor)')])
     }))
+})
+
+it('the process warns of a file that keeps returning without a finished part', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 1)
+    await work([rows, mergeMap(({ release }) => wait(10).then(release), 1)], 200)
+    expect(warnings).toEqual([expect.stringContaining('It has finished no part in this delivery')])
+  }))
+
+it('the fingerprints in stored cursors keep their formula', () => {
+  const item = { id: 7, name: 'Köln', tags: [null, true, 2n], at: new Date(0), more: new Map([[1.5, Buffer.of(1)]]) }
+  expect(fingerprintOf(3, item)).toBe(131999736236976)
 })
 
 it('a stored result has the results of all parts, also after a stop', () =>

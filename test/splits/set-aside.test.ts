@@ -126,15 +126,29 @@ describe.each([true, false])('with resumable: %s, and without `when`', (resumabl
     )
   })
 
-  it('the outage of one branch sets no row aside, and the process names the option', () =>
+  it('a row near the end gets all its tries', () =>
+    marbles(async (helpers) => {
+      const { badRows, work, setAside, state } = await fileOf(helpers, 2, { maxDeliveries: 1 })
+      let tries = 0
+      const flaky = mergeMap(({ payload }) => payload === 0 && ++tries < 5 && Promise.reject('a deadlock'), 1)
+      await work([flatMapPayload(upTo, { resumable, setAside: { to: badRows } }), flaky])
+      expect([await state(), await setAside(), tries]).toEqual(['done', [], 5])
+    }))
+
+  const down = () => Promise.reject('down')
+  it.each([
+    ['a handler', mergeMap(down, 1)],
+    ['a function without lanes', (rows) => pipe(rows, mapPayload(down), mergeMap(worker(1), 1))],
+  ])('the outage of %s in one branch sets no row aside, and the process names the option', (_, rare) =>
     marbles(async (helpers) => {
       const { badRows, work, setAside, state, warnings } = await fileOf(helpers, 50)
-      const branches = { rare: mergeMap(() => Promise.reject('down'), 1), usual: mergeMap(worker(1), 1) }
+      const branches = { rare, usual: mergeMap(worker(1), 1) }
       const split = flatMapPayload(upTo, { resumable, setAside: { to: badRows } })
       await work([split, route(({ payload }) => (payload % 10 === 5 ? 'rare' : 'usual'), branches)])
       expect([await state(), await setAside()]).toEqual(['dead', []])
       expect(warnings).toContainEqual(expect.stringContaining('pass setAside.when'))
-    }))
+    }),
+  )
 
   it('a stop loses no row that waits for its next try', () =>
     marbles(async (helpers) => {

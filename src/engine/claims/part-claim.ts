@@ -6,7 +6,7 @@ import type { LeaseLostError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { ACK, type Command } from './commands.js'
-import { HeldClaim, type StepName } from './held-claim.js'
+import { HeldClaim } from './held-claim.js'
 
 /** How a part that is not done wants its parent to end. */
 export interface Verdict {
@@ -34,8 +34,8 @@ export type PartEnd = Verdict | typeof POSTPONED | undefined
 
 /** One call of a step for a part. A call that began later has a higher number. */
 export interface PartCall {
-  /** `undefined` for a function without lanes, and for the body of a loop. */
-  readonly step: StepName | undefined
+  /** Stands for the step. `undefined` for the body of a loop, and for the `by` of an operator. */
+  readonly step: object | undefined
   readonly number: number
 }
 
@@ -79,6 +79,7 @@ export class PartClaim extends HeldClaim {
   readonly #number = ++lastNumber
   /** 0 until a step begins to work on the part. */
   #callNumber = 0
+  #callWithoutLane: PartCall | undefined
   #done: Deferred<void> | undefined
 
   constructor(
@@ -101,7 +102,7 @@ export class PartClaim extends HeldClaim {
   }
 
   get call(): PartCall {
-    return { step: this.step, number: this.step ? this.#callNumber : this.#number }
+    return this.#callWithoutLane ?? { step: this.step, number: this.step ? this.#callNumber : this.#number }
   }
 
   /** A step, an async function or a loop has got the part. */
@@ -155,6 +156,17 @@ export class PartClaim extends HeldClaim {
     this.handlers.remove()
     this.onEnded(this.leaveIfDone())
     this.parent.endWork()
+  }
+
+  /** A `filter`, or a `mapPayload` without lanes, calls its function. */
+  onCallBegan(step: object): void {
+    this.#callWithoutLane = { step, number: ++lastNumber }
+  }
+
+  onCallSucceeded(): void {
+    const { step, number } = this.call
+    this.#callWithoutLane = undefined
+    this.#reportSuccess(step, number)
   }
 
   override stage(): void {
@@ -218,7 +230,7 @@ export class PartClaim extends HeldClaim {
     if (isLast) this.#siblings.live.delete(this)
   }
 
-  #reportSuccess(step: StepName | undefined, number: number): void {
+  #reportSuccess(step: PartCall['step'], number: number): void {
     this.aside?.onSuccess({ step, number })
     if (this.parent instanceof PartClaim) this.parent.#reportSuccess(step, number)
   }

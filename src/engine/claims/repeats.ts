@@ -63,13 +63,14 @@ function describeLostParts({ lease, queue }: Returning): string {
 function describeLostWork(held: Returning, command: Command): string | undefined {
   const { claim, lease } = held
   if (lease.partsDone > 0) return describeLostParts(held)
-  if (held.isResumable) return undefined
+  const returns = claim.deliveryCount - claim.attempt
+  if (held.isResumable)
+    return returns >= QUIET_RETURNS && !lease.newCursor ? 'It has finished no part in this delivery.' : undefined
   // User code that requeues a whole message wants it to begin anew, as in polling.
   if (command.kind === 'requeue' && !command.isWait) return undefined
   const isCooldown = command.kind !== 'release' || command.restMs !== undefined
   if (isCooldown && held.stagesPassed > 0)
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
-  const returns = claim.deliveryCount - claim.attempt
   if ((held.callsPassed === 0 && !retried.has(claim)) || held.mayGoBack || returns < QUIET_RETURNS) return undefined
   return `Its earlier calls have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

@@ -150,6 +150,7 @@ export class Parts implements Siblings, Split {
     this.hasDonePart ||= !isSplitting && !end
     if (!end) this.#onDone(part)
     else if ('settle' in end && !isDropped) this.#onNotDone(part, end)
+    if (this.#unsettled === 1 && !this.isHalted) this.aside?.onIdle()
     this.#unsettled -= 1
     return this.#unsettled === 0 ? this.#settle() : undefined
   }
@@ -188,7 +189,7 @@ export class Parts implements Siblings, Split {
   async #settle(): Promise<void> {
     const { held } = this.#delivery
     if (this.#isDraining) this.#verdict ??= this.#cut?.verdict ?? DRAINED
-    if (this.aside) await this.#finishAside(this.aside)
+    if (this.aside) this.#finishAside(this.aside)
     // Cleans up first, so that the next attempt does not overlap with that.
     if (this.#cleanUp) await held.whileLive(this.#runCleanUp())
     if (this.#onAllDone && !this.#verdict) {
@@ -203,9 +204,9 @@ export class Parts implements Siblings, Split {
     await held.whenOver()
   }
 
-  async #finishAside(aside: SetAside): Promise<void> {
+  #finishAside(aside: SetAside): void {
     if (this.isHalted && aside.hasOpenParts) this.#verdict ??= DRAINED
-    const verdict = !this.#verdict && (await aside.finish(this.count))
+    const verdict = !this.#verdict && aside.finish(this.count)
     if (verdict) this.#onVerdict(verdict.part ?? this.splitting, verdict)
     if (this.#verdict) aside.keepSuspects()
   }

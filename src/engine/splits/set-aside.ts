@@ -92,15 +92,16 @@ export class SetAside implements Aside {
     return finding === 'suspect' ? POSTPONED : failure.verdict
   }
 
-  /** Call it when all `count` parts have ended, and none has failed the message. Fulfils with a verdict if the message fails now. */
-  async finish(count: number): Promise<Verdict | undefined> {
+  /** No part is left. The suspects may become parts again. */
+  onIdle(): void {
+    this.#suspects?.runLastOnes()
+  }
+
+  /** Call it when all `count` parts have ended, and none has failed the message. Returns a verdict if the message fails now. */
+  finish(count: number): Verdict | undefined {
     const { whole } = this.#split
     const unproven = this.#suspects?.unproven
     if (unproven) return this.#giveUp(unproven)
-    for (const failure of this.#suspects?.waiting ?? []) {
-      const verdict = await this.#setAside(failure)
-      if (verdict) return verdict
-    }
     if (count === 0 || this.#count < count || whole.held.parent) return undefined
     return fatalVerdict(whole, new PipelineError(`each part was set aside, ${count} in all${this.#lastReason}`))
   }

@@ -5,14 +5,14 @@
  * On the last attempt of a message, a failed part becomes a *suspect*, and the split goes on:
  *
  *     fails ──▶ waits ──is overtaken──▶ runs again ──succeeds──▶ done
- *                 ▲ │                       │
- *                 └─┼─────────fails─────────┴──fails for the fifth time──▶ bad
- *                   └──no other part is left, and each suspect was overtaken once──▶ bad
+ *                 ▲                         │
+ *                 └───────────fails─────────┴──fails for the fifth time──▶ bad
+ *
+ * When no other part is left, the suspects run again without that wait, but only if each of them was overtaken once.
  *
  * In an outage no call overtakes the suspects, so their message fails. A resumable split may have finished all later parts in earlier
  * attempts, so its cursor keeps the indexes of the overtaken ones.
  */
-import type { StepName } from '../claims/held-claim.js'
 import type { PartCall, PartFailure } from '../claims/part-claim.js'
 
 /** If a service fails one call in ten at random, one good part in 100,000 fails so often. */
@@ -22,10 +22,10 @@ const MAX_WAITING = 100
 
 export class Suspects {
   /** For each step, the number of its latest call that has succeeded. */
-  readonly #succeeded = new Map<StepName | undefined, number>()
+  readonly #succeeded = new Map<PartCall['step'], number>()
   /** The failures that no call has overtaken yet, by the index of their part. */
   readonly #waiting = new Map<number, PartFailure>()
-  /** How often each unfinished part was overtaken in this delivery. */
+  /** The unfinished parts that were overtaken, and how often each has run again in this delivery. */
   readonly #overtaken: Map<number, number>
   readonly #runAgain: (index: number) => void
 
@@ -38,13 +38,9 @@ export class Suspects {
     return [...this.#overtaken.keys()]
   }
 
-  get waiting(): PartFailure[] {
-    return [...this.#waiting.values()]
-  }
-
   /** The first failure that may be an outage. */
   get unproven(): PartFailure | undefined {
-    return this.waiting.find(({ part }) => !this.#overtaken.has(part.index))
+    return [...this.#waiting.values()].find(({ part }) => !this.#overtaken.has(part.index))
   }
 
   /** `'failed'`: the message must fail, as it would without `setAside`. */
@@ -60,6 +56,11 @@ export class Suspects {
     this.#succeeded.set(step, Math.max(number, this.#succeeded.get(step) ?? 0))
     if (this.#waiting.size === 0) return
     for (const failure of this.#waiting.values()) if (this.#isOvertaken(failure.call)) this.#onOvertaken(failure)
+  }
+
+  /** Call it when no other part is left. */
+  runLastOnes(): void {
+    if (!this.unproven) for (const failure of this.#waiting.values()) this.#onOvertaken(failure)
   }
 
   onDone(index: number): void {

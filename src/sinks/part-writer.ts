@@ -146,6 +146,8 @@ class PartWriter {
     let size = mayBurst ? parts.length : 1
     for (let written = 0; written < parts.length; ) {
       const slice = parts.slice(written, written + size)
+      // Otherwise a stop would wait for up to 1,000 round trips.
+      if (!mayBurst) for (const { part } of slice) if (part.held.abortReason) part.held.release()
       try {
         await this.#store(slice.filter((waiting) => this.#keepOrDrop(waiting)))
         written += slice.length

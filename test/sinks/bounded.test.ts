@@ -45,6 +45,13 @@ describe('the parts of a split', () => {
     }),
   )
 
+  it('do not delay a stop while they go one by one', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows }] = [await numbers(helpers, 1), targets(helpers, { maxLength: 100 })]
+      const moving = toQueue(pipe(queue.source(), rowsOf(50)), rows, { signal: stopAt(20) })
+      expect(await Promise.race([moving, wait(30)])).toMatchObject({ released: 1 })
+    }))
+
   it('share their calls while the queue is far from its bound', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)

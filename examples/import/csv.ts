@@ -1,0 +1,78 @@
+/** Reads CSV as spreadsheets and people save it, from any row on. This file needs no Millrace. */
+import { isUtf8 } from 'node:buffer'
+import { createReadStream } from 'node:fs'
+import { pipeline } from 'node:stream'
+import { CsvError, parse } from 'csv-parse'
+
+const MAX_TITLE_ROWS = 20
+const WINDOWS = new TextDecoder('windows-1252')
+
+export class BadFile extends Error {}
+
+/** The end of a row. Rows count from 1, as in a spreadsheet. */
+export interface Position {
+  readonly row: number
+  readonly byte: number
+}
+
+interface Dialect {
+  /** With `'latin1'` the parser keeps each byte, and `decode` finds the real encoding. */
+  readonly encoding: 'latin1' | 'utf16le'
+  readonly delimiter: string
+}
+
+interface Row {
+  readonly cells: readonly string[]
+  readonly end: Position
+}
+
+/** Tries each dialect until a row has all the columns. Fulfils with that row in lower case. */
+export async function findHeader(path: string, columns: readonly string[]): Promise<Row & Dialect> {
+  for (const encoding of ['latin1', 'utf16le'] as const)
+    for (const delimiter of ',;\t|') {
+      try {
+        for await (const { cells, end } of readRows(path, { encoding, delimiter }, { row: 0, byte: 0 })) {
+          const names = cells.map((cell) => cell.toLowerCase().replaceAll('"', ''))
+          if (columns.every((column) => names.includes(column))) return { cells: names, end, encoding, delimiter }
+          if (end.row > MAX_TITLE_ROWS) break
+        }
+      } catch (error) {
+        if (!(error instanceof BadFile)) throw error
+      }
+    }
+  throw new BadFile(
+    `found no header with the columns ${columns.join(', ')}. Add one, and save the file as CSV in UTF-8`,
+  )
+}
+
+/** Yields the rows that follow a position, without the empty ones. */
+export async function* readRows(path: string, { encoding, delimiter }: Dialect, from: Position): AsyncGenerator<Row> {
+  const parser = parse({
+    encoding,
+    delimiter: [`${delimiter} `, delimiter], // a space may stand before an opening quote
+    record_delimiter: ['\r\n', '\n', '\r'],
+    relax_column_count: true,
+    relax_quotes: true,
+    max_record_size: 100_000, // otherwise one unclosed quote would load the rest of the file
+    info: true,
+  })
+  try {
+    for await (const { record, info } of pipeline(createReadStream(path, { start: from.byte }), parser, () => {})) {
+      const cells = (record as string[]).map((cell) => (encoding === 'latin1' ? decode(cell) : cell).trim())
+      if (cells.some(Boolean)) yield { cells, end: { row: from.row + info.records, byte: from.byte + info.bytes } }
+    }
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error
+    throw new BadFile(`row ${from.row + parser.info.records + 1} has an unclosed quote, or is too long`)
+  }
+}
+
+export function toLine(cells: readonly unknown[]): string {
+  return `${cells.map((cell) => `"${String(cell).replaceAll('"', '""')}"`).join(',')}\r\n`
+}
+
+function decode(cell: string): string {
+  const bytes = Buffer.from(cell, 'latin1')
+  // Without `stream`, some versions of Node decode Latin-1 instead, and lose € and Š.
+  return isUtf8(bytes) ? bytes.toString() : WINDOWS.decode(bytes, { stream: true })
+}

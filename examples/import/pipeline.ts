@@ -1,0 +1,74 @@
+/** Imports customers from CSV files. A stop costs no saved row, and a bad row costs only itself. */
+import { stat } from 'node:fs/promises'
+import {
+  batch,
+  checkpoint,
+  type Delivery,
+  deadLetter,
+  type Flow,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  type Queue,
+} from 'millrace'
+import { BadFile, findHeader, type Position, readRows } from './csv.js'
+
+export const COLUMNS = ['email', 'name', 'city'] as const
+
+export interface Upload {
+  readonly path: string
+  readonly modifiedAt: number
+}
+
+export interface Customer extends Readonly<Record<(typeof COLUMNS)[number], string>> {
+  readonly path: string
+  readonly row: number
+  /** The cells beyond the last column, as after a comma without quotes. */
+  readonly surplus: string
+}
+
+class BadRow extends Error {}
+
+/** `save` must be safe to repeat, because after a crash the rows of the last second come again. */
+export function importCustomers(
+  uploads: Flow<Delivery<Upload>>,
+  badRows: Queue<Customer>,
+  save: (customers: Customer[]) => unknown,
+): Flow<unknown> {
+  return pipe(
+    uploads,
+    deadLetter({ when: (error) => error instanceof BadFile }),
+    flatMapPayload(customersOf, {
+      resumable: true,
+      // Any other error, such as a full disk, retries the file from its first unsaved row.
+      setAside: { to: badRows, when: (error) => error instanceof BadRow, max: 100 },
+    }),
+    mapPayload(check),
+    batch({ size: 500, withinMs: 50 }),
+    mergeMap((rows) => save(rows.map(({ payload }) => payload)), 2),
+  )
+}
+
+async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<Upload>) {
+  // In an edited file, the checkpoint would point to another row.
+  if ((await stat(path)).mtimeMs !== modifiedAt) throw new BadFile('the file has changed. Import it again')
+  const header = await findHeader(path, COLUMNS)
+  const indexes = COLUMNS.map((column) => header.cells.indexOf(column))
+  const width = header.cells.findLastIndex(Boolean) + 1
+  let count = 0
+  for await (const { cells, end } of readRows(path, header, (cursor as Position | undefined) ?? header.end)) {
+    const [email = '', name = '', city = ''] = indexes.map((index) => cells[index])
+    yield { path, row: end.row, email, name, city, surplus: cells.slice(width).join(' ').trim() }
+    if (++count % 1_000 === 0) yield checkpoint(end)
+  }
+}
+
+function check(customer: Customer): Customer {
+  const { email, name, city, surplus } = customer
+  if (surplus) throw new BadRow(`no column is left for ${surplus}`)
+  if (/[\r\n]/.test(name + city)) throw new BadRow('a cell has several lines. Is a quote missing?')
+  if (!/^[^\s@]+@[^\s@]+$/.test(email)) throw new BadRow('the email is not valid')
+  if (!name) throw new BadRow('the name is missing')
+  return customer
+}

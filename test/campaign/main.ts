@@ -6,6 +6,7 @@ import { Argument, Command } from 'commander'
 import { bundle } from '../support/bundle.js'
 import { wholeNumber } from '../workload/flags.js'
 import { DEPLOYMENTS } from './deployments.js'
+import { FULL_IMPORT, IMPORT_STORES, IMPORT_WORKER, playImport } from './import/round.js'
 import type { Round } from './record.js'
 import { PROGRAM, playRound } from './round.js'
 
@@ -18,9 +19,11 @@ const command = new Command('npm run campaign --')
   .addArgument(new Argument('<backend>', 'the store or broker').choices([...Object.keys(DEPLOYMENTS), ...BROKERS]))
   .option('--minutes <count>', 'begin no round after this time', wholeNumber, 1)
   .option('--seed <seed>', 'the seed of the first round', wholeNumber, 1)
+  .option('--import', 'import a million rows through 50 stops and 10 kills instead')
   .parse()
 const [backend] = command.processedArgs
-const { minutes, seed: firstSeed } = command.opts()
+const { minutes, seed: firstSeed, import: isImport } = command.opts()
+if (isImport && !IMPORT_STORES.includes(backend)) command.error(`--import needs one of ${IMPORT_STORES.join(', ')}`)
 
 const play = await (BROKERS.includes(backend) ? prepareBroker() : prepareStore())
 process.once('SIGINT', () => process.exit(130))
@@ -31,6 +34,7 @@ for (let seed = firstSeed; performance.now() - beganAt < minutes * 60_000; seed+
   const round = await play(seed)
   rounds.push(round)
   console.log(`seed ${seed}: ${countsOf([round])}`)
+  for (const [name, peak] of Object.entries(round.peaks ?? {})) console.log(`  at most ${peak} ${name}`)
   for (const { rule, detail } of round.violations) console.log(`BROKEN ${rule}: ${detail}`)
   if (round.history) console.log(`the history is in ${round.history}`)
 }
@@ -44,8 +48,9 @@ console.log(failed === 0 ? 'no rule was broken' : `${failed} of the rounds broke
 if (failed > 0) process.exitCode = 1
 
 async function prepareStore(): Promise<(seed: number) => Promise<Round>> {
-  const { folder, paths } = await bundle([PROGRAM])
+  const { folder, paths } = await bundle([isImport ? IMPORT_WORKER : PROGRAM])
   process.once('exit', () => rmSync(folder, { recursive: true }))
+  if (isImport) return (seed) => playImport(backend, seed, paths[0] as string, FULL_IMPORT)
   return (seed) => playRound(backend, seed, paths[0] as string, TIMES)
 }
 

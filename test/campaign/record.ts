@@ -6,6 +6,8 @@ import type { Violation } from '../workload/checker/check.js'
 export interface Round {
   /** How much work was done, such as the number of messages. */
   readonly counts: Readonly<Record<string, number>>
+  /** The highest values, which do not add up over rounds. */
+  readonly peaks?: Readonly<Record<string, number>>
   /** The kind of each fault. */
   readonly faults: readonly string[]
   readonly violations: readonly Violation[]

@@ -3,10 +3,12 @@ import Database from 'better-sqlite3'
 import { Etcd3 } from 'etcd3'
 import { Redis } from 'ioredis'
 import { redisBackend } from 'millrace/redis'
+import pg from 'pg'
 
-/** Ends all leases of the store at this URL of SQLite, Redis or etcd, as if their time had come. */
+/** Ends all leases of the store at this URL, as if their time had come. */
 export async function endLeases(url: string): Promise<void> {
   if (url.startsWith('sqlite:')) return onSqlite(url.slice('sqlite:'.length))
+  if (url.startsWith('postgres')) return onPostgres(url)
   return url.startsWith('etcd:') ? onEtcd(new URL(url)) : onRedis(url)
 }
 
@@ -17,6 +19,14 @@ function onSqlite(path: string): void {
     UPDATE millrace_queues SET nextDueAt = 0;
     COMMIT`)
   database.close()
+}
+
+async function onPostgres(url: string): Promise<void> {
+  const client = new pg.Client(url)
+  await client.connect()
+  await client.query(`UPDATE millrace.queue_states SET claimed_due_from = 1;
+    UPDATE millrace.messages SET due_at = ${Date.now() - 1_000} WHERE state = 'claimed'`)
+  await client.end()
 }
 
 async function onEtcd({ host, pathname }: URL): Promise<void> {

@@ -5,6 +5,9 @@ import { pipeline } from 'node:stream'
 import { CsvError, parse } from 'csv-parse'
 
 const MAX_TITLE_ROWS = 20
+const DIALECTS = (['latin1', 'utf16le'] as const).flatMap((encoding) =>
+  [...',;\t|'].map((delimiter) => ({ encoding, delimiter })),
+)
 const WINDOWS = new TextDecoder('windows-1252')
 
 export class BadFile extends Error {}
@@ -28,18 +31,17 @@ interface Row {
 
 /** Tries each dialect until a row has all the columns. Fulfils with that row in lower case. */
 export async function findHeader(path: string, columns: readonly string[]): Promise<Row & Dialect> {
-  for (const encoding of ['latin1', 'utf16le'] as const)
-    for (const delimiter of ',;\t|') {
-      try {
-        for await (const { cells, end } of readRows(path, { encoding, delimiter }, { row: 0, byte: 0 })) {
-          const names = cells.map((cell) => cell.toLowerCase().replaceAll('"', ''))
-          if (columns.every((column) => names.includes(column))) return { cells: names, end, encoding, delimiter }
-          if (end.row > MAX_TITLE_ROWS) break
-        }
-      } catch (error) {
-        if (!(error instanceof BadFile)) throw error
+  for (const dialect of DIALECTS) {
+    try {
+      for await (const { cells, end } of readRows(path, dialect, { row: 0, byte: 0 })) {
+        const names = cells.map((cell) => cell.toLowerCase().replaceAll('"', ''))
+        if (columns.every((column) => names.includes(column))) return { ...dialect, cells: names, end }
+        if (end.row > MAX_TITLE_ROWS) break
       }
+    } catch (error) {
+      if (!(error instanceof BadFile)) throw error
     }
+  }
   throw new BadFile(
     `found no header with the columns ${columns.join(', ')}. Add one, and save the file as CSV in UTF-8`,
   )

@@ -86,7 +86,7 @@ export class PartWriters {
 
 class PartWriter {
   readonly #had = new WeakSet<HeldClaim>()
-  /** The messages of which the queue has refused a part for good. */
+  /** The messages of which a part was refused for good, or dropped at a stop. */
   readonly #failed = new WeakSet<HeldClaim>()
   #next = new Call()
   #writing: readonly Waiting[] = []
@@ -136,31 +136,39 @@ class PartWriter {
     this.#isWriting = false
   }
 
-  /**
-   * After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. With backpressure the
-   * size of the calls follows the free room instead.
-   */
+  /** After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. */
   async #write(parts: readonly Waiting[]): Promise<void> {
-    let adapts = this.waitsForRoom && this.target.settings?.limits.whenFull === 'reject'
-    const mayBurst = adapts || parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))
-    let size = mayBurst ? parts.length : 1
-    for (let written = 0; written < parts.length; ) {
-      const slice = parts.slice(written, written + size)
+    if (this.waitsForRoom && this.target.settings?.limits.whenFull === 'reject') return this.#writeAsRoomAllows(parts)
+    const mayBurst = parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))
+    await (mayBurst ? this.#store(parts).catch(() => this.#writeEach(parts)) : this.#writeEach(parts))
+  }
+
+  async #writeEach(parts: readonly Waiting[]): Promise<void> {
+    for (const waiting of parts) {
       // Otherwise a stop would wait for up to 1,000 round trips.
-      if (!mayBurst) for (const { part } of slice) if (part.held.abortReason) part.held.release()
+      if (waiting.part.held.abortReason) this.#failed.add(waiting.part.root)
+      await this.#store([waiting])
+    }
+  }
+
+  /** The size of the calls follows the free room. Only a call with one part waits. */
+  async #writeAsRoomAllows(parts: readonly Waiting[]): Promise<void> {
+    for (let written = 0, size = parts.length; written < parts.length; ) {
+      const slice = parts.slice(written, written + size)
       try {
-        await this.#store(slice.filter((waiting) => this.#keepOrDrop(waiting)))
+        await this.#store(slice)
         written += slice.length
-        if (adapts) size *= 2
+        size *= 2
       } catch (error) {
-        adapts &&= error instanceof QueueFullError
-        size = adapts ? Math.ceil(slice.length / 4) : 1
+        if (!(error instanceof QueueFullError)) return this.#writeEach(parts.slice(written))
+        size = Math.ceil(slice.length / 4)
       }
     }
   }
 
   /** Rejects only if the queue refuses several parts. */
-  async #store(parts: readonly Waiting[]): Promise<void> {
+  async #store(all: readonly Waiting[]): Promise<void> {
+    const parts = all.filter((waiting) => this.#keepOrDrop(waiting))
     const [first] = parts
     if (!first) return
     if (parts.length === 1)

@@ -30,7 +30,7 @@ const random = new Random(seed)
 const backend = backendOf(target)
 const stop = new AbortController()
 process.once('SIGTERM', () => stop.abort())
-let signalling: Promise<void> | undefined
+let isSignalDue = false
 
 function note(rows: readonly number[]): void {
   const entry: Save = { at: performance.now(), rows, heapBytes: process.memoryUsage().heapUsed }
@@ -38,6 +38,8 @@ function note(rows: readonly number[]): void {
 }
 
 async function signalSoon(signal: string): Promise<void> {
+  if (isSignalDue) return
+  isSignalDue = true
   await pause(random.below(2 * SAVE_MS))
   note([])
   process.kill(process.pid, signal)
@@ -46,7 +48,7 @@ async function signalSoon(signal: string): Promise<void> {
 /** Takes an uneven time, so batches end out of order. The answer comes after the commit, and a signal may come between them. */
 async function save(customers: readonly Customer[]): Promise<void> {
   const rows = customers.map(({ row }) => row)
-  if (fault && rows.some((row) => row >= fault.row)) signalling ??= signalSoon(fault.signal)
+  if (fault && rows.some((row) => row >= fault.row)) void signalSoon(fault.signal)
   await pause(SAVE_MS + random.below(SAVE_MS))
   note(rows)
   await pause(random.below(SAVE_MS))

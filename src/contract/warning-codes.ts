@@ -35,7 +35,8 @@ export type WarningCode =
    */
   | 'MILLRACE_BINARY_NAMESPACE'
   /**
-   * A broker withholds messages, because too many are unsettled. Meanwhile a source with `until: 'empty'` does not complete.
+   * A broker withholds messages, because too many are unsettled. Or the `RetryAfter` of a message without a key cools all keys of a
+   * broker source. Meanwhile a source with `until: 'empty'` does not complete.
    * Or one key has held most lanes of a step for seconds, or fills a look-ahead, while messages of other keys wait.
    *
    * Intended: `ignoreWarnings`.
@@ -219,7 +220,7 @@ export type WarningCode =
   | 'MILLRACE_SQLITE_VERSION'
   /**
    * Your code has got a message and does not settle it (event `stalled`). Or a message goes back without a counted attempt, so its
-   * finished parts or stages run again, perhaps for ever.
+   * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`.
    *
    * Intended: `ignoreWarnings`.
    */

@@ -23,6 +23,7 @@ import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
 import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
+import { runsPipelines } from './pipelines.system.js'
 import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.system.js'
 import { type NatsQueue, natsRig, openNats } from './rigs/nats.js'
 import { numbers } from './rigs/rig.js'
@@ -40,7 +41,9 @@ async function open(stream: string, config = {}, through = port): Promise<NatsQu
 }
 
 givesUp(filled)
-keepsOrder(() => openNats(port, randomUUID(), LONG_LEASE_MS), 30)
+const openAny = () => openNats(port, randomUUID(), LONG_LEASE_MS)
+keepsOrder(openAny, 30)
+runsPipelines(openAny)
 runsPage('docs/manual/nats.md', async () => ({ NATS_URL: `127.0.0.1:${port}` }))
 
 it('refuses a lease that is longer than ack_wait', async () => {

@@ -1,6 +1,16 @@
 /** Moves the messages of a broker into a queue. */
 import { createHash } from 'node:crypto'
-import { deadLetter, type MillraceWarning, mapPayload, mergeMap, pipe, type Queue, run, toQueue } from 'millrace'
+import {
+  deadLetter,
+  flatMapPayload,
+  type MillraceWarning,
+  mapPayload,
+  mergeMap,
+  pipe,
+  type Queue,
+  run,
+  toQueue,
+} from 'millrace'
 import { type Broker, type BrokerMessage, type BrokerSourceOptions, brokerSource } from 'millrace/broker'
 import { describe, expect, it } from 'vitest'
 import { openQueueOf } from '../../src/engine/store/open-queue.js'
@@ -37,6 +47,26 @@ async function storedIn(queue: Queue<unknown>): Promise<string[]> {
 function inFakeTime(title: string, test: (queue: Queue<unknown>) => Promise<void>): void {
   it(title, () => onFakeClock(() => test(memoryQueue<unknown>().queue)))
 }
+
+inFakeTime('setAside tells messages without an id apart by their bodies and their headers', async (to) => {
+  const file = (body: string, headers: Record<string, string>) => ({ id: '', bytes: Buffer.from(body), headers })
+  const source = sourceOf<number[]>([
+    file('[0,1]', { tenant: 'a' }),
+    file('[0,1]', { tenant: 'a', 'x-delivery-count': '1' }),
+    file('[0,1]', { tenant: 'b' }),
+    file('[0,2]', { tenant: 'b' }),
+  ])
+  const split = flatMapPayload((rows: number[]) => rows, { setAside: { to, when: () => true } })
+  await run(
+    pipe(
+      source,
+      split,
+      mergeMap(({ payload }) => payload || Promise.reject(new Error('no')), 1),
+    ),
+    { onFailure() {} },
+  )
+  expect(await storedIn(to)).toEqual(['0', '0', '0'])
+})
 
 describe('messages with one id', () => {
   inFakeTime('are all stored if their bodies differ', async (queue) => {

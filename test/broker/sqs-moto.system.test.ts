@@ -1,7 +1,9 @@
+import { randomUUID } from 'node:crypto'
 import { devNull } from 'node:os'
 import { it, onTestFinished } from 'vitest'
 import { isMissing, MOTO } from '../../scripts/programs.js'
 import { runsPage } from './pages.system.js'
+import { runsPipelines } from './pipelines.system.js'
 import { keepsPromises } from './promises.system.js'
 import { MOTO_STOPS, motoRig, openSqs } from './rigs/sqs.js'
 import { passesSqsCases } from './sqs-cases.system.js'
@@ -10,6 +12,7 @@ if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
 else {
   const { port } = await keepsPromises(motoRig, ['fifo'], MOTO_STOPS)
   passesSqsCases(port)
+  runsPipelines(() => openSqs(port, `fifo-${randomUUID()}`))
   runsPage('docs/manual/sqs.md', async ({ name, code }) => {
     const queue = await openSqs(port, name)
     onTestFinished(queue.close)

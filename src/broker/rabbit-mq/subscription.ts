@@ -1,5 +1,5 @@
 /**
- * The one subscription of an adapter, from its first receive to the stop of its last consumer. A cancel in between could delete an
+ * The subscription of an adapter, from its first receive to the stop of its last consumer. A gap in between could delete an
  * auto-delete queue, or hand a queue with a single active consumer to the standby.
  *
  * While the prefetch is full and cannot grow, a second channel fetches messages one by one. That needs its own channel, because some

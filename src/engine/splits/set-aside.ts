@@ -6,7 +6,7 @@
 import { LimitError, PipelineError } from '../../contract/errors.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import { describeName } from '../../contract/safe-text.js'
-import { copyId, partId } from '../claims/copy-id.js'
+import { lastingId, partId } from '../claims/copy-id.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { endSignalOf } from '../claims/end-signal.js'
 import { type DeadLetterRule, fail, fatalVerdict } from '../claims/failure.js'
@@ -157,7 +157,7 @@ export class SetAside implements Aside {
       'millrace-part': indexesOf(part).join('.'),
     }
     // Not the encoded item, because a codec that encrypts gives other bytes each time.
-    const id = partId(part, await copyId(part), Buffer.from(`${fingerprintOf(0, this.#split.identityOf(payload))}`))
+    const id = partId(part, await lastingId(part), Buffer.from(`${fingerprintOf(0, this.#split.identityOf(payload))}`))
     const signal = endSignalOf(whole.held)
     await this.#plan.to.enqueue(payload, { id, headers, priority, signal, ...(key !== undefined && { key }) })
   }

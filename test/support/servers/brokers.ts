@@ -1,5 +1,5 @@
 /** The steps that the starts of all brokers share. */
-import { rmSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { until } from '../wait.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 
@@ -25,7 +25,8 @@ export async function start(
       server = await spawnGuarded(command, args, folder)
       await hear(server, ready)
     },
-    stop: () => kill(server).then(() => rmSync(folder, { recursive: true, force: true })),
+    // A process of the server may still write for a moment.
+    stop: () => kill(server).then(() => rm(folder, { recursive: true, force: true, maxRetries: 10 })),
   }
 }
 

@@ -8,6 +8,8 @@ export {
   type AsyncTransactions,
   type Backend,
   type BackendOwner,
+  type BookReply,
+  type BookRequest,
   type CarriedMessage,
   type Claim,
   type ClaimReply,
@@ -36,6 +38,7 @@ export {
   type PagedHistory,
   type Pauses,
   type PendingAck,
+  type Permit,
   type QueueDriver,
   type Renewal,
   type RenewResult,
@@ -51,4 +54,5 @@ export {
   type StoredOutcome,
   type StoreSpace,
   type SweepReply,
+  type Wish,
 } from '../contract/driver.js'

@@ -122,6 +122,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   outcome: true,
   explain: true,
   read: true,
+  book: true,
   findHeads: true,
   groups: true,
   removeGroup: true,

@@ -148,6 +148,14 @@ CREATE INDEX millrace_untried ON millrace_messages (queue, key) WHERE countsForK
 CREATE INDEX millrace_backlogs ON millrace_lines (queue, ready DESC, key) WHERE ready > 1 AND key <> ''`,
   `ALTER TABLE millrace_queues ADD COLUMN trimmed INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE millrace_queues ADD COLUMN counted TEXT`,
+  `CREATE TABLE millrace_bookings (
+  name TEXT NOT NULL,
+  key TEXT NOT NULL,
+  expiresAt REAL NOT NULL,
+  state TEXT NOT NULL,
+  PRIMARY KEY (name, key)
+) STRICT;
+CREATE INDEX millrace_bookings_by_expiry ON millrace_bookings (expiresAt)`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

@@ -24,6 +24,7 @@ import { limitedFlows } from './consumers/limited-flows.js'
 import { logs } from './consumers/logs.js'
 import { settling } from './consumers/settling.js'
 import { waiting } from './consumers/waiting.js'
+import { bookings } from './driver/bookings.js'
 import { claimLimits } from './driver/claim-limits.js'
 import { copying } from './driver/copying.js'
 import { featureFlags } from './driver/feature-flags.js'
@@ -84,7 +85,7 @@ export function conformance(options: ConformanceOptions): void {
 
 /** The concerns, by their folder. */
 const PARTS: Readonly<Record<string, readonly Concern[]>> = {
-  driver: [lifecycle, lifecycleRules, laterSteps, requests, claimLimits, copying, featureFlags],
+  driver: [lifecycle, lifecycleRules, laterSteps, requests, claimLimits, bookings, copying, featureFlags],
   messages: [
     basics,
     enqueueing,

@@ -67,11 +67,13 @@ export class Session<C extends Client = Client> {
    * `isLong` allows the function minutes instead of seconds.
    */
   selectLocked(name: string, json: string, isLong = false): Promise<string[]> {
-    const { schema, target } = this.context
-    // JSON has a dollar sign only inside a string, where an escape can replace it. So the value cannot end its quotes.
-    const literal = `$$${target.charset.escapeJson(json).replaceAll('$', '\\u0024')}$$`
     const extraMs = isLong ? LONG_STATEMENT_MS : Math.floor(json.length / BYTES_PER_MS)
-    return this.query(`SELECT * FROM ${schema}.${name}(${literal})`, [], extraMs)
+    return this.query(`SELECT * FROM ${this.context.schema}.${name}(${this.literalOf(json)})`, [], extraMs)
+  }
+
+  /** JSON has a dollar sign only inside a string, where an escape can replace it. So the value cannot end its quotes. */
+  literalOf(json: string): string {
+    return `$$${this.context.target.charset.escapeJson(json).replaceAll('$', '\\u0024')}$$`
   }
 
   /** The procedure commits half-way. So after any error, the call may be stored. */

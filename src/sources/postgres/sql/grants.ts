@@ -1,5 +1,5 @@
 /**
- * Gives the new functions of a migration the owner and the grants of the old ones. A replaced function keeps both by itself.
+ * Gives the new functions and tables of a migration the owner and the grants of the old ones. A replaced function keeps both by itself.
  *
  * The workers of all releases call the same functions. So without the grants, the first call of a new function would end a running
  * worker. Without the owner, a service could not run its next migration after an administrator has run this one.
@@ -31,3 +31,18 @@ FOR added IN SELECT oid::regprocedure AS routine, proname FROM pg_proc WHERE ${I
       AND (proname = added.proname OR NOT old_grants @> jsonb_build_array(jsonb_build_object('proname', added.proname)))
   LOOP EXECUTE statement; END LOOP;
 END LOOP;`
+
+/** A new table gets the owner and the grants of `queues`. */
+export function passOnTableGrants(table: string): string {
+  return `
+BEGIN
+  EXECUTE format('ALTER TABLE ${table} OWNER TO %s', (SELECT relowner::regrole FROM pg_class WHERE oid = 'queues'::regclass));
+EXCEPTION WHEN insufficient_privilege THEN NULL;
+END;
+FOR statement IN
+  SELECT format('GRANT %s ON ${table} TO %s %s', privilege_type,
+    CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN 'WITH GRANT OPTION' END)
+  FROM pg_class, aclexplode(coalesce(relacl, acldefault('r', relowner)))
+  WHERE oid = 'queues'::regclass AND grantee <> (SELECT relowner FROM pg_class WHERE oid = '${table}'::regclass)
+LOOP EXECUTE statement; END LOOP;`
+}

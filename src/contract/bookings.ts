@@ -1,0 +1,62 @@
+/**
+ * The request and the reply of `QueueDriver.book`, which serves a shared `rateLimit`. `sources/lifecycle/bookings.ts` has the rule.
+ */
+import { createHash } from 'node:crypto'
+
+/** Calls of this cost may begin up to the instant `until`. So they count until one window after it. */
+export interface Permit {
+  readonly id: string
+  readonly cost: number
+  readonly until: number
+}
+
+/** A `'turn'` is a place in the even pace of a limit. A `'permit'` is room in its window. */
+export type Wish = {
+  readonly limit: number
+  readonly perMs: number
+  readonly cost: number
+  /** The store refuses a wish that would have to wait longer. */
+  readonly withinMs: number
+} & (
+  | {
+      readonly kind: 'turn'
+      /** How much unused time the pace may make up for. */
+      readonly catchUpMs: number
+    }
+  | {
+      readonly kind: 'permit'
+      readonly id: string
+      /** How long the permit lasts after its wait. */
+      readonly validMs: number
+    }
+)
+
+/** The store applies the members in this order. A request without members only reads. */
+export interface BookRequest {
+  /** Earlier permits, as they were used. They can only lower a stored `cost` or `until`. */
+  readonly spent?: readonly Permit[]
+  /** Begins a cooldown, unless a longer one runs. 0 ends the cooldown. */
+  readonly cooldownMs?: number
+  readonly wish?: Wish
+}
+
+/** The answer to the wish, and the state of the limit afterwards. */
+export interface BookReply {
+  readonly now: number
+  /** Always false during a cooldown. */
+  readonly isGranted: boolean
+  /** When the turn or the permit begins, or would have begun. */
+  readonly waitMs: number
+  /** The rest of the cooldown. */
+  readonly cooldownMs: number
+  /** The cost of all permits that still count. */
+  readonly used: number
+  /** As in the last wish. Both are 0 if the limit has expired. */
+  readonly limit: number
+  readonly perMs: number
+}
+
+/** The key for `book`. It is a digest, because a result of `by` may be long or secret. */
+export function bookKeyOf(key: string | undefined): string {
+  return key === undefined ? '' : createHash('sha256').update(key).digest('base64url').slice(0, 22)
+}

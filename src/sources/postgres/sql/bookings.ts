@@ -1,0 +1,91 @@
+/**
+ * The rule of `lifecycle/bookings.ts` in SQL. It is one statement, so no lock of a limit ever waits for a worker.
+ */
+import {
+  EXPIRED_PER_REQUEST,
+  IDLE_MS,
+  MAX_FULL_MS,
+  SETTLED_MS,
+  SLOTS_IN_WINDOW,
+  TOLERANCE,
+} from '../../lifecycle/bookings.js'
+import { ENTRY_POINT, NOW } from './fragments.js'
+import { passOnTableGrants } from './grants.js'
+
+export const BOOKINGS_TABLE = `
+CREATE TABLE IF NOT EXISTS bookings (
+  name text NOT NULL,
+  key text NOT NULL,
+  expires_at float8 NOT NULL,
+  written_at float8 NOT NULL,
+  max_cost float8 NOT NULL,
+  per_ms float8 NOT NULL,
+  due_at float8 NOT NULL,
+  full_until float8 NOT NULL,
+  cools_until float8 NOT NULL,
+  permits jsonb NOT NULL,
+  PRIMARY KEY (name, key)
+) WITH (fillfactor = 50);
+ALTER TABLE bookings ALTER permits SET STORAGE MAIN;
+CREATE INDEX IF NOT EXISTS bookings_by_expiry ON bookings (expires_at);
+${passOnTableGrants('bookings')}`
+
+const PERMIT = '(id text, cost float8, until float8)'
+
+export const BOOKING_FUNCTIONS = `
+CREATE OR REPLACE FUNCTION book(request jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} SET extra_float_digits = 1 AS $$
+DECLARE
+  wish jsonb := request->'wish'; wanted float8 := wish->>'cost'; cooldown_ms float8 := request->>'cooldownMs';
+  b record; now_ms float8; back_ms float8; from_ms float8; used float8; last_until float8; is_granted boolean := false;
+BEGIN
+  -- The row may be missing, so its own lock would not do.
+  PERFORM pg_advisory_xact_lock(hashtextextended(concat_ws('/', current_schema(), request->>'name', request->>'key'), 0));
+  now_ms := ${NOW};
+  SELECT * INTO b FROM bookings WHERE (name, key) = (request->>'name', request->>'key');
+  IF NOT FOUND OR b.expires_at <= now_ms THEN
+    SELECT 0, 0, 0, 0, 0, 0, '[]' INTO b.written_at, b.max_cost, b.per_ms, b.due_at, b.full_until, b.cools_until, b.permits;
+  END IF;
+  IF wish IS NOT NULL THEN b.max_cost := wish->>'limit'; b.per_ms := wish->>'perMs'; END IF;
+  back_ms := greatest(0, b.written_at - now_ms);
+  b.due_at := b.due_at - back_ms; b.full_until := b.full_until - back_ms; b.cools_until := b.cools_until - back_ms;
+
+  WITH corrected AS (
+    SELECT id, least(p.cost, s.cost) AS cost, least(p.until - back_ms, s.until) AS until
+    FROM jsonb_to_recordset(b.permits) AS p${PERMIT} LEFT JOIN jsonb_to_recordset(request->'spent') AS s${PERMIT} USING (id)
+  ), merged AS (
+    SELECT CASE count(*) WHEN 1 THEN min(id) ELSE '' END AS id, sum(cost) AS cost, max(until) AS until
+    FROM corrected WHERE cost > 0 AND until + b.per_ms > now_ms
+    GROUP BY floor(${SLOTS_IN_WINDOW} * until / b.per_ms), CASE WHEN until + ${SETTLED_MS} >= now_ms THEN id END
+  ) SELECT coalesce(jsonb_agg(merged), '[]'), coalesce(sum(cost), 0), max(until) INTO b.permits, used, last_until FROM merged;
+
+  b.cools_until := CASE cooldown_ms WHEN 0 THEN 0 ELSE greatest(b.cools_until, now_ms + cooldown_ms) END;
+  from_ms := greatest(now_ms, b.cools_until);
+  IF from_ms = now_ms AND wish->>'kind' = 'turn' THEN
+    from_ms := greatest(now_ms, b.due_at, b.full_until);
+    is_granted := from_ms - now_ms <= (wish->>'withinMs')::float8;
+    IF is_granted THEN b.due_at := greatest(b.due_at, from_ms - (wish->>'catchUpMs')::float8) + wanted * b.per_ms / b.max_cost; END IF;
+  ELSIF from_ms = now_ms AND wish->>'kind' = 'permit' THEN
+    SELECT greatest(now_ms, max(until) + b.per_ms) INTO from_ms
+    FROM (SELECT until, sum(cost) OVER (ORDER BY until DESC) AS since FROM jsonb_to_recordset(b.permits) AS p${PERMIT}) sums
+    WHERE since + wanted - b.max_cost > b.max_cost * ${TOLERANCE};
+    is_granted := from_ms - now_ms <= (wish->>'withinMs')::float8;
+    IF is_granted THEN
+      b.permits := b.permits || jsonb_build_object('id', wish->>'id', 'cost', wanted, 'until', from_ms + (wish->>'validMs')::float8);
+      last_until := greatest(last_until, (b.permits->-1->>'until')::float8);
+      used := used + wanted;
+    ELSE b.full_until := greatest(b.full_until, least(from_ms, now_ms + ${MAX_FULL_MS})); END IF;
+  END IF;
+
+  IF request - 'name' - 'key' <> '{}' THEN
+    -- With a rounded expiry, most updates change no index.
+    b.expires_at := (ceil((greatest(now_ms, b.due_at, b.cools_until, last_until) + b.per_ms) / ${IDLE_MS}) + 1) * ${IDLE_MS};
+    INSERT INTO bookings VALUES (request->>'name', request->>'key',
+      b.expires_at, now_ms, b.max_cost, b.per_ms, b.due_at, b.full_until, b.cools_until, b.permits)
+    ON CONFLICT (name, key) DO UPDATE SET (expires_at, written_at, max_cost, per_ms, due_at, full_until, cools_until, permits)
+      = (b.expires_at, now_ms, b.max_cost, b.per_ms, b.due_at, b.full_until, b.cools_until, b.permits);
+    DELETE FROM bookings WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM bookings WHERE expires_at <= now_ms ORDER BY expires_at LIMIT ${EXPIRED_PER_REQUEST} FOR UPDATE SKIP LOCKED));
+  END IF;
+  RETURN json_build_object('now', now_ms, 'isGranted', is_granted, 'waitMs', from_ms - now_ms,
+    'cooldownMs', greatest(0, b.cools_until - now_ms), 'used', used, 'limit', b.max_cost, 'perMs', b.per_ms);
+END $$;`

@@ -1,0 +1,20 @@
+/**
+ * The verb `book`: one row for each key of a shared limit.
+ */
+import type { BookReply, BookRequest } from '../../../contract/bookings.js'
+import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.js'
+import type { SqliteQueue } from './sqlite-queue.js'
+
+const READ = 'SELECT state FROM millrace_bookings WHERE name = ? AND key = ? AND expiresAt > ?'
+const WRITE = 'REPLACE INTO millrace_bookings (name, key, expiresAt, state) VALUES (?, ?, ?, ?)'
+const DELETE_EXPIRED = `DELETE FROM millrace_bookings
+  WHERE rowid IN (SELECT rowid FROM millrace_bookings WHERE expiresAt <= ? LIMIT ${EXPIRED_PER_REQUEST})`
+
+export function bookIn({ name, now, statements }: SqliteQueue, key: string, request: BookRequest): BookReply {
+  const row = statements.of(READ).get(name, key, now) as { readonly state: string } | undefined
+  const { state, expiresAt, reply } = book(row && JSON.parse(row.state), now, request)
+  if (isRead(request)) return reply
+  statements.of(WRITE).run(name, key, expiresAt, JSON.stringify(state))
+  statements.of(DELETE_EXPIRED).run(now)
+  return reply
+}

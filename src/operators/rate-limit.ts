@@ -1,15 +1,23 @@
 /**
- * The operator `rateLimit`. `rate-limit/rate-limiter.ts` paces one subscription, and `engine/work/tolls.ts` the calls of the step behind it.
+ * The operator `rateLimit`. `rate-limit/limit.ts` lists its files, and `engine/work/tolls.ts` limits the calls of the next step.
  */
 
 import type { Observable } from 'rxjs'
 import { checkArguments, notAsync } from '../contract/arguments.js'
-import { PipelineError } from '../contract/errors.js'
+import type { Backend } from '../contract/driver.js'
+import { InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
+import { backend as backendRule } from '../contract/rules.js'
+import type { AnyDelivery } from '../engine/claims/delivery.js'
 import { asFlow, DerivedFlow } from '../engine/flow/flow.js'
+import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { Offers } from '../engine/rxjs/offers.js'
-import { RateWindow } from '../engine/work/rate-window.js'
+import { type Key, KeyFinder } from './keys/key.js'
+import { keyedOperator } from './keys/keyed-waits.js'
+import { KeyedLimiter } from './rate-limit/keyed-limiter.js'
+import { Limit } from './rate-limit/limit.js'
+import { LimitStore } from './rate-limit/limit-store.js'
 import { RateLimiter } from './rate-limit/rate-limiter.js'
 import type { DeliveriesBeforeTheHandler } from './transform.js'
 
@@ -18,14 +26,32 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
   readonly limit: number
   /** The length of the window, in milliseconds. */
   readonly perMs: number
-  /** Names this limit in the reports of `onReport`. */
+  /** Names this limit in the reports of `onReport`, and in its `backend`. */
   readonly name?: string
   /**
    * Says what a delivery or a batch counts for, such as its tokens: a finite number of 0 or more. If it throws or returns anything else, the
    * delivery has failed, or each member of the batch. A value that costs more than `limit` gets a window to itself, and a longer pause
-   * follows. Default: each counts 1.
+   * follows, with a warning if it is long. Default: each counts 1.
    */
   readonly cost?: (value: V) => number
+  /**
+   * How many calls, or how much cost, may pass at once if the limit was not used up before. It never exceeds the limit of a window.
+   * From 1 to `limit`. Default 1: an even pace.
+   */
+  readonly burst?: number
+  /**
+   * Keeps the limit in this store: memory, SQLite, Redis or PostgreSQL. All pipelines of all processes with the same `name` share the
+   * limit, whatever their source. A `RetryAfter` of one call blocks them all. While the store is down, calls wait, and the process warns.
+   * Default: the limit holds in this process.
+   */
+  readonly backend?: Backend
+  /**
+   * Gives each key the whole limit, and its own cooldown after a `RetryAfter`. Returns a string, a number, or an array of those. A value
+   * whose key is `undefined` or `null` has no limit. Values wait for their key as in `bulkhead`: without a lane, while other keys pass.
+   */
+  readonly by?: (value: V) => Key
+  /** With `by`: how many messages may wait for their keys, as in `bulkhead`. 0 to 10,000. Default 1,000. */
+  readonly lookAhead?: number
 }
 
 const RULES = {
@@ -33,16 +59,20 @@ const RULES = {
   perMs: duration(1),
   cost: notAsync,
   name: nameRule,
+  burst: integer(1),
+  backend: backendRule,
+  by: notAsync,
+  lookAhead: prefetchRule,
 } satisfies Rules<RateLimitOptions>
 
 /**
- * Paces deliveries or batches evenly, so that the next stage or handler begins at most `limit` calls in any `perMs`. The limit holds in
- * this process: for all processes together, give the queue a `rate`. Pipelines that use the same operator share one limit, and take turns.
+ * Paces deliveries or batches evenly, so that the next stage or handler begins at most `limit` calls in any `perMs`. Pipelines that use
+ * the same operator share one limit, and take turns. For one limit in all processes, give it a `name` and a `backend`.
  *
  * **What counts.** Each call of the next stage or handler counts, also one that `retryInPlace`, a `RetryAfter` or the search of a failed
  * batch repeats. A call that must wait for the limit waits in its lane, and its `timeoutMs` begins afterwards. Behind `batch` the operator
  * counts batches, and before `batch` their members. Before `broadcast` it counts only the copy that begins first, so put it into the branch
- * that makes the calls. For two limits, such as calls and tokens, put two operators in a row.
+ * that makes the calls. For two limits, such as calls and tokens, put two operators in a row, each with a `burst`.
  *
  * **Claims.** It delays the claims, so messages wait in their queue. It claims about two round trips ahead, and never more messages than
  * the lanes behind it request. Under `drain`, and at the start, one message or batch may wait for a whole pause.
@@ -51,14 +81,14 @@ const RULES = {
  *
  * @example
  * ```ts
- * pipe(mails.source(), rateLimit({ limit: 14, perMs: 1_000 }), mergeMap(send, 8))
+ * pipe(mails.source(), rateLimit({ name: 'mail', backend, limit: 14, perMs: 1_000 }), mergeMap(send, 8))
  * ```
  */
 export function rateLimit(
-  options: RateLimitOptions & { readonly cost?: never },
+  options: RateLimitOptions & { readonly cost?: never; readonly by?: never },
 ): <V extends DeliveriesBeforeTheHandler>(source: Observable<V>) => Flow<V>
 /**
- * Paces deliveries or batches by their cost. `cost` ties the operator to one type of value.
+ * Paces deliveries or batches by their cost or their key. `cost` and `by` tie the operator to one type of value.
  *
  * @example
  * ```ts
@@ -70,22 +100,36 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
 ): (source: Observable<V>) => Flow<V>
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
   checkArguments('rateLimit({ limit, perMs })', {}, options)
-  const { limit, perMs, cost, name } = checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
+  checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
+  const { limit, perMs, burst = 1, cost, name, backend, by, lookAhead } = options
+  if (burst > limit) throw new InvalidOptionError('rateLimit.burst', burst, `at most the limit, ${limit}`)
+  if (backend && !name) throw new InvalidOptionError('rateLimit.name', name, 'given together with a backend')
+  if (lookAhead !== undefined && !by) throw new InvalidOptionError('rateLimit.by', by, 'given together with lookAhead')
   const subject = { name: name ?? 'rateLimit', kind: 'limit', operator: 'rateLimit' } as const
-  const rate = {
-    subject,
-    passes: new RateWindow(limit, perMs, 'even'),
-    calls: new RateWindow(limit, perMs, 'any'),
-    cost,
-  }
+  const state = new Limit(subject, { limit, perMs, burst }, cost, backend && new LimitStore(backend, subject.name))
+  const keys = by && new KeyFinder('rateLimit', by as never)
   return (source) => {
     const flow = asFlow(source)
     if (flow.isHandled)
       throw new PipelineError(
         'rateLimit() stands after the handler, where it limits no call: move it before the handler',
       )
+    if (keys) {
+      const plan = {
+        subject,
+        keys,
+        limit: state as Limit<unknown> as Limit<AnyDelivery>,
+        concurrency: 1,
+        lookAhead: lookAhead ?? 1_000,
+        lookAheadBytes: 32 * 2 ** 20,
+      }
+      return keyedOperator(
+        'rateLimit',
+        (flow, scope) => new KeyedLimiter(plan, flow, scope),
+      )(source) as unknown as Flow<V>
+    }
     return new DerivedFlow(flow.clock, (scope) => {
-      const limiter = new RateLimiter(flow, scope, rate)
+      const limiter = new RateLimiter(flow, scope, state)
       return new Offers(limiter, scope, undefined, limiter.credit)
     })
   }

@@ -15,8 +15,39 @@ interface Entry {
   cost: number
 }
 
-export class RateWindow {
+export interface Terms {
+  readonly limit: number
+  readonly perMs: number
+  readonly burst: number
+}
+
+/** The share of `perMs` that a cost takes. */
+export function msOf({ limit, perMs }: Terms, cost: number): number {
+  return (cost * perMs) / limit
+}
+
+/** How much unused time the pace saves up. The first cost needs none. */
+export function burstMsOf(terms: Terms): number {
+  return msOf(terms, terms.burst - 1)
+}
+
+/** The delay of a gate that calls `wake` when it knows more. */
+export const UNTIL_WOKEN = Number.POSITIVE_INFINITY
+
+/** A count for which turns wait in line. */
+export interface Gate {
   /** The turns that wait, in their order. */
+  readonly line: Set<Turn>
+  /** How long a cost must wait. */
+  delayMs(cost: number, now: number): number
+  add(cost: number, now: number): void
+}
+
+export function wake({ line }: Gate): void {
+  firstOf(line)?.check()
+}
+
+export class RateWindow implements Gate {
   readonly line = new Set<Turn>()
   readonly #entries: Entry[] = []
   #used = 0
@@ -24,55 +55,55 @@ export class RateWindow {
 
   /** With `'even'`, each cost is followed by its share of `perMs`. */
   constructor(
-    readonly limit: number,
-    readonly perMs: number,
+    readonly terms: Terms,
     readonly pace: 'even' | 'any',
   ) {}
 
   /** When the pace allows the next turn. */
   dueAt(now: number): number {
-    return now - this.#dueAt > CATCH_UP_MS ? now : this.#dueAt
+    const earliest = now - burstMsOf(this.terms)
+    return earliest - this.#dueAt > CATCH_UP_MS ? earliest : this.#dueAt
   }
 
-  /** How long a cost must wait. One above the limit waits for an empty window. */
+  /** A cost above the limit waits for an empty window. */
   delayMs(cost: number, now: number): number {
+    const { limit, perMs } = this.terms
     const entries = this.#entries
-    while (entries[0] && entries[0].lastAt + this.perMs <= now) this.#used -= (entries.shift() as Entry).cost
+    while (entries[0] && entries[0].lastAt + perMs <= now) this.#used -= (entries.shift() as Entry).cost
     let at = this.dueAt(now)
-    let excess = this.#used + cost - this.limit
+    let excess = this.#used + cost - limit
     for (const entry of entries) {
       // Sums of fractions are not exact.
-      if (excess <= this.limit * 1e-12) break
+      if (excess <= limit * 1e-12) break
       excess -= entry.cost
-      at = Math.max(at, entry.lastAt + this.perMs)
+      at = Math.max(at, entry.lastAt + perMs)
     }
     return at - now
   }
 
   add(cost: number, now: number): void {
-    if (this.pace === 'even') this.#dueAt = this.dueAt(now) + this.msOf(cost)
+    if (this.pace === 'even') this.#dueAt = this.dueAt(now) + msOf(this.terms, cost)
     const last = this.#entries.at(-1)
     this.#used = last ? this.#used + cost : cost
-    if (last && now - last.firstAt < this.perMs / MAX_ENTRIES) {
+    if (last && now - last.firstAt < this.terms.perMs / MAX_ENTRIES) {
       last.lastAt = now
       last.cost += cost
     } else this.#entries.push({ firstAt: now, lastAt: now, cost })
   }
 
-  /** The share of `perMs` that a cost takes. */
-  msOf(cost: number): number {
-    return (cost * this.perMs) / this.limit
+  blockUntil(at: number): void {
+    this.#dueAt = Math.max(this.#dueAt, at)
   }
 }
 
-/** Pays its costs in all windows in one instant, after the turns that have come before it. */
+/** Pays its costs at all gates in one instant, after the turns that have come before it. */
 export class Turn {
-  readonly #costs: readonly (readonly [RateWindow, number])[]
+  readonly #costs: readonly (readonly [Gate, number])[]
   readonly #clock: Clock
   #onPaid: (() => void) | undefined
   #timer: Timer | undefined
 
-  constructor(costs: Iterable<readonly [RateWindow, number]>, clock: Clock) {
+  constructor(costs: Iterable<readonly [Gate, number]>, clock: Clock) {
     this.#costs = [...costs]
     this.#clock = clock
   }
@@ -85,7 +116,7 @@ export class Turn {
   wait(onPaid: () => void): void {
     this.#onPaid = onPaid
     for (const [{ line }] of this.#costs) line.add(this)
-    this.#check()
+    this.check()
   }
 
   /** Gives up the wait. A second call is harmless. */
@@ -94,16 +125,17 @@ export class Turn {
     this.#timer?.stop()
     for (const [{ line }] of this.#costs) {
       const next = line.delete(this) && firstOf(line)
-      if (next) queueMicrotask(() => next.#check())
+      if (next) queueMicrotask(() => next.check())
     }
   }
 
-  #check(): void {
+  check(): void {
     const onPaid = this.#onPaid
     if (!onPaid || this.#costs.some(([{ line }]) => firstOf(line) !== this)) return
     this.#timer?.stop()
     const delayMs = this.#payOrDelayMs()
-    if (delayMs > 0) this.#timer = this.#clock.after(delayMs, () => this.#check())
+    if (delayMs === UNTIL_WOKEN) return
+    if (delayMs > 0) this.#timer = this.#clock.after(delayMs, () => this.check())
     else {
       this.leave()
       onPaid()
@@ -112,8 +144,8 @@ export class Turn {
 
   #payOrDelayMs(): number {
     const now = this.#clock.now()
-    const delayMs = Math.max(...this.#costs.map(([window, cost]) => window.delayMs(cost, now)))
-    if (delayMs <= 0) for (const [window, cost] of this.#costs) window.add(cost, now)
+    const delayMs = Math.max(...this.#costs.map(([gate, cost]) => gate.delayMs(cost, now)))
+    if (delayMs <= 0) for (const [gate, cost] of this.#costs) gate.add(cost, now)
     return delayMs
   }
 }

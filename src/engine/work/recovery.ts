@@ -10,13 +10,16 @@ import { isMap } from 'node:util/types'
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
+import type { RetryAfter } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
 import { noteRetry } from '../claims/repeats.js'
 import { isAborted } from './after-abort.js'
+import { coolLimits } from './limit-cooldowns.js'
 import type { Step } from './step.js'
+import type { Tolls } from './tolls.js'
 
 export type Deliveries = readonly DeliveryHandle<unknown>[]
 export type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
@@ -32,6 +35,7 @@ const MAX_UNGROUPED = 16
 
 interface Worker {
   readonly step: Step
+  readonly tolls: Tolls | undefined
   /** Calls the handler with these members of the value. Fulfils when they have ended. */
   attempt(deliveries: Deliveries, callNumber: CallNumber): Promise<unknown>
   settle(deliveries: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
@@ -43,6 +47,8 @@ export class MemberErrors extends Map<DeliveryHandle<unknown>, unknown> {}
 export class Recovery {
   /** A call has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
   #retryAfter: unknown
+  /** When this work has first waited for a key of a `rateLimit`. */
+  #keyCooledAt: number | undefined
 
   constructor(readonly worker: Worker) {}
 
@@ -54,13 +60,16 @@ export class Recovery {
     // A handler may throw after its commit. Its message is acked then, and must not run again.
     if (deliveries.some(({ root }) => root.ackWatch))
       await Promise.all(deliveries.map(({ root }) => root.forgetTransaction()))
-    const error = isBatchError(thrown) ? thrown.cause : thrown
+    const cause = isBatchError(thrown) ? thrown.cause : thrown
+    const cooldown = coolLimits(this.worker.tolls, deliveries, cause)
+    const error = cooldown?.rest ?? cause
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
     const isFailure = cooldownMsOf(error) === undefined
     if (isFailure) this.#remember(unsettled, blamed)
-    if (this.worker.step.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
+    if (cooldown?.isForKeys) await this.#waitForKeys(unsettled, cooldown.rest, callNumber)
+    else if (this.worker.step.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
     // The stop, the cancel or the lost lease of one member can end the call. That is not the fault of the other members.
     else if (blamed.length === 0 && unsettled.length > 0 && others.some(isAborted))
       await this.#runAgain(unsettled, callNumber)
@@ -78,6 +87,18 @@ export class Recovery {
     for (const group of failedBatches.halve(members))
       await this.#runAgain(group, failedBatches.hasAny(group) ? LAST_CALL : 1)
     this.#forgetFinished(members)
+  }
+
+  /** The deliveries keep their lane only if they have finished parts to lose, and for `maxLeaseMs` at most. */
+  async #waitForKeys(members: Deliveries, { ms, inPlace }: RetryAfter, callNumber: CallNumber): Promise<unknown> {
+    const staysInLane = members.some(({ held }) => {
+      const now = held.queue.clock.now()
+      this.#keyCooledAt ??= now
+      return (inPlace ?? held.wouldRepeatParts) && now + ms - this.#keyCooledAt < held.options.maxLeaseMs
+    })
+    if (staysInLane) return this.worker.attempt(members, callNumber)
+    const command = { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } as const
+    return this.worker.settle(members, ({ held }) => held.settle(command))
   }
 
   #remember(unsettled: Deliveries, blamed: Deliveries): void {

@@ -6,21 +6,34 @@
  */
 import { deferred } from '../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
-import { type RateWindow, Turn } from './rate-window.js'
+import { type Gate, Turn } from './rate-window.js'
+
+/** The state of one limit, or of one of its keys. */
+export interface Quota {
+  /** Counts the values that pass the operator, and the repeated calls. */
+  readonly passes: Gate
+  /** Counts all calls. */
+  readonly calls: Gate
+  /** Counts a value as both. Absent if `passes` keeps the limit by itself. */
+  readonly passesAsCalls?: Gate
+  /** When the pace allows the next value, at the earliest. */
+  dueAt(now: number): number
+  coolDown(ms: number, now: number): void
+  /** Whether a new quota could take the place of this one. */
+  isIdle(now: number): boolean
+}
 
 /** The cost that one delivery or batch owes to one limit. */
-export class Toll {
+export interface Toll {
+  readonly quota: () => Quota
+  readonly key: string | undefined
+  readonly isShared: boolean
+  /** The operator has paid for the first call. */
+  readonly isPrepaid: boolean
+  /** The cost of a call with these members of the value. */
+  readonly costOf: (members: Deliveries) => number
   /** A step pays this toll, so later steps do not. */
-  isTaken = false
-
-  constructor(
-    /** Counts the values that pass the operator, and the repeated calls. */
-    readonly passes: RateWindow,
-    /** Counts all calls. */
-    readonly calls: RateWindow,
-    /** The cost of a call with these members of the value. */
-    readonly costOf: (members: Deliveries) => number,
-  ) {}
+  isTaken: boolean
 }
 
 /** The tolls of the work on one value. */
@@ -51,19 +64,27 @@ export class Tolls {
    */
   pay(deliveries: Deliveries): Promise<void> | undefined {
     const kinds = this.#hasCalled ? (['passes', 'calls'] as const) : (['calls'] as const)
-    this.#hasCalled = true
     const turns = kinds.map((kind) => this.#turnOf(deliveries, kind))
+    this.#hasCalled = true
     while (turns[0]?.tryPay()) turns.shift()
     return turns.length === 0 ? undefined : waitFor(turns, deliveries)
   }
 
-  #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
+  /** The tolls of a call with these deliveries, each with its members. */
+  of(deliveries: Deliveries): ReadonlyMap<Toll, Deliveries> {
     const members = new Map<Toll, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
       for (const toll of tollsOf(delivery))
         if (this.#tolls.has(toll)) (members.get(toll) ?? members.set(toll, []).get(toll))?.push(delivery)
-    const costs = new Map<RateWindow, number>()
-    for (const [toll, some] of members) costs.set(toll[kind], (costs.get(toll[kind]) ?? 0) + toll.costOf(some))
+    return members
+  }
+
+  #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
+    const costs = new Map<Gate, number>()
+    for (const [toll, members] of this.of(deliveries)) {
+      const gate = toll.quota()[kind]
+      if (this.#hasCalled || !toll.isPrepaid) costs.set(gate, (costs.get(gate) ?? 0) + toll.costOf(members))
+    }
     return new Turn(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
   }
 }

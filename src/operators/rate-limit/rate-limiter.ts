@@ -6,35 +6,29 @@
  * While it holds all requests back, no `next()` would show the end of the source. So it is also a throttle that admits everything, and
  * hears when the consumers stop.
  */
-import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
-import { describeValue, PipelineError } from '../../contract/errors.js'
 import { Channel } from '../../engine/async/channel.js'
 import { type Reader, type Result, stopAndRelease } from '../../engine/async/reader.js'
-import { assertDelivery, type Deliveries, deliveriesOf, mapDeliveries, withOnly } from '../../engine/claims/delivery.js'
+import { assertDelivery, deliveriesOf, mapDeliveries } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
-import type { Meter, Subject } from '../../engine/reporting/meter.js'
-import { type RateWindow, Turn } from '../../engine/work/rate-window.js'
-import { Toll } from '../../engine/work/tolls.js'
+import type { Meter } from '../../engine/reporting/meter.js'
+import { msOf, Turn } from '../../engine/work/rate-window.js'
+import type { Quota } from '../../engine/work/tolls.js'
+import type { Charged, Limit } from './limit.js'
 
 /** A source that needs longer for a value is probably empty. */
 const MAX_LEAD_MS = 1_000
 
-/** All subscriptions of one operator share it. */
-interface Rate<V> extends Pick<Toll, 'passes' | 'calls'> {
-  readonly cost: ((value: V) => number) | undefined
-  readonly subject: Subject
-}
-
 export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
   readonly allowsSecondClaim = true
-  readonly #rate: Rate<V>
-  readonly #passes: RateWindow
+  readonly #limit: Limit<V>
+  readonly #quota: Quota
+  readonly #scope: Scope
   readonly #clock: Clock
   readonly #source: Reader<V>
   readonly #results = new Channel<V>()
@@ -53,14 +47,15 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
   #leadMs = 0
   #end: { readonly error?: unknown } | undefined
 
-  constructor(flow: BaseFlow<V>, scope: Scope, rate: Rate<V>) {
-    this.#rate = rate
-    this.#passes = rate.passes
+  constructor(flow: BaseFlow<V>, scope: Scope, limit: Limit<V>) {
+    this.#limit = limit
+    this.#quota = limit.quotaOf(undefined, flow.clock.now())
+    this.#scope = scope
     this.#clock = flow.clock
     this.#alarm = new Alarm(flow.clock, () => this.#update())
     this.#waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
     this.#isDraining = scope.options.untilEmpty ?? false
-    this.#meter = scope.addMeter(rate.subject)
+    this.#meter = scope.addMeter(limit.subject)
     this.#source = flow.read(scope.with({ meter: this.#meter }).throttledBy(this))
   }
 
@@ -105,7 +100,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     if (this.#end && this.#turns.size === 0) return false
     if (this.#turns.size > 0) return true
     const now = this.#clock.now()
-    const dueAt = this.#passes.dueAt(now)
+    const dueAt = this.#quota.dueAt(now)
     if (dueAt > now) this.#alarm.setTo(dueAt)
     return dueAt > now
   }
@@ -116,8 +111,9 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     const mayEnd = this.#lastCost === undefined || this.#isDraining || areExhausted(this.#claimants)
     if (mayEnd && this.#requests + this.#turns.size === 0) return true
     const now = this.#clock.now()
-    const dueAt = this.#passes.dueAt(now)
-    const aheadMs = this.#passes.msOf(this.#waitingCost + this.#requests * (this.#lastCost ?? this.#passes.limit))
+    const dueAt = this.#quota.dueAt(now)
+    const { terms } = this.#limit
+    const aheadMs = msOf(terms, this.#waitingCost + this.#requests * (this.#lastCost ?? terms.limit))
     const requestAt = dueAt + aheadMs - this.#leadMs
     if (requestAt > now && requestAt <= dueAt) this.#alarm.setTo(requestAt)
     return requestAt <= now
@@ -148,9 +144,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     // No call follows for a delivery that has failed on its way.
     if (sound.length === 0) return this.#results.push(value)
     try {
-      const cost = this.#costOf(value, sound)
-      this.#lastCost = cost
-      this.#pass(this.#withToll(value, sound, cost), claims, cost)
+      this.#pass(this.#limit.charge(value, sound, this.#scope), claims)
     } catch (error) {
       const failed = mapDeliveries(value, (each) =>
         each.passage.failure ? each : each.with(each.payload, { failure: { error } }),
@@ -159,8 +153,9 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     }
   }
 
-  #pass(value: V, claims: readonly HeldClaim[], cost: number): void {
-    const turn = new Turn([[this.#passes, cost]], this.#clock)
+  #pass({ value, cost, gate }: Charged<V>, claims: readonly HeldClaim[]): void {
+    this.#lastCost = cost
+    const turn = new Turn([[gate(), cost]], this.#clock)
     const passOn = (): void => {
       this.#meter?.onFinished(claims.length)
       this.#results.push(value)
@@ -184,32 +179,5 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
       // With `autoAck`, a message that an operator of RxJS has seen is acked, and will not come back.
       if (!claims.some(({ options, endedAs }) => options.autoAck && endedAs === 'acked')) leave()
     })
-  }
-
-  #withToll(value: V, sound: Deliveries, cost: number): V {
-    const costOf = (members: Deliveries): number => {
-      if (members.length === sound.length) return cost
-      const claims = new Set(members.map(({ held }) => held))
-      try {
-        return this.#costOf(
-          value,
-          sound.filter(({ held }) => claims.has(held)),
-        )
-      } catch {
-        // The whole batch had a cost, and some of its members cost no more.
-        return cost
-      }
-    }
-    const toll = new Toll(this.#passes, this.#rate.calls, costOf)
-    return mapDeliveries(value, (each) => each.with(each.payload, { tolls: [...(each.passage.tolls ?? []), toll] }))
-  }
-
-  #costOf(value: V, members: Deliveries): number {
-    const { cost } = this.#rate
-    const result = cost ? callSync('rateLimit.cost', cost, withOnly(value, members)) : 1
-    if (Number.isFinite(result) && result >= 0) return result
-    throw new PipelineError(
-      `the cost of rateLimit() must return a finite number of 0 or more, but has returned ${describeValue(result)}`,
-    )
   }
 }

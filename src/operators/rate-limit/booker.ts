@@ -1,0 +1,108 @@
+/**
+ * Sends the wishes of this process for one key of a shared limit, and says how long their callers wait. It asks only while a caller
+ * waits, so an idle worker holds no share of the limit. The spent permits and a new cooldown travel with the next request.
+ */
+import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/bookings.js'
+import { type Gate, UNTIL_WOKEN, wake } from '../../engine/work/rate-window.js'
+import type { Answer, LimitStore } from './limit-store.js'
+
+/** How soon a worker notices that an operator has ended a cooldown, or that room was given back. It must stay below `MAX_FULL_MS`. */
+const POLL_MS = 2_000
+const AFTER_ERROR_MS = 500
+/** Bounds the list during an outage. A permit that is never reported just counts in full. */
+const MAX_SPENT = 16
+
+export class Booker {
+  /** Grows whenever this process hears of a cooldown, which voids the grants of earlier epochs. */
+  epoch = 0
+  readonly #key: string
+  readonly #askAt: Record<Wish['kind'], number> = { turn: 0, permit: 0 }
+  #spent: Permit[] = []
+  /** The end of a cooldown that the store has not confirmed yet. */
+  #unsentUntil = 0
+
+  constructor(
+    readonly store: LimitStore,
+    key: string | undefined,
+    readonly gates: readonly Gate[],
+  ) {
+    this.#key = bookKeyOf(key)
+  }
+
+  isIdle(now: number): boolean {
+    return this.#unsentUntil <= now && !this.#hasWaiters
+  }
+
+  /** Sends the wish, unless it is too early or one of its kind is on its way. Returns how long the caller must wait. */
+  ask(kind: Wish['kind'], wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): number {
+    const { clock } = this.store
+    const { epoch } = this
+    const earlyMs = this.#askAt[kind] - clock.now()
+    if (earlyMs > 0) return earlyMs
+    this.#askAt[kind] = UNTIL_WOKEN
+    const onAnswer = (answer: Answer): number => {
+      if (answer.isGranted) onGranted(answer, epoch)
+      return answer.isGranted ? 0 : pauseMsAfter(answer, clock.random())
+    }
+    const onError = (error: unknown): number => {
+      if (this.#hasWaiters) this.store.warn(error)
+      return AFTER_ERROR_MS
+    }
+    void this.#send(wishOf)
+      .then(onAnswer, onError)
+      .then((pauseMs) => {
+        this.#askAt[kind] = clock.now() + pauseMs
+        for (const gate of this.gates) wake(gate)
+      })
+    return UNTIL_WOKEN
+  }
+
+  onSpent(permit: Permit): void {
+    if (this.#spent.length < MAX_SPENT) this.#spent.push(permit)
+  }
+
+  coolDown(ms: number, now: number): void {
+    this.epoch += 1
+    this.#unsentUntil = Math.max(this.#unsentUntil, now + ms)
+    this.flush()
+  }
+
+  /** Reports without a wish. If that fails, the next wish reports. */
+  flush(): void {
+    if (this.store.isInUse) this.#send().catch(() => {})
+  }
+
+  get #hasWaiters(): boolean {
+    return this.gates.some(({ line }) => line.size > 0)
+  }
+
+  async #send(wishOf?: (id: string) => Wish): Promise<Answer> {
+    const [spent, coolsUntil] = [this.#spent.splice(0), this.#unsentUntil]
+    const unanswered = new Set<Wish | undefined>()
+    const requestOf = (id: string): BookRequest => {
+      const [wish, cooldownMs] = [wishOf?.(id), coolsUntil - this.store.clock.now()]
+      unanswered.add(wish)
+      return { spent, ...(cooldownMs > 0 && { cooldownMs }), ...(wish && { wish }) }
+    }
+    try {
+      const answer = await this.store.book(this.#key, requestOf)
+      unanswered.delete(answer.request.wish)
+      if (this.#unsentUntil === coolsUntil) this.#unsentUntil = 0
+      if (answer.cooldownMs > 0) this.epoch += 1
+      return answer
+    } catch (error) {
+      for (const permit of spent) this.onSpent(permit)
+      throw error
+    } finally {
+      // The store may have granted the tries whose answers were lost.
+      for (const wish of unanswered) if (wish?.kind === 'permit') this.onSpent({ id: wish.id, cost: 0, until: 0 })
+    }
+  }
+}
+
+/** Refused workers come back in a random order, so that none of them is always last. */
+function pauseMsAfter({ waitMs, cooldownMs, request: { wish } }: Answer, random: number): number {
+  if (cooldownMs > 0 || !wish) return Math.min(cooldownMs, POLL_MS)
+  const pauseMs = waitMs - wish.withinMs * (0.5 + random / 2)
+  return wish.kind === 'turn' ? pauseMs : Math.min(pauseMs, POLL_MS)
+}

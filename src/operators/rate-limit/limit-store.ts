@@ -1,0 +1,100 @@
+/**
+ * The connection of one shared limit to its store. It is open only while a pipeline runs, so it keeps no process alive.
+ */
+import type { BookReply, BookRequest } from '../../contract/bookings.js'
+import { type Clock, REAL_CLOCK } from '../../contract/clock.js'
+import type { Backend, QueueDriver } from '../../contract/driver.js'
+import { BackendUnavailableError, ClosedError, UnsupportedError } from '../../contract/errors.js'
+import type { MillraceWarning, OwnEvent } from '../../contract/events.js'
+import { LIMIT } from '../../contract/names.js'
+import { describeName } from '../../contract/safe-text.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import type { Reporter } from '../../engine/reporting/reporter.js'
+import { OpenQueue } from '../../engine/store/open-queue.js'
+
+/** After so long without an answer, the process warns. It keeps trying. */
+const BOUND_MS = 3_000
+
+export interface Answer extends BookReply {
+  readonly request: BookRequest
+  /** By the clock of this process. The store's `now` lies between the two. */
+  readonly sentAt: number
+  readonly answeredAt: number
+}
+
+export class LimitStore {
+  /** The clock of the pipelines. */
+  clock: Clock = REAL_CLOCK
+  /** About the longest of the recent round trips. */
+  tripMs = 0
+  readonly #pipelines = new Map<Scope, Reporter>()
+  #open: { readonly queue: OpenQueue<unknown>; readonly closing: AbortController } | undefined
+
+  constructor(
+    readonly backend: Backend,
+    readonly name: string,
+  ) {
+    const driver = backend.open(LIMIT + name, { close: () => driver.close() })
+    driver.close().catch(() => {})
+    if (driver.book) return
+    const message = `the ${backend.name} backend cannot share a rateLimit. Give rateLimit() a backend on SQLite, Redis or PostgreSQL: the queue can stay where it is`
+    throw new UnsupportedError(backend.name, 'book', message)
+  }
+
+  get isInUse(): boolean {
+    return this.#pipelines.size > 0
+  }
+
+  /** Keeps the store open until the pipeline holds no message any more. Its calls may outlast the operator's subscription. */
+  keepOpenFor(scope: Scope, { reporter, queue }: HeldClaim): void {
+    if (this.#pipelines.has(scope)) return
+    this.#pipelines.set(scope, reporter)
+    this.clock = queue.clock
+    void scope.closed().then(() => {
+      this.#pipelines.delete(scope)
+      this.#closeIfUnused()
+    })
+  }
+
+  /** Calls `requestOf` for each try, with a new id. A late try could otherwise change the permit of the one that was answered. */
+  async book(key: string, requestOf: (id: string) => BookRequest): Promise<Answer> {
+    this.#open ??= { queue: this.#openQueue(), closing: new AbortController() }
+    const { queue, closing } = this.#open
+    const send = async (driver: QueueDriver): Promise<Answer> => {
+      const [request, sentAt] = [requestOf(queue.session.nextId()), this.clock.now()]
+      const reply = (await driver.book?.(key, request)) as BookReply
+      const answeredAt = this.clock.now()
+      // One late answer must not lead to long permits, for which all workers would wait.
+      this.tripMs = Math.min(2 * this.tripMs + 10, Math.max(0.7 * this.tripMs, answeredAt - sentAt))
+      return { ...reply, request, sentAt, answeredAt }
+    }
+    return queue.request(send, { boundMs: BOUND_MS, signal: closing.signal }).finally(() => this.#closeIfUnused())
+  }
+
+  /** Tells each pipeline why its calls wait. */
+  warn(error: unknown): void {
+    const code = error instanceof BackendUnavailableError ? 'MILLRACE_UNREACHABLE' : 'MILLRACE_ERROR'
+    const remedy = error instanceof ClosedError ? 'Stop the pipeline before you close it' : 'Millrace keeps trying'
+    const message = `calls wait, because rateLimit ${describeName(this.name)} cannot use its ${this.backend.name} backend: ${describeReason(error)}. ${remedy}.`
+    this.#emit({ type: 'backend-warning', code, message })
+  }
+
+  #emit(event: OwnEvent): void {
+    for (const reporter of this.#pipelines.values()) reporter.emit(event)
+  }
+
+  #openQueue(): OpenQueue<unknown> {
+    const onWarning = ({ event }: MillraceWarning): unknown =>
+      event.type === 'backend-warning' && this.#emit(event as OwnEvent)
+    return new OpenQueue(LIMIT + this.name, { backend: this.backend, onWarning }, this)
+  }
+
+  #closeIfUnused(): void {
+    if (this.isInUse) return
+    this.#open?.closing.abort()
+    void this.#open?.queue.close()
+    this.#open = undefined
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * The state that all subscriptions of one `rateLimit` share: a quota for each key. It also says what a value owes.
+ *
+ *   rate-limiter.ts    paces one subscription
+ *   keyed-limiter.ts   does so with `by`
+ *   local-quota.ts     counts in this process
+ *   shared-quota.ts    counts in a store, with permits.ts, booker.ts and limit-store.ts
+ */
+import { callSync } from '../../contract/arguments.js'
+import { describeValue, PipelineError } from '../../contract/errors.js'
+import { describeName } from '../../contract/safe-text.js'
+import { type AnyDelivery, type Deliveries, mapDeliveries, withOnly } from '../../engine/claims/delivery.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import type { Subject } from '../../engine/reporting/meter.js'
+import { type Gate, msOf, type Terms } from '../../engine/work/rate-window.js'
+import type { Quota, Toll } from '../../engine/work/tolls.js'
+import type { LimitStore } from './limit-store.js'
+import { LocalQuota } from './local-quota.js'
+import { SharedQuota } from './shared-quota.js'
+
+/** From so many keys on, the idle ones are forgotten whenever the number has doubled. */
+const FIRST_SWEEP = 1_000
+/** A cost above the limit causes a warning if the pause after it is this much longer than a window. */
+const LONG_PAUSE_MS = 10_000
+
+/** A value with its toll. It may pass when it has paid its cost at the gate. */
+export interface Charged<V> {
+  readonly value: V
+  readonly cost: number
+  readonly gate: () => Gate
+}
+
+export class Limit<V> {
+  readonly #quotas = new Map<string | undefined, Quota>()
+  #sweepAt = FIRST_SWEEP
+
+  constructor(
+    readonly subject: Subject,
+    readonly terms: Terms,
+    readonly cost: ((value: V) => number) | undefined,
+    readonly store: LimitStore | undefined,
+  ) {}
+
+  /** Do not keep the quota of a key, because an idle one is replaced. */
+  quotaOf(key: string | undefined, now: number): Quota {
+    const known = this.#quotas.get(key)
+    if (known) return known
+    if (this.#quotas.size >= this.#sweepAt) {
+      for (const [other, quota] of this.#quotas) if (quota.isIdle(now)) this.#quotas.delete(other)
+      this.#sweepAt = Math.max(FIRST_SWEEP, 2 * this.#quotas.size)
+    }
+    const quota = this.store ? new SharedQuota(this.terms, this.store, key) : new LocalQuota(this.terms)
+    this.#quotas.set(key, quota)
+    return quota
+  }
+
+  /** `sound` are the members of the value that have not failed. Throws if the function `cost` fails. */
+  charge(value: V, sound: Deliveries, scope: Scope, key?: string): Charged<V> {
+    const first = sound[0] as AnyDelivery
+    const cost = this.#costOf(value, sound)
+    this.#warnIfOversized(first, cost)
+    this.store?.keepOpenFor(scope, first.held)
+    const quota = (): Quota => this.quotaOf(key, first.held.queue.clock.now())
+    const isShared = this.store !== undefined
+    // A loop or a subscriber pays no toll, and turns alone do not keep a shared limit.
+    const isPrepaid = isShared && !scope.demand.step && !scope.demand.stage
+    const costOf = (members: Deliveries): number =>
+      members.length === sound.length ? cost : (this.#costOfSome(value, sound, members) ?? cost)
+    const toll: Toll = { quota, key, isShared, isPrepaid, costOf, isTaken: false }
+    return {
+      value: mapDeliveries(value, (each) => each.with(each.payload, { tolls: [...(each.passage.tolls ?? []), toll] })),
+      cost,
+      gate: () => (isPrepaid && quota().passesAsCalls) || quota().passes,
+    }
+  }
+
+  #costOfSome(value: V, sound: Deliveries, members: Deliveries): number | undefined {
+    const claims = new Set(members.map(({ held }) => held))
+    const some = sound.filter(({ held }) => claims.has(held))
+    try {
+      return this.#costOf(value, some)
+    } catch {
+      // The whole batch had a cost, and some of its members cost no more.
+      return undefined
+    }
+  }
+
+  #costOf(value: V, members: Deliveries): number {
+    const result = this.cost ? callSync('rateLimit.cost', this.cost, withOnly(value, members)) : 1
+    if (Number.isFinite(result) && result >= 0) return result
+    throw new PipelineError(
+      `the cost of rateLimit() must return a finite number of 0 or more, but has returned ${describeValue(result)}`,
+    )
+  }
+
+  #warnIfOversized({ id, held }: AnyDelivery, cost: number): void {
+    const { limit, perMs } = this.terms
+    const pauseMs = msOf(this.terms, cost)
+    if (pauseMs < perMs + LONG_PAUSE_MS) return
+    const message =
+      `the call with message ${describeName(id)} costs ${cost}, but the limit ${describeName(this.subject.name)} allows ${limit} in ${perMs} ms. ` +
+      `So the next call waits for ${Math.round(pauseMs / 1_000)} s. Split such work, or let the function cost throw for it.`
+    held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_ERROR', message })
+  }
+}

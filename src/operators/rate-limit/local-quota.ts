@@ -1,0 +1,28 @@
+/**
+ * The quota of one key of a limit that holds in this process.
+ */
+import { RateWindow, type Terms } from '../../engine/work/rate-window.js'
+import type { Quota } from '../../engine/work/tolls.js'
+
+export class LocalQuota implements Quota {
+  readonly passes: RateWindow
+  readonly calls: RateWindow
+
+  constructor(readonly terms: Terms) {
+    this.passes = new RateWindow(terms, 'even')
+    this.calls = new RateWindow(terms, 'any')
+  }
+
+  dueAt(now: number): number {
+    return this.passes.dueAt(now)
+  }
+
+  coolDown(ms: number, now: number): void {
+    this.passes.blockUntil(now + ms)
+    this.calls.blockUntil(now + ms)
+  }
+
+  isIdle(now: number): boolean {
+    return [this.passes, this.calls].every((each) => each.line.size === 0 && each.delayMs(this.terms.limit, now) <= 0)
+  }
+}

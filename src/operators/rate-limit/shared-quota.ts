@@ -1,0 +1,93 @@
+/**
+ * The share of this process in one key of a shared limit.
+ *
+ * A value needs a turn to pass the operator. Turns only set the pace, so they may be booked ahead and used late. A call needs a permit,
+ * which is booked just in time and ends soon. So a frozen or dead worker can neither exceed the limit nor block it.
+ */
+import type { Wish } from '../../contract/bookings.js'
+import { burstMsOf, type Gate, msOf, type Terms } from '../../engine/work/rate-window.js'
+import type { Quota } from '../../engine/work/tolls.js'
+import { Booker } from './booker.js'
+import type { LimitStore } from './limit-store.js'
+import { chunkOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
+
+/** The store gives out no later turns, because those of a worker that stops are lost. */
+const TURN_WITHIN_MS = 2_000
+
+export class SharedQuota implements Quota {
+  readonly passes: Gate
+  readonly calls: Gate
+  readonly passesAsCalls: Gate
+  readonly #booker: Booker
+  /** The cost that the last turn still covers. */
+  #turn = { left: 0, from: 0, epoch: 0 }
+  /** When the next turn would be due if this process were alone. */
+  #dueAt = Number.NEGATIVE_INFINITY
+
+  constructor(
+    readonly terms: Terms,
+    readonly store: LimitStore,
+    key: string | undefined,
+  ) {
+    const untilTurn = (cost: number, now: number): number => this.#msUntilTurn(cost, now)
+    const untilPermit = (cost: number, now: number): number => permits.delayMs(cost, now, this.calls.line.size)
+    const untilBoth = (cost: number, now: number): number => untilTurn(cost, now) || untilPermit(cost, now)
+    // A key's value waits for its permit too. In a lane, it would block other keys.
+    this.passes = gateOf(key === undefined ? untilTurn : untilBoth, (cost, now) => this.#useTurn(cost, now))
+    this.calls = gateOf(untilPermit, (cost, now) => permits.use(cost, now))
+    this.passesAsCalls = gateOf(untilBoth, (cost, now) => {
+      this.passes.add(cost, now)
+      this.calls.add(cost, now)
+    })
+    this.#booker = new Booker(store, key, [this.calls, this.passes, this.passesAsCalls])
+    const permits = new Permits(terms, this.#booker)
+  }
+
+  dueAt(now: number): number {
+    return Math.max(this.#dueAt - this.#slackMs, now - burstMsOf(this.terms) - this.#slackMs)
+  }
+
+  coolDown(ms: number, now: number): void {
+    this.#booker.coolDown(ms, now)
+  }
+
+  isIdle(now: number): boolean {
+    return this.#booker.isIdle(now)
+  }
+
+  /** The pace makes up for so much delay. Otherwise each round trip would lower the rate. */
+  get #slackMs(): number {
+    return 2 * sliceMsOf(this.terms, this.store)
+  }
+
+  #msUntilTurn(cost: number, now: number): number {
+    const { left, from, epoch } = this.#turn
+    if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, from - now)
+    const { limit, perMs } = this.terms
+    const chunk = chunkOf(cost, sliceMsOf(this.terms, this.store) / msOf(this.terms, 1))
+    const wish: Wish = {
+      kind: 'turn',
+      limit,
+      perMs,
+      cost: Math.max(0, chunk - left) * (1 + marginMsOf(this.terms) / perMs),
+      withinMs: TURN_WITHIN_MS,
+      catchUpMs: burstMsOf(this.terms) + this.#slackMs,
+    }
+    return this.#booker.ask(
+      'turn',
+      () => wish,
+      ({ sentAt, waitMs }, epoch) => {
+        this.#turn = { left: chunk, from: sentAt + waitMs, epoch }
+      },
+    )
+  }
+
+  #useTurn(cost: number, now: number): void {
+    this.#turn.left -= cost
+    this.#dueAt = Math.max(this.#dueAt, now - burstMsOf(this.terms)) + msOf(this.terms, cost)
+  }
+}
+
+function gateOf(delayMs: Gate['delayMs'], add: Gate['add']): Gate {
+  return { line: new Set(), delayMs, add }
+}

@@ -1,17 +1,55 @@
 /**
- * Reads the wait of a `RetryAfter`, which may be a `Date` or the header `Retry-After`.
+ * Reads the arguments of a `RetryAfter`. Nothing here throws: a header comes from outside, and an error would count as a failed attempt.
  */
 const DEFAULT_WAIT_MS = 1_000
+const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+const YEAR_MS = 365 * UNIT_MS.d
+/** So many seconds are 31 years, or the epoch time of a day in 2001. */
+const FIRST_EPOCH_SECONDS = 1e9
+/** One part of a duration such as `1m30s` or `2 minutes`. */
+const DURATION_PART = /(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:econd|ec|inute|in|our|ay)s?)? ?/gy
+/** `Headers.get` joins repeated headers with commas, but a date has commas too. So a value must end in a zone, or be one word with a digit first. */
+const BETWEEN_VALUES = /,(?<=(?:GMT|\dZ|(?:^|, ?)\d[\w.]*),)(?! \d+:)/
 
-/** Never throws, because the header comes from outside, and an error here would count as a failed attempt. */
-export function waitMsOf(wait: Date | string | null | undefined): number {
-  const ms = typeof wait === 'string' ? headerMsOf(wait.trim()) : Number(wait ?? Number.NaN) - Date.now()
-  return Number.isFinite(ms) ? Math.max(0, ms) : DEFAULT_WAIT_MS
+/** Of several values, the longest wait counts. A bad number comes back as it is. */
+export function waitMsOf(wait: unknown): number {
+  // Any other large number may mean "until an operator resumes the queue".
+  if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait
+  const isHeader = typeof wait === 'string' || Array.isArray(wait)
+  const waits = isHeader
+    ? String(wait).split(BETWEEN_VALUES).map(headerMsOf)
+    : [Number(wait ?? Number.NaN) - Date.now()]
+  const readable = waits.filter(Number.isFinite)
+  return readable.length > 0 ? readable.reduce((longest, ms) => Math.max(longest, ms), 0) : DEFAULT_WAIT_MS
 }
 
-function headerMsOf(header: string): number {
-  if (/^\d+(\.\d+)?$/.test(header)) return Number(header) * 1_000
+/** Also reads `inplace` and `in_place`. Ignoring them would repeat the work that the caller wants to keep. */
+export function inPlaceOf(options: { readonly inPlace?: boolean } | undefined): { readonly inPlace?: boolean } {
+  const [, misspelt] = Object.entries(options ?? {}).find(([name]) => /^in[_-]?place$/i.test(name)) ?? []
+  const given = options?.inPlace ?? misspelt
+  return given === undefined ? {} : { inPlace: Boolean(given) }
+}
+
+function isEpochMs(ms: number): boolean {
+  return ms >= FIRST_EPOCH_SECONDS * 1_000 && Math.abs(ms - Date.now()) < YEAR_MS
+}
+
+function headerMsOf(value: string): number {
+  const header = value.trim()
+  if (/^\d+(\.\d+)?$/.test(header)) return numberMsOf(Number(header))
   // `Date.parse` finds a date in nearly any text. The oldest form of an HTTP date names no zone, and means GMT.
-  if (!/\d:\d\d/.test(header)) return Number.NaN
+  if (!/\d:\d\d/.test(header)) return durationMsOf(header.toLowerCase())
   return Date.parse(/:\d\d \d{4}$/.test(header) ? `${header} GMT` : header) - Date.now()
+}
+
+/** Seconds, or an epoch time in seconds or milliseconds. */
+function numberMsOf(value: number): number {
+  if (value < FIRST_EPOCH_SECONDS) return value * 1_000
+  return (value < FIRST_EPOCH_SECONDS * 1_000 ? value * 1_000 : value) - Date.now()
+}
+
+function durationMsOf(text: string): number {
+  if (text === '' || text.replace(DURATION_PART, '') !== '') return Number.NaN
+  const parts = [...text.matchAll(DURATION_PART)]
+  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit as keyof typeof UNIT_MS], 0)
 }

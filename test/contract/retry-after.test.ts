@@ -17,10 +17,32 @@ describe('RetryAfter', () => {
     ['', 1_000],
     ['-1', 1_000],
     ['soon', 1_000],
+    ['3 months', 1_000],
+    ['1893456030', 30_000],
+    ['1893456030000', 30_000],
+    ['1893455000', 0],
+    [1_893_456_030_000, 30_000],
+    [1_893_456_030, 1_893_456_030],
+    [Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER],
+    ['90s', 90_000],
+    ['1m30.5s', 90_500],
+    ['250ms', 250],
+    ['1 hour 2 Minutes', 3_720_000],
+    ['30, 40, 20', 40_000],
+    ['5, Tue, 01 Jan 2030 00:00:30 GMT, Tue, 01 Jan 2030 00:00:20 GMT', 30_000],
+    ['Jan 1, 2030, 00:00:30 GMT', 30_000],
+    [['30'], 30_000],
+    [['30', '1m'], 60_000],
+    [[], 1_000],
   ])('makes %j a wait of %d ms', (given, ms) => {
     vi.setSystemTime('2030-01-01T00:00:00Z')
     vi.stubEnv('TZ', 'Asia/Tokyo')
     onTestFinished(() => void vi.useRealTimers().unstubAllEnvs())
     expect(new RetryAfter(given).ms).toBe(ms)
+  })
+
+  it.each(['inPlace', 'inplace', 'in_place'])('reads the option %s', (name) => {
+    const given = [true, false, undefined]
+    expect(given.map((value) => new RetryAfter(1, { [name]: value }).inPlace)).toEqual(given)
   })
 })

@@ -8,6 +8,7 @@ import { addConfigure } from './verbs/configure.js'
 import { addCopy } from './verbs/copy.js'
 import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
+import { addLimit } from './verbs/limit.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
 import { addRemove } from './verbs/remove.js'
@@ -30,6 +31,7 @@ const VERBS = [
   addRerun,
   addCancel,
   addPauseAndResume,
+  addLimit,
   addEnqueue,
   addPurge,
   addRemove,

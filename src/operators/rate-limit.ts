@@ -100,8 +100,8 @@ export function rateLimit<V extends DeliveriesBeforeTheHandler>(
 ): (source: Observable<V>) => Flow<V>
 export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
   checkArguments('rateLimit({ limit, perMs })', {}, options)
-  checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
-  const { limit, perMs, burst = 1, cost, name, backend, by, lookAhead } = options
+  const checked = checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
+  const { limit, perMs, burst = 1, cost, name, backend, by, lookAhead } = checked
   if (burst > limit) throw new InvalidOptionError('rateLimit.burst', burst, `at most the limit, ${limit}`)
   if (backend && !name) throw new InvalidOptionError('rateLimit.name', name, 'given together with a backend')
   if (lookAhead !== undefined && !by) throw new InvalidOptionError('rateLimit.by', by, 'given together with lookAhead')

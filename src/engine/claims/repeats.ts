@@ -10,6 +10,9 @@ import type { Lease } from './lease.js'
 const QUIET_RETURNS = 10
 
 const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
+const WAITED_OUT =
+  'It has waited for a limit or a lane for all of maxLeaseMs, and its stages will run again. ' +
+  'Raise maxLeaseMs above that wait, or move the slow step to a queue of its own.'
 
 /** A stop that throws away so many finished parts, or the parts of so long a time, causes a warning. */
 export const MANY_PARTS = 1_000
@@ -63,6 +66,7 @@ function describeLostParts({ lease, queue }: Returning): string {
 function describeLostWork(held: Returning, command: Command): string | undefined {
   const { claim, lease } = held
   if (lease.partsDone > 0) return describeLostParts(held)
+  if ((held.stagesPassed > 0 || held.isSplit) && lease.hasWaitedOut(held.queue.clock.now())) return WAITED_OUT
   const returns = claim.deliveryCount - claim.attempt
   if (held.isResumable)
     return returns >= QUIET_RETURNS && !lease.newCursor ? 'It has finished no part in this delivery.' : undefined

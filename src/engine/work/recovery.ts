@@ -15,7 +15,7 @@ import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
-import { noteRetry } from '../claims/repeats.js'
+import { keepsRetrying, noteRetry } from '../claims/repeats.js'
 import { isAborted } from './after-abort.js'
 import { coolLimits } from './limit-cooldowns.js'
 import type { Step } from './step.js'
@@ -89,12 +89,15 @@ export class Recovery {
     this.#forgetFinished(members)
   }
 
-  /** The deliveries keep their lane only if they have finished parts to lose, and for `maxLeaseMs` at most. */
+  /** The deliveries keep their lane only if they have work to lose, and for `maxLeaseMs` at most. */
   async #waitForKeys(members: Deliveries, { ms, inPlace }: RetryAfter, callNumber: CallNumber): Promise<unknown> {
-    const staysInLane = members.some(({ held }) => {
+    const staysInLane = members.some(({ held, root }) => {
       const now = held.queue.clock.now()
       this.#keyCooledAt ??= now
-      return (inPlace ?? held.wouldRepeatParts) && now + ms - this.#keyCooledAt < held.options.maxLeaseMs
+      return (
+        (inPlace ?? (held.wouldRepeatParts || keepsRetrying(root))) &&
+        now + ms - this.#keyCooledAt < held.options.maxLeaseMs
+      )
     })
     if (staysInLane) return this.worker.attempt(members, callNumber)
     const command = { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } as const

@@ -23,8 +23,8 @@ export interface BulkheadOptions<T = unknown> extends KeyOptions<T> {
    */
   readonly lookAhead?: number
   /**
-   * When the waiting payloads have more bytes than this, it requests no more. A split pauses when its waiting parts have a 64th of
-   * that. Default 32 MiB.
+   * When the waiting payloads have more bytes than this, it requests no more. Open requests may still bring one for each lane. A split
+   * pauses when its waiting parts have a 64th of these bytes. Default 32 MiB.
    */
   readonly lookAheadBytes?: number
 }

@@ -94,6 +94,20 @@ describe.each([
   )
 })
 
+it('finds another key while the backlogs of two keys keep all lanes busy', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 101, { broker: {} })
+    const save = worker(10)
+    await drain(
+      pipe(
+        queue.source(),
+        bulkhead({ concurrency: 2, by: ({ payload }) => Math.floor(payload / 50) }),
+        mergeMap(save, 4),
+      ),
+    )
+    expect(save.done.indexOf(100)).toBe(4)
+  }))
+
 describe('splits', () => {
   it('a paused split goes on, and keeps the lanes of its key busy', () =>
     marbles(async (helpers) => {
@@ -167,7 +181,7 @@ describe('claims', () => {
     ['its lanes and its look-ahead, for one key', [modulo(1, { lookAhead: 10 })], {}, 14],
     ['as many from a broker', [modulo(1, { lookAhead: 10 })], { broker: {} }, 14],
     ['as many and the lane of a split', [flatMapPayload((n) => [n]), modulo(1, { lookAhead: 10 })], {}, 15],
-    ['fewer if their payloads are large', [large, ofOneKey({ lookAheadBytes: 5_000 })], {}, 8],
+    ['fewer if their payloads are large', [large, ofOneKey({ lookAheadBytes: 4_000 })], {}, 9],
     ['its lanes, if a crash would cost the only attempt', [modulo(1)], { maxDeliveries: 1 }, 4],
   ])('it holds %s', (_, steps, options, most) =>
     marbles(async (helpers) => {

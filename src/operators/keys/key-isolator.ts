@@ -8,6 +8,8 @@ import { type Bounds, LookAhead } from './look-ahead.js'
 
 export class KeyIsolator extends KeyQueues {
   readonly #lookAhead: LookAhead
+  /** How many deliveries in the handover have not waited for their key. */
+  #newcomers = 0
 
   constructor(plan: QueuePlan & Bounds, flow: BaseFlow<unknown>, scope: Scope) {
     super(plan, flow, scope, scope.demand)
@@ -16,6 +18,24 @@ export class KeyIsolator extends KeyQueues {
 
   protected get excess(): number {
     return this.#lookAhead.excess
+  }
+
+  /**
+   * Looks ahead also while all lanes are busy, until it has found a newcomer for each. Otherwise the waiting deliveries would take each lane
+   * that becomes free, and other keys would stay upstream.
+   */
+  protected override get wanted(): number {
+    if (this.waiting.size === 0) return super.wanted
+    const { lanes, room } = this.handover
+    return Math.max(super.wanted, Math.min(lanes - this.#newcomers, this.#lookAhead.room + Math.min(0, room)))
+  }
+
+  protected override onNoLane(leaving: Promise<void>): void {
+    this.#newcomers += 1
+    void leaving.then(() => {
+      this.#newcomers -= 1
+      this.onChange()
+    })
   }
 
   /** A blocker causes only one flush, because it may also hang in a stage. */

@@ -68,10 +68,10 @@ export abstract class KeyQueues extends KeyedWaits<QueuePlan> {
   }
 
   #start(place: Place): void {
-    const { queue, delivery } = place
+    const { queue, delivery, wait } = place
     queue.inFlight.set(delivery.held, this)
     this.#endWait(place)
-    this.passOn(delivery)
+    this.passOn(delivery, wait !== undefined)
     if (queue.waiters.length > 0) this.blockers.add(delivery.held)
   }
 

@@ -108,9 +108,14 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
   /** How many deliveries wait beyond the look-ahead. Each of them takes the place of one request. */
   protected abstract get excess(): number
 
+  /** How many requests should be open. */
+  protected get wanted(): number {
+    return this.handover.room - this.excess
+  }
+
   onChange(): void {
     const { room } = this.handover
-    const wanted = room - this.excess
+    const { wanted } = this
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
     this.#meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
     if (this.#mustFlush() || this.#isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
@@ -130,12 +135,16 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     })
   }
 
-  protected passOn(delivery: AnyDelivery): void {
+  protected passOn(delivery: AnyDelivery, hasWaited = false): void {
     this.#meter?.onFinished(1)
     this.#passedAt = this.clock.now()
-    void this.handover.put(delivery)
+    const leaving = this.handover.put(delivery)
+    if (leaving !== undefined && !hasWaited) this.onNoLane(leaving)
   }
 
+  /** A delivery whose key was free waits in the handover. */
+  protected onNoLane(_leaving: Promise<void>): void {}
+  /** A downstream `batch` is about to flush for the blockers. */
   protected onFlush(): void {}
 
   /** Lanes are free, but no more deliveries may wait. */

@@ -54,6 +54,11 @@ export class LookAhead {
     return Math.max(this.#atRisk, this.#messages - lookAhead, this.#parts - MAX_WAITING_PARTS)
   }
 
+  /** How many more deliveries fit. */
+  get room(): number {
+    return this.excess > 0 ? 0 : Math.min(this.bounds.lookAhead - this.#messages, MAX_WAITING_PARTS - this.#parts)
+  }
+
   add(delivery: AnyDelivery): void {
     this.#weights.set(delivery, { bytes: bytesOf(delivery), isAtRisk: isAtRisk(delivery.held) })
     this.#count(delivery, 1)

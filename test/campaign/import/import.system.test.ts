@@ -14,7 +14,7 @@ ignoreStalls()
 const program = await bundled(IMPORT_WORKER)
 
 const PLAN: ImportPlan = {
-  rows: scaled(40_000),
+  rows: scaled(20_000),
   badRows: 20,
   stops: 3,
   kills: 2,

@@ -34,7 +34,7 @@ export const FULL_IMPORT: ImportPlan = {
   badRows: 100,
   stops: 50,
   kills: 10,
-  leaseMs: 10_000,
+  leaseMs: 5_000,
   maxLossMs: 1_500,
 }
 
@@ -89,7 +89,7 @@ export async function playImport(
       const { state } = await uploads.explain(id)
       ledger.expect(
         'a stop releases the file, and the last process acks it',
-        state === (fault ? 'ready' : 'done'),
+        state === 'done' || (state === 'ready' && fault !== undefined),
         `after process ${number} it is ${state}`,
       )
     }

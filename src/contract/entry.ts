@@ -62,7 +62,7 @@ export interface WaitForRoomOption {
    * alone exceed a bound. A queue with `whenFull: 'dropOldest'` still drops.
    *
    * On one queue object, such calls with the same `key`, or with none, go to the store one at a time and in their order. So use
-   * `enqueueAll` for a high rate. All other calls may overtake them.
+   * `enqueueAll` for a high rate. All other calls may overtake them, so a busy producer in another process can take most of the room.
    */
   readonly waitForRoom?: boolean
 }

@@ -40,6 +40,8 @@ export const FULL_IMPORT: ImportPlan = {
 
 /** A process that is killed gets so many times the rows of one that is stopped. It must work for longer than a kill may cost. */
 const LONG_LIFE = 10
+/** A store delays a message after ten releases in a row. A small file may end during the drain. */
+const AFTER_A_STOP = ['ready', 'delayed', 'done']
 
 export async function playImport(
   store: (typeof IMPORT_STORES)[number],
@@ -89,7 +91,7 @@ export async function playImport(
       const { state } = await uploads.explain(id)
       ledger.expect(
         'a stop releases the file, and the last process acks it',
-        state === 'done' || (state === 'ready' && fault !== undefined),
+        (fault ? AFTER_A_STOP : ['done']).includes(state),
         `after process ${number} it is ${state}`,
       )
     }

@@ -10,6 +10,8 @@ const FAMILIES = {
   turns: 'as --programs, with limits for the runs',
   pipelines: 'draw a tree of operators, and check its effects',
   chains: 'as --pipelines, but only those whose rate and reports can be checked',
+  isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
+  flaws: 'as --isolation, but each pipeline departs from the recipe in one point',
 }
 
 const command = new Command('npm run simulate --')
@@ -41,6 +43,10 @@ if (seed === undefined) {
   for (const [shape, { count, ratio, seed }] of Object.entries(total.slowest).sort())
     console.log(
       `${shape}: the slowest of ${count} chains reached ${ratio.toFixed(2)} of its limit, with --seed ${seed}`,
+    )
+  for (const [shape, { count, delayed, ms, seed }] of Object.entries(total.delays).sort())
+    console.log(
+      `${shape}: ${delayed} of ${count} failed to isolate. The longest delay was ${ms} ms, with --seed ${seed}`,
     )
   const broken = Object.entries(total.broken)
   const again = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')

@@ -8,6 +8,7 @@ import { type Entry, lineOf, type Note, witnessed } from '../workload/history.js
 import { runProducer } from '../workload/producer.js'
 import { Random } from '../workload/random.js'
 import { runFinisher, runWorker } from '../workload/workers.js'
+import type { Delay } from './isolation/rules.js'
 import { type FaultKind, Link, type Network, simulatedStore } from './network.js'
 import type { Pace } from './pipelines/progress-rules.js'
 import type { Host, Scenario } from './scenario.js'
@@ -26,6 +27,7 @@ export interface Played {
   /** How much has happened, such as the number of faults. */
   readonly counts: Readonly<Record<string, number>>
   readonly pace?: Pace | undefined
+  readonly delay?: Delay
   /** The scenario and its record, for a reader. */
   lines(): string[]
 }

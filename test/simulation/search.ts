@@ -2,6 +2,10 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
+import { FLAWED_SCENARIOS, ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
+import { playPair } from './isolation/play.js'
+import type { IsolationScenario } from './isolation/recipe.js'
+import { type Delay, MAX_DELAY_MS } from './isolation/rules.js'
 import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
@@ -19,11 +23,13 @@ const FAMILIES = {
   turns: TURN_SCENARIOS,
   pipelines: PIPELINE_SCENARIOS,
   chains: CHAIN_SCENARIOS,
+  isolation: ISOLATION_SCENARIOS,
+  flaws: FLAWED_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario = Scenario | ProgramScenario | PipelineScenario
+type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -38,6 +44,8 @@ export interface Searched {
   readonly broken: Record<string, number[]>
   /** For each shape of chain: how many were played, and the one that stayed furthest below its limit. */
   readonly slowest: Record<string, { count: number; ratio: number; seed: number }>
+  /** For each kind of trouble or flaw: how many pairs were played, how many delayed another key, and the longest delay. */
+  readonly delays: Record<string, { count: number; delayed: number; ms: number; seed: number }>
 }
 
 export interface Replayed {
@@ -55,21 +63,23 @@ function scenarioOf(seed: number): AnyScenario {
 }
 
 function play(scenario: AnyScenario): Promise<Played> {
+  if ('trouble' in scenario) return playPair(scenario)
   if ('pipeline' in scenario) return new PipelinePlay(scenario).run()
   return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {}, delays: {} }
   for (let seed = from; seed < from + seeds; seed++) {
     const scenario = scenarioOf(seed)
-    const { violations, counts, pace } = await play(scenario)
+    const { violations, counts, pace, delay } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
     for (const rule of new Set(violations.map(({ rule }) => rule)))
       total.broken[rule] = [...(total.broken[rule] ?? []), seed]
     if (pace) addPace(total, pace, seed)
+    if (delay) addDelay(total, delay, seed)
     if (untilBroken && untilBroken in total.broken) break
   }
   return total
@@ -78,6 +88,12 @@ async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'sear
 function addPace({ slowest }: Searched, { shape, ratio }: Pace, seed: number): void {
   const before = slowest[shape] ?? { count: 0, ratio, seed }
   slowest[shape] = { ...(ratio < before.ratio ? { ratio, seed } : before), count: before.count + 1 }
+}
+
+function addDelay({ delays }: Searched, { shape, ms }: Delay, seed: number): void {
+  const before = delays[shape] ?? { count: 0, delayed: 0, ms, seed }
+  const delayed = before.delayed + Number(ms > MAX_DELAY_MS)
+  delays[shape] = { ...(ms > before.ms ? { ms, seed } : before), count: before.count + 1, delayed }
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */

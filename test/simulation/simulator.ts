@@ -8,7 +8,8 @@
  *   play.ts            plays one scenario with the workload of `../workload`, and checks its history
  *   programs/          draws and plays the function of a workflow instead, and checks its effects
  *   pipelines/         draws and plays a tree of operators instead, and checks its effects
- *   shrinking.ts       makes the scenarios of these two smaller
+ *   isolation/         plays such a tree with and without one troubled key, and compares the other keys
+ *   shrinking.ts       makes the scenarios of these three smaller
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time
  *   planted-faults.ts  changes to the library that the simulator must find

@@ -1,4 +1,6 @@
 /** The journal of a play, sorted by claims and by workers. */
+
+import type { Violation } from '../../workload/checker/check.js'
 import { Fate, idOf } from '../../workload/pipelines/model.js'
 import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Entry, Journal } from './journal.js'
@@ -61,9 +63,12 @@ export class Facts {
 
   #readClaims(): void {
     const byName = new Map<string, Claim>()
+    const fates = new Map<string, Fate>()
     for (const entry of this.journal.entries) {
       if (entry.type === 'granted') {
-        const [name, fate] = [`${entry.id}#${entry.fence}`, new Fate(this.scenario.pipeline, entry.id)]
+        const name = `${entry.id}#${entry.fence}`
+        const fate = fates.get(entry.id) ?? new Fate(this.scenario.pipeline, entry.id)
+        fates.set(entry.id, fate)
         byName.set(name, {
           name,
           fate,
@@ -92,6 +97,19 @@ export class Facts {
       isSound: !this.journal.all('fault').some(({ kind, target }) => target === name && !HARMLESS.includes(kind)),
     }
   }
+}
+
+/** Adds the rules that broke during the play. */
+export function violationsOf<F extends Facts>(
+  facts: F,
+  rules: Record<string, (facts: F) => Iterable<string>>,
+): Violation[] {
+  return [
+    ...facts.journal.all('broken').map(({ rule, detail }) => ({ rule, detail })),
+    ...Object.entries(rules).flatMap(([rule, check]) =>
+      [...check(facts)].slice(0, 3).map((detail) => ({ rule, detail })),
+    ),
+  ]
 }
 
 export function warningOf({ entries }: Life, code: string): Entry | undefined {

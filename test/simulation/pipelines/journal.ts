@@ -22,7 +22,8 @@ export type Note =
       as: 'ack' | 'release' | 'requeue' | 'failure' | 'dead-letter'
       isLast: boolean
     }
-  // The world.
+  // The world. It reads the queues that the pipeline writes to.
+  | { type: 'received'; queue: string; payload: string }
   | { type: 'fault'; kind: string; target: string; ms: number }
   | { type: 'circling' }
   | { type: 'broken'; rule: string; detail: string }
@@ -102,7 +103,7 @@ export class Journal {
   #noteEnqueues(process: string, queue: string | undefined, messages: NewMessage[]): void {
     for (const { id, bytes } of messages)
       if (queue === 'refused') this.#moved.add(`${process} ${JSON.parse(Buffer.from(bytes).toString())}`)
-      else this.note(process, { type: 'enqueued', id })
+      else if (process === 'outside') this.note(process, { type: 'enqueued', id })
   }
 
   #noteGrants(process: string, { claims }: ClaimReply): void {

@@ -3,6 +3,7 @@
  *
  *   scenario.ts        adds the messages and the incidents to the pipeline, and draw-scenario.ts draws them
  *   store.ts           the queue or the broker that has the messages
+ *   queues.ts          fills the pipeline's queues, and reads those that it writes to
  *   chain.ts           computes how fast a simple pipeline can be, and draw-chain.ts draws one
  *   play.ts            starts the workers, and lets the incidents happen
  *   worker.ts          one process that runs the pipeline until its stop
@@ -14,26 +15,27 @@
  *
  * planted-faults.ts lists the faults that test these rules.
  */
-import { Queue } from 'millrace'
+
 import type { MemoryBackend } from '../../../src/sources/memory/backend.js'
 import { sleep } from '../../workload/actor.js'
+import { isTroubled } from '../../workload/pipelines/model.js'
 import { allStepsOf, batchOf } from '../../workload/pipelines/pipeline.js'
 import { compile, type Main, sourceOf } from '../../workload/pipelines/source.js'
 import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'
-import { Facts } from './facts.js'
+import { Facts, violationsOf } from './facts.js'
 import { FLOW_RULES } from './flow-rules.js'
 import { type Entry, Journal } from './journal.js'
 import { OPERATOR_RULES } from './operator-rules.js'
 import { clearReportsOf, PROGRESS_RULES, paceOf } from './progress-rules.js'
+import { Queues } from './queues.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 import { STOP_RULES } from './stop-rules.js'
-import { settingsOf } from './store.js'
 import { Worker } from './worker.js'
 
-const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES, ...OPERATOR_RULES, ...PROGRESS_RULES })
+const RULES = { ...FLOW_RULES, ...STOP_RULES, ...OPERATOR_RULES, ...PROGRESS_RULES }
 const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed'])
 
 /** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
@@ -43,12 +45,15 @@ const MAX_STEPS = 30_000
 /** So does a play in which one call finishes more often. */
 const MAX_REPEATS = 60
 
+export function linesOf({ journal, scenario: { pipeline, ...rest } }: Facts): string[] {
+  return [JSON.stringify(rest), sourceOf(pipeline), ...journal.lines()]
+}
+
 export class PipelinePlay {
   readonly #journal = new Journal((entry) => this.#onNote(entry))
   readonly #store = simulatedStore() as MemoryBackend
   readonly #workers: Worker[] = []
-  /** As the producer has opened them. */
-  readonly #queues: Queue<string>[] = []
+  readonly #queues: Queues
   readonly #incidents: Incident[]
   readonly #main: Main
   /** How many messages of each queue a settlement has ended. */
@@ -65,23 +70,15 @@ export class PipelinePlay {
   constructor(readonly scenario: PipelineScenario) {
     world.reset()
     this.#incidents = [...scenario.incidents]
+    this.#queues = new Queues(this.#store, scenario, this.#journal)
     this.#main = compile(scenario.pipeline)
   }
 
   async run(): Promise<Played> {
-    const journal = this.#journal
-    const onError = (error: Error): void => this.#break('no error is unhandled', `${error?.stack}`)
-    world.after(0, world.outside, () => void this.#conduct())
-    process.on('unhandledRejection', onError).on('uncaughtException', onError)
-    await world.play(() => this.#isOver || this.#quietMs > MAX_QUIET_MS || this.#isCircling)
-    process.off('unhandledRejection', onError).off('uncaughtException', onError)
-    if (!this.#isOver && this.#isDone) this.#break('no deadlock', 'a worker does not end')
-    if (!this.#isDone) journal.note('outside', { type: 'circling' })
-    const { pipeline, ...rest } = this.scenario
+    const journal = await this.record()
     const facts = new Facts(journal, this.scenario)
-    const broken = RULES.flatMap(([rule, check]) => [...check(facts)].slice(0, 3).map((detail) => ({ rule, detail })))
     return {
-      violations: [...journal.all('broken').map(({ rule, detail }) => ({ rule, detail })), ...broken],
+      violations: violationsOf(facts, RULES),
       counts: {
         claims: facts.claims.length,
         calls: journal.all('began').length,
@@ -90,16 +87,27 @@ export class PipelinePlay {
         'pipelines whose reports had to name a clear bottleneck': clearReportsOf(facts).length > 0 ? 1 : 0,
       },
       pace: paceOf(facts),
-      lines: () => [JSON.stringify(rest), sourceOf(pipeline), ...journal.lines()],
+      lines: () => linesOf(facts),
     }
   }
 
+  async record(): Promise<Journal> {
+    const onError = (error: Error): void => this.#break('no error is unhandled', `${error?.stack}`)
+    world.after(0, world.outside, () => void this.#conduct())
+    process.on('unhandledRejection', onError).on('uncaughtException', onError)
+    await world.play(() => this.#isOver || this.#quietMs > MAX_QUIET_MS || this.#isCircling)
+    process.off('unhandledRejection', onError).off('uncaughtException', onError)
+    if (!this.#isOver && this.#isDone) this.#break('no deadlock', 'a worker does not end')
+    if (!this.#isDone) this.#journal.note('outside', { type: 'circling' })
+    return this.#journal
+  }
+
   async #conduct(): Promise<void> {
-    const { pipeline, gapMs, hasSecondWorker, source } = this.scenario
-    const producing = Promise.all(pipeline.inputs.map(({ queue }) => this.#produce(queue)))
+    const { gapMs, workers = 1, source } = this.scenario
+    await this.#queues.readTargets()
+    const producing = this.#queues.produce()
     if (gapMs === undefined) await producing
-    this.#startWorker(0)
-    if (hasSecondWorker) this.#startWorker(0)
+    while (this.#workers.length < workers) this.#startWorker(0)
     await producing
     await this.#untilAllHaveEnded()
     this.#isDone = true
@@ -107,21 +115,6 @@ export class PipelinePlay {
     if (!source.until) for (const worker of this.#workers) worker.stopForGood()
     await this.#until(() => this.#workers.every(({ isGone }) => isGone))
     this.#isOver = true
-  }
-
-  async #produce(name: string): Promise<void> {
-    const { messages, gapMs, seed, keys } = this.scenario
-    const backend = this.#journal.watchStore('outside', this.#store)
-    const queue = new Queue<string>(name, { backend, ...settingsOf(this.scenario) })
-    this.#queues.push(queue)
-    const entries = Array.from({ length: messages }, (_, index) => ({
-      id: name + index,
-      payload: name + index,
-      key: keys ? `key${index % keys}` : undefined,
-    }))
-    if (gapMs === undefined) return void (await queue.enqueueAll(entries))
-    const random = new Random(seed + name.charCodeAt(0))
-    for (const { id, key } of entries) await sleep(random.span(gapMs)).then(() => queue.enqueue(id, { id, key }))
   }
 
   async #until(condition: () => boolean): Promise<void> {
@@ -148,13 +141,14 @@ export class PipelinePlay {
 
   /** A look at the store would wake the workers, and hide a deadlock. So the store is asked only when all hope is gone. */
   async #untilAllHaveEnded(): Promise<void> {
-    const { pipeline, messages, isBacklog } = this.scenario
+    const { pipeline, messages, isBacklog, troubled } = this.scenario
     const queues = pipeline.inputs.map(({ queue }) => queue)
     const isEmpty = (queue: string): boolean => this.#ended.get(queue) === messages
+    const isLate = (): boolean => (troubled ? world.elapsedMs : this.#quietMs) > MAX_QUIET_MS / 2
     // Once a queue of a backlog is empty, the shares say nothing more.
-    await this.#until(() => queues[isBacklog ? 'some' : 'every'](isEmpty) || this.#quietMs > MAX_QUIET_MS / 2)
+    await this.#until(() => queues[isBacklog ? 'some' : 'every'](isEmpty) || isLate())
     // A message that has lost the lease of its last attempt is dead without a settlement.
-    const left = isBacklog ? [] : queues.flatMap((queue) => this.#store.inspect(queue).messages)
+    const left = isBacklog || troubled ? [] : queues.flatMap((queue) => this.#store.inspect(queue).messages)
     if (left.length > 0) this.#break('no deadlock', `nobody works on ${left.map(({ id }) => id).join(', ')}`)
     this.#busyAt = world.elapsedMs
   }
@@ -162,7 +156,7 @@ export class PipelinePlay {
   #onNote(entry: Entry): void {
     const { type, process } = entry
     if (type === 'granted' || type === 'settled' || type === 'finished') this.#busyAt = world.elapsedMs
-    if (entry.type === 'settled' && entry.isLast)
+    if (entry.type === 'settled' && entry.isLast && !isTroubled(entry.id))
       this.#ended.set(entry.id.charAt(0), (this.#ended.get(entry.id.charAt(0)) ?? 0) + 1)
     if (entry.type === 'finished') for (const { payload } of entry.items) this.#countRepeat(`${entry.step} ${payload}`)
     const worker = BEATS.has(type) && this.#workers.find(({ name, isWanted }) => isWanted && name === process)
@@ -185,15 +179,9 @@ export class PipelinePlay {
     this.#journal.note('outside', { type: 'fault', kind, target: worker.name, ms })
     if (kind === 'stop') worker.stop()
     else if (kind === 'pause') worker.pause(ms)
-    else if (kind === 'queue pause') void this.#pauseQueues(ms)
+    else if (kind === 'queue pause') void this.#queues.pause(ms)
     else worker.link.strike(kind, ms)
     if (kind === 'stop' || kind === 'kill') this.#startWorker(ms)
-  }
-
-  async #pauseQueues(ms: number): Promise<void> {
-    await Promise.all(this.#queues.map((queue) => queue.pause()))
-    await sleep(ms)
-    await Promise.all(this.#queues.map((queue) => queue.resume()))
   }
 
   #startWorker(inMs: number): void {

@@ -21,7 +21,10 @@ export interface PipelineScenario extends Store {
   readonly messages: number
   /** The longest time between two of them. Default: all are there at the start. */
   readonly gapMs?: number
-  readonly hasSecondWorker?: true
+  /** One more key has so many messages in the first queue at the start. The play does not wait for them. */
+  readonly troubled?: { readonly messages: number; readonly isPaused?: true }
+  /** Default 1. */
+  readonly workers?: number
   readonly isOrdered: boolean
   readonly latencyMs?: number
   readonly incidents: readonly Incident[]

@@ -92,10 +92,11 @@ export class Worker {
     return new App({
       random: this.link.process.random.split(),
       refused: new Queue<string>('refused', { backend, onWarning }),
+      queue: (name) => new Queue<string>(name, { backend, onWarning }),
       source: (name, options) => {
         const queue = new Queue<string>(name, { backend, onWarning, ...settingsOf(scenario) })
         const all = { ...scenario.source, ...options }
-        const source = scenario.isBroker ? asBroker(queue, { ...all, onWarning }) : queue.source(all)
+        const source = scenario.isBroker ? asBroker(queue, { ...all, onWarning }, scenario) : queue.source(all)
         this.#sources.push(source)
         return source
       },

@@ -13,7 +13,7 @@ import {
 } from 'millrace'
 import { BehaviorSubject, map, type Observable } from 'rxjs'
 import type { Random } from '../random.js'
-import { branchOf, costOf, isPoisonFor, keyOf, partsOf, passes } from './model.js'
+import { branchOf, costOf, isPoisonFor, keyOf, type PartCounts, partsOf, passes, workFor } from './model.js'
 import type { Rate, Split, Work } from './pipeline.js'
 
 type Item = Delivery<string>
@@ -41,6 +41,8 @@ export type AppNote =
 export interface Surroundings {
   readonly random: Random
   readonly refused: Queue<string> | Queue<Uint8Array>
+  /** Opens a queue that the pipeline writes to. */
+  queue?(name: string): Queue<string>
   source(queue: string, options?: Pick<SourceOptions, 'signal'>): QueueSource<string>
   note(note: AppNote): void
   /** Default: `delivery.fence`, which a broker lacks. */
@@ -61,6 +63,7 @@ export function isOwnStop(error: unknown, signal: AbortSignal): boolean {
 
 export class App {
   readonly refused: Surroundings['refused']
+  readonly queue: Surroundings['queue']
   readonly source: Surroundings['source']
   readonly #random: Random
   readonly #note: Surroundings['note']
@@ -72,8 +75,9 @@ export class App {
   readonly #isPaused = new BehaviorSubject(false)
   #calls = 0
 
-  constructor({ random, refused, source, note, fenceOf = ({ fence }) => fence }: Surroundings) {
+  constructor({ random, refused, queue, source, note, fenceOf = ({ fence }) => fence }: Surroundings) {
     this.refused = refused
+    this.queue = queue
     this.source = source
     this.#random = random
     this.#note = note
@@ -82,6 +86,7 @@ export class App {
 
   readonly isPoison = (error: unknown): boolean => error instanceof Poison
   readonly keyOf = ({ payload }: Item): number => branchOf('key', payload, 3)
+  readonly tenantOf = ({ key }: Item): string | undefined => key
   readonly onReport = (report: FlowReport): void => this.#note({ type: 'reported', report })
 
   /** The concurrency of a handler that can pause. */
@@ -126,7 +131,7 @@ export class App {
     }
   }
 
-  split(name: string, work: Work, { isLazy, ...counts }: Pick<Split, 'minParts' | 'maxParts' | 'isLazy'>) {
+  split(name: string, work: Work, { isLazy, ...counts }: PartCounts & Pick<Split, 'isLazy'>) {
     const perform = (delivery: Item): Promise<void> => this.#perform(name, work, [delivery])
     if (!isLazy)
       return (payload: string, delivery: Item) => perform(delivery).then(() => partsOf(name, payload, counts))
@@ -151,8 +156,8 @@ export class App {
     }
   }
 
-  route(name: string, branches: number): (delivery: Item) => string {
-    return ({ payload }) => `to${branchOf(name, payload, branches)}`
+  route(name: string, branches: number, isByTenant?: true): (delivery: Item) => string {
+    return ({ payload }) => `to${branchOf(name, payload, branches, isByTenant)}`
   }
 
   /** The result of the handler is its payloads. */
@@ -173,6 +178,11 @@ export class App {
       this.#note({ type: 'saved', step: name, payloads })
       return payloads
     }
+  }
+
+  /** The `map` of a `toQueue`. */
+  forward(name: string, work: Work): (delivery: Item) => Promise<string> {
+    return (delivery) => this.#perform(name, work, [delivery]).then(() => delivery.payload)
   }
 
   /** The body of a loop over deliveries. */
@@ -203,7 +213,9 @@ export class App {
     return new Writable({ objectMode: true, write })
   }
 
-  async #perform(step: string, work: Work, deliveries: readonly Item[]): Promise<void> {
+  async #perform(step: string, usual: Work, deliveries: readonly Item[]): Promise<void> {
+    const payloads = deliveries.map(({ payload }) => payload)
+    const work = workFor(payloads, usual)
     const call = ++this.#calls
     const note = (type: CallEvent, some = deliveries): void =>
       this.#note({ type, call, step, items: some.map(this.#seenOf) })
@@ -223,7 +235,7 @@ export class App {
       note('aborted')
       throw error
     }
-    const poisoned = deliveries.filter(({ payload }) => isPoisonFor(step, payload, work))
+    const poisoned = deliveries.filter(({ payload }) => isPoisonFor(step, payload, usual))
     const failing = poisoned.length > 0 ? poisoned : deliveries.filter((each) => isHit(each, work.fails))
     if (failing.length === 0) return note('finished')
     note('failed', failing)

@@ -160,7 +160,7 @@ class Drawing {
     return {
       size: 1 + random.span(24),
       withinMs: random.pick([0, 5, 50, 2_000]),
-      hasKeys: this.#maybe(0.3, true),
+      by: this.#maybe(0.3, 'keyOf'),
       rate: random.chance(0.2) ? this.#rate() : undefined,
     }
   }

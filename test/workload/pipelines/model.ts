@@ -30,13 +30,38 @@ export function idOf(payload: string): string {
   return payload.split('/', 1)[0] as string
 }
 
-export function partsOf(name: string, payload: string, split: Pick<Split, 'minParts' | 'maxParts'>): string[] {
-  const { minParts = 0, maxParts } = split
-  const length = minParts + Math.floor(hash('parts', name, payload) * (maxParts - minParts + 1))
+export const TROUBLED_KEY = 'troubled'
+/** The numbers of the troubled tenant's messages begin here. */
+export const FIRST_TROUBLED = 100_000
+
+export function numberOf(payload: string): number {
+  return Number.parseInt(payload.slice(1), 10)
+}
+
+export function isTroubled(payload: string): boolean {
+  return numberOf(payload) >= FIRST_TROUBLED
+}
+
+/** The key of a message in its queue. */
+export function tenantOf(payload: string, keys: number): string {
+  return isTroubled(payload) ? TROUBLED_KEY : `key${numberOf(payload) % keys}`
+}
+
+export function workFor(payloads: readonly string[], work: Work): Work {
+  return work.troubled && payloads.some(isTroubled) ? { ...work, ...work.troubled } : work
+}
+
+export type PartCounts = Pick<Split, 'minParts' | 'maxParts' | 'troubledParts'>
+
+export function partsOf(name: string, payload: string, split: PartCounts): string[] {
+  const { minParts = 0, maxParts, troubledParts } = split
+  const usual = minParts + Math.floor(hash('parts', name, payload) * (maxParts - minParts + 1))
+  const length = troubledParts && isTroubled(payload) ? troubledParts : usual
   return Array.from({ length }, (_, index) => `${payload}/${name}.${index}`)
 }
 
-export function branchOf(name: string, payload: string, branches: number): number {
+export function branchOf(name: string, payload: string, branches: number, isByTenant?: true): number {
+  if (isByTenant) return Number(isTroubled(payload))
   return Math.floor(hash('branch', name, payload) * branches)
 }
 
@@ -55,7 +80,8 @@ export function passes(name: string, payload: string): boolean {
   return hash('filter', name, payload) < 0.85
 }
 
-export function isPoisonFor(name: string, payload: string, { poison = 0 }: Work): boolean {
+export function isPoisonFor(name: string, payload: string, work: Work): boolean {
+  const { poison = 0 } = workFor([payload], work)
   return poison > 0 && hash('poison', name, payload) < poison
 }
 
@@ -85,7 +111,7 @@ export class Fate {
   #pass(step: Step, payload: string): string[] {
     if (isFork(step)) {
       this.#hasParts ||= step.kind === 'broadcast'
-      const taken = branchOf(step.name, payload, step.branches.length)
+      const taken = branchOf(step.name, payload, step.branches.length, step.isByTenant)
       const branches = step.branches.filter((_, index) => step.kind === 'broadcast' || index === taken)
       return branches.flatMap((steps) => this.#follow(steps, [payload]))
     }

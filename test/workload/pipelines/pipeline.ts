@@ -26,6 +26,8 @@ export interface Work {
   readonly heedsSignal?: true
   /** The handler of a batch throws a `BatchError`, which names the deliveries at fault. */
   readonly namesFailures?: true
+  /** What differs in a call for the troubled tenant. */
+  readonly troubled?: Work
 }
 
 interface Options {
@@ -51,18 +53,21 @@ export interface Rate {
   readonly cost?: { readonly min: number; readonly max: number }
 }
 
-/** A `oneAtATime`. */
+/** A `oneAtATime`, or with `concurrency` a `bulkhead`. */
 export interface Keyed {
   readonly kind: 'keyed'
   readonly name: string
   readonly keyCount: number
   readonly lookAhead: number
+  readonly concurrency?: number
 }
 
 export interface Batch {
   readonly size: number
   readonly withinMs: number
-  readonly hasKeys?: true
+  /** A function of `App`. */
+  readonly by?: 'keyOf' | 'tenantOf'
+  readonly lookAhead?: number
   /** It stands behind the `batch`. */
   readonly rate?: Rate
 }
@@ -87,7 +92,10 @@ export interface Split extends Working {
   /** Default 0. */
   readonly minParts?: number
   readonly maxParts: number
+  /** How many parts a delivery of the troubled tenant has. */
+  readonly troubledParts?: number
   readonly isLazy?: true
+  readonly resumable?: true
   /** Makes it a `mapParts`. A handler in these steps ends only the parts. */
   readonly through?: Steps
 }
@@ -97,6 +105,8 @@ export interface Fork {
   readonly name: string
   /** Either each branch has a handler, or the deliveries of all branches go on to the next step. */
   readonly branches: readonly Steps[]
+  /** A `route` sends the troubled tenant to its second branch, and all others to the first. */
+  readonly isByTenant?: true
 }
 
 export type Step =
@@ -144,6 +154,8 @@ export interface Pipeline {
   readonly stop: (typeof STOPS)[Way][number]
   /** The body of the loop, the subscriber or the writer. It settles the deliveries that no handler has got. */
   readonly body: Work
+  /** Turns `run` into a `toQueue` that waits for room in these queues. The body is its `map`. */
+  readonly target?: { readonly queues: readonly string[]; readonly maxLength: number }
   /** A sink passes a report to `App.onReport` at this interval. */
   readonly reportEveryMs?: number
 }
@@ -177,6 +189,17 @@ export function allStepsOf({ inputs, steps }: Pipeline): Step[] {
   return stepsIn([...inputs.flatMap((input) => input.steps), ...steps])
 }
 
+/** Replaces each step, the inner ones first. */
+export function changeSteps(pipeline: Pipeline, change: (step: Step) => Step | Steps): Pipeline {
+  const changeInner = (step: Step): Step => {
+    if (isFork(step)) return { ...step, branches: step.branches.map(changeAll) }
+    return step.kind === 'split' && step.through ? { ...step, through: changeAll(step.through) } : step
+  }
+  const changeAll = (steps: Steps): Steps => steps.flatMap((step) => change(changeInner(step)))
+  const inputs = pipeline.inputs.map((input) => ({ ...input, steps: changeAll(input.steps) }))
+  return { ...pipeline, inputs, steps: changeAll(pipeline.steps) }
+}
+
 /** The handlers that end these steps. */
 export function handlersIn(steps: Steps): Handler[] {
   return steps.flatMap((step) =>
@@ -185,8 +208,9 @@ export function handlersIn(steps: Steps): Handler[] {
 }
 
 /** False for a pipeline that no user would write. Only shrinking makes such a one. */
-export function isWellFormed({ inputs, steps, way }: Pipeline): boolean {
-  const settles = handlersIn(steps).length > 0 || (way !== 'run' && way !== 'collect')
+export function isWellFormed({ inputs, steps, way, target }: Pipeline): boolean {
+  const hasHandlers = handlersIn(steps).length > 0
+  const settles = target ? !hasHandlers && target.queues.length > 0 : hasHandlers || !['run', 'collect'].includes(way)
   return settles && inputs.length > 0 && [steps, ...inputs.map((input) => input.steps)].every(isInOrder)
 }
 

@@ -5,9 +5,11 @@ import * as rx from 'rxjs'
 import type { App } from './app.js'
 import {
   type Batch,
+  type Fork,
   type Handler,
   handlersIn,
   type Input,
+  type Keyed,
   lanesOf,
   type Mapping,
   type Pipeline,
@@ -53,27 +55,33 @@ function piped(flow: string, steps: Steps): string {
 
 function operatorsOf(step: Step): string[] {
   if ('code' in step) return [step.code]
-  if ('branches' in step) {
-    const branches = step.branches.map((steps) => `(all) => ${piped('all', steps)}`)
-    if (step.kind === 'broadcast') return [`broadcast([${listed(branches)}])`]
-    const named = branches.map((branch, index) => `to${index}: ${branch}`)
-    return [`route(app.route('${step.name}', ${branches.length}), {${listed(named)}})`]
-  }
+  if ('branches' in step) return [forking(step)]
   if (step.kind === 'rate') return [limiting(step)]
-  if (step.kind === 'keyed')
-    return [`oneAtATime({ by: app.key('${step.name}', ${step.keyCount}), lookAhead: ${step.lookAhead} })`]
+  if (step.kind === 'keyed') return [keying(step)]
   const { name, work } = step
   const method = step.kind === 'map' && step.batch ? 'mapBatch' : step.kind
   const call = (...rest: unknown[]): string => `app.${method}(${[name, work, ...rest].map(literal).join(', ')})`
   if (step.kind === 'map') return mapping(step, call())
   if (step.kind === 'split') {
-    const { minParts, maxParts, isLazy } = step
-    return splitting(step, call({ minParts, maxParts, isLazy }))
+    const { minParts, maxParts, troubledParts, isLazy } = step
+    return splitting(step, call({ minParts, maxParts, troubledParts, isLazy }))
   }
   if (step.kind === 'filter') return [`filter(${call(step.otherwise)}${more({ otherwise: step.otherwise })})`]
   if (step.kind === 'handler') return handling(step, call())
   if (step.operator === 'mergeMap') return [`mergeMap(${call()}, 2)`]
   return [...(step.operator === 'rx.bufferTime' ? ['rx.bufferTime(100)'] : []), `rx.concatMap(${call()})`]
+}
+
+function forking({ kind, name, branches, isByTenant }: Fork): string {
+  const flows = branches.map((steps) => `(all) => ${piped('all', steps)}`)
+  if (kind === 'broadcast') return `broadcast([${listed(flows)}])`
+  const named = flows.map((flow, index) => `to${index}: ${flow}`)
+  return `route(app.route('${name}', ${flows.length}${isByTenant ? ', true' : ''}), {${listed(named)}})`
+}
+
+function keying({ name, keyCount, lookAhead, concurrency }: Keyed): string {
+  const by = code(`app.key('${name}', ${keyCount})`)
+  return `${concurrency ? 'bulkhead' : 'oneAtATime'}(${literal({ concurrency, by, lookAhead })})`
 }
 
 function limiting({ name, limit, perMs, cost }: Rate): string {
@@ -82,9 +90,8 @@ function limiting({ name, limit, perMs, cost }: Rate): string {
 
 function batching(batch: Batch | undefined): string[] {
   if (!batch) return []
-  const { size, withinMs, hasKeys, rate } = batch
-  const by = hasKeys ? ', by: app.keyOf' : ''
-  return [`batch({ size: ${size}, withinMs: ${withinMs}${by} })`, ...(rate ? [limiting(rate)] : [])]
+  const { by, rate, ...options } = batch
+  return [`batch(${literal({ ...options, by: by && code(`app.${by}`) })})`, ...(rate ? [limiting(rate)] : [])]
 }
 
 function mapping(step: Mapping, call: string): string[] {
@@ -94,8 +101,8 @@ function mapping(step: Mapping, call: string): string[] {
   return [...batching(batch), `${batch ? 'mapBatch' : 'mapPayload'}(${call}${named})`]
 }
 
-function splitting({ name, options, through }: Split, call: string): string[] {
-  const named = more({ name, ...options })
+function splitting({ name, options, through, resumable }: Split, call: string): string[] {
+  const named = more({ name, ...options, resumable })
   if (!through) return [`flatMapPayload(${call}${named})`]
   return [`mapParts(${call}, (parts) => ${piped('parts', through)}${named})`, `mapPayload(app.rejoin('${name}'))`]
 }
@@ -107,18 +114,24 @@ function handling({ name, operator, lanes, canPause, batch, options }: Handler, 
 }
 
 /** The last argument of a sink or of `stream.pipeline`. */
-function optionsOf({ way, stop, reportEveryMs }: Pipeline): string {
+function optionsOf({ way, stop, reportEveryMs, target }: Pipeline): string {
   const reports = reportEveryMs !== undefined && ['run', 'collect', 'forEach'].includes(way)
   const fields = [
     ...(stop === 'sink signal' || stop === 'stream signal' ? ['signal'] : []),
+    ...(target ? ['waitForRoom: true'] : []),
     ...(reports ? ['onReport: app.onReport', `reportEveryMs: ${reportEveryMs}`] : []),
   ]
   return fields.length > 0 ? `, { ${fields.join(', ')} }` : ''
 }
 
 function consuming(pipeline: Pipeline): string {
-  const { way, stop, steps, body } = pipeline
+  const { way, stop, steps, body, target } = pipeline
   const options = optionsOf(pipeline)
+  if (target) {
+    const queues = target.queues.map((name) => `app.queue('${name}')`)
+    const to = queues.length > 1 ? `[${queues.join(', ')}]` : queues[0]
+    return `await toQueue(flow, ${to}, app.forward('body', ${literal(body)})${options})`
+  }
   if (way === 'run' || way === 'collect') return `await ${way}(flow${options})`
   const declared = `const body = app.${handlersIn(steps).length > 0 ? 'tail' : 'settle'}('body', ${literal(body)})`
   if (way === 'forEach') return `${declared}\nawait forEach(flow, body${options})`
@@ -141,7 +154,13 @@ function more(options: object | undefined): string {
   return options && literal(options) !== '{}' ? `, ${literal(options)}` : ''
 }
 
+/** A value that `literal` prints without quotes. */
+function code(text: string): () => string {
+  return () => text
+}
+
 function literal(value: unknown): string {
+  if (typeof value === 'function') return value()
   if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `'${value}'` : String(value)
   const fields = Object.entries(value).filter(([, each]) => each !== undefined)
   return fields.length === 0 ? '{}' : `{ ${fields.map(([name, each]) => `${name}: ${literal(each)}`).join(', ')} }`

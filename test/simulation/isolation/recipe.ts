@@ -1,0 +1,73 @@
+/** The recipe for many tenants. It is applied at each play, so shrinking cannot take it out of a scenario. */
+import { CIRCUIT } from '../../workload/pipelines/draw.js'
+import { changeSteps, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
+import type { PipelineScenario } from '../pipelines/scenario.js'
+
+/** The ways to depart from the recipe. */
+export const FLAWS = [
+  'no bulkhead',
+  'no spare lane',
+  'an ordered step',
+  'batches of mixed tenants',
+  'a circuitBreaker',
+  'a oneAtATime across tenants',
+  'a backlog beyond lookAhead',
+] as const
+
+export interface IsolationScenario extends PipelineScenario {
+  readonly trouble: '429s' | 'hangs' | 'failures' | 'a backlog' | 'a huge file' | 'a pause'
+  /** The `concurrency` of each bulkhead. Without it, the pipeline is played as it is. */
+  readonly share?: number
+  readonly keepsOrder?: true
+  readonly flaw?: (typeof FLAWS)[number]
+}
+
+/** How many messages of one key a queue lets out at once. */
+const MAX_CLAIMS = 24
+
+export function withRecipe(scenario: IsolationScenario): IsolationScenario {
+  const { share, flaw, keepsOrder, isBroker } = scenario
+  if (!share) return scenario
+  const pipeline = changeSteps(scenario.pipeline, (step) => isolated(step, scenario))
+  // A broker has no turns. So the backlog of a key must wait upstream of the first step.
+  const first = keepsOrder ? [operator('oneAtATime({ lookAhead: 1000 })')] : bulkheadOf(scenario)
+  const inputs = pipeline.inputs.map((input) => ({ ...input, steps: [...first, ...input.steps] }))
+  if (isBroker) return { ...scenario, pipeline: { ...pipeline, inputs } }
+  const isUnbounded = flaw === 'no bulkhead' || flaw === 'a backlog beyond lookAhead'
+  const perKey = isUnbounded ? {} : { concurrency: keepsOrder ? 1 : MAX_CLAIMS }
+  return { ...scenario, pipeline, settings: { perKey } }
+}
+
+/** A bulkhead with half the lanes stands before each split, and before each step whose calls can fail for one tenant. */
+function isolated(step: Step, scenario: IsolationScenario): Steps {
+  const { share = 1, flaw } = scenario
+  if (step.kind !== 'map' && step.kind !== 'split' && step.kind !== 'handler') return [step]
+  if (step.kind !== 'split' && !step.work.troubled) return [step]
+  const lanes = flaw === 'no spare lane' ? share : 2 * share
+  const ordered = (flaw === 'an ordered step' && !('through' in step)) || undefined
+  const options = { ...step.options, ordered }
+  const widened: Step =
+    step.kind === 'handler'
+      ? { ...step, lanes, options, ...(ordered && { operator: 'mergeMap' }) }
+      : { ...step, options: { ...options, concurrency: lanes } }
+  return [...flawedSteps(scenario), ...bulkheadOf(scenario), batchedByTenant(widened, scenario)]
+}
+
+function batchedByTenant(step: Step, { flaw }: IsolationScenario): Step {
+  if (!('batch' in step) || !step.batch) return step
+  return { ...step, batch: { ...step.batch, by: flaw === 'batches of mixed tenants' ? undefined : 'tenantOf' } }
+}
+
+function bulkheadOf({ share, flaw }: IsolationScenario): Steps {
+  const lookAhead = flaw === 'a backlog beyond lookAhead' ? ', lookAhead: 4' : ''
+  return flaw === 'no bulkhead' ? [] : [operator(`bulkhead({ concurrency: ${share}${lookAhead} })`)]
+}
+
+function flawedSteps({ flaw }: IsolationScenario): Steps {
+  if (flaw === 'a circuitBreaker') return [operator(CIRCUIT)]
+  return flaw === 'a oneAtATime across tenants' ? [operator('oneAtATime({ by: app.keyOf })')] : []
+}
+
+function operator(code: string): Step {
+  return { kind: 'policy', code }
+}

@@ -13,6 +13,10 @@ export class Random {
     return share > 0 && this.next() < share
   }
 
+  maybe<const T>(share: number, value: T): T | undefined {
+    return this.chance(share) ? value : undefined
+  }
+
   below(limit: number): number {
     return Math.floor(this.next() * limit)
   }

@@ -3,9 +3,9 @@ import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
 import { Fate } from '../../workload/pipelines/model.js'
 import {
   allStepsOf,
+  canResume,
   changeSteps,
   type Handler,
-  handlersIn,
   innerOf,
   isWellFormed,
   lanesOf,
@@ -15,6 +15,7 @@ import {
   type Work,
 } from '../../workload/pipelines/pipeline.js'
 import type { Random } from '../../workload/random.js'
+import { withTarget } from '../pipelines/variations.js'
 import { Scenarios, type Shape } from '../shrinking.js'
 import { FLAWS, type IsolationScenario } from './recipe.js'
 
@@ -50,9 +51,11 @@ function drawTenants(random: Random): IsolationScenario {
     'a pause',
   ])
   const isBroker = (trouble !== 'a pause' && random.chance(0.3)) || undefined
-  const pipeline = drawTroubledPipeline(random, trouble)
+  const drawn = drawTroubledPipeline(random, trouble)
+  const resumable = (!isBroker && random.chance(0.6)) || undefined
+  const pipeline = changeSteps(drawn, (step) => (canResume(step, drawn) ? { ...step, resumable } : step))
   const messages = trouble === 'a backlog' ? 150 : 2 + random.below(trouble === 'a huge file' ? 8 : 30)
-  return {
+  const scenario: IsolationScenario = {
     ...world,
     pipeline,
     isBroker,
@@ -64,6 +67,7 @@ function drawTenants(random: Random): IsolationScenario {
     share: random.pick([1, 2, 2, 4]),
     keepsOrder: ((!isBroker || world.workers === 1) && random.chance(0.25)) || undefined,
   }
+  return withTarget(scenario, random)
 }
 
 function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
@@ -85,13 +89,11 @@ function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
     const work = { ...victim.work, troubled: drawTroubledWork(random, trouble) }
     const troubledParts = random.pick(trouble === 'a huge file' ? [400] : [undefined, 100])
     const split = victim.kind === 'split' ? victim : steps.find((step) => step.kind === 'split')
-    const troubled = changeSteps(pipeline, (step) =>
+    return changeSteps(pipeline, (step) =>
       'work' in step
         ? { ...step, ...(step.name === victim.name && { work }), ...(step.name === split?.name && { troubledParts }) }
         : step,
     )
-    const target = { queues: random.pick([['rows'], ['rows', 'archive']]), maxLength: 1 + random.span(20) }
-    return handlersIn(pipeline.steps).length > 0 ? troubled : { ...troubled, target }
   }
 }
 

@@ -24,7 +24,7 @@ export async function playPair(drawn: IsolationScenario): Promise<Played> {
     ],
     counts: {
       calls: pair.journal.all('began').length,
-      faults: pair.journal.all('failed', 'hung', 'over quota').length,
+      faults: pair.claims.filter(({ isAtFault, overQuota }) => isAtFault || overQuota.size > 0).length,
     },
     delay: { shape: drawn.flaw ?? drawn.trouble, ms: pair.latest.ms },
     lines: () => [...linesOf(pair), 'Without the troubled key:', ...calm.journal.lines()],

@@ -28,7 +28,7 @@ export class Pair extends Facts {
   ) {
     super(journal, scenario)
     const ends = new Map(endsOf(this).map(({ id, at }) => [id, at]))
-    const [{ at: stoppedAt }] = journal.all('stopping', 'circling') as [Entry<'stopping'>]
+    const { at: stoppedAt } = (journal.all('stopping')[0] ?? journal.entries.at(-1)) as Entry
     for (const { id, at } of endsOf(calm)) {
       const ms = Math.ceil((ends.get(id) ?? stoppedAt) - at)
       if (ms > this.latest.ms) this.latest = { id, ms }

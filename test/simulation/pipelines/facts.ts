@@ -1,7 +1,7 @@
 /** The journal of a play, sorted by claims and by workers. */
 
 import type { Violation } from '../../workload/checker/check.js'
-import { Fate, idOf } from '../../workload/pipelines/model.js'
+import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
 import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
 import type { Entry, Journal } from './journal.js'
 import type { Incident, PipelineScenario } from './scenario.js'
@@ -9,7 +9,7 @@ import type { Incident, PipelineScenario } from './scenario.js'
 /** Yields a sentence for each place at which the rule is broken. */
 export type Rule = (facts: Facts) => Iterable<string>
 
-const HARMLESS: readonly string[] = ['stop', 'pause', 'queue pause'] satisfies Incident['kind'][]
+const HARMLESS: readonly string[] = ['stop', 'pause', 'queue pause', 'outage'] satisfies Incident['kind'][]
 
 export interface Claim {
   /** Such as `a7#12`: the message and the fence. */
@@ -20,6 +20,10 @@ export interface Claim {
   settled?: Entry<'settled'>
   /** The calls that have finished before the settlement, each as `step payload`. */
   readonly finished: string[]
+  /** When each of these calls has last finished. */
+  readonly finishedAt: Map<string, number>
+  /** The payloads whose calls have thrown or hung. */
+  readonly failed: string[]
   /** The last note of a call before the settlement. */
   lastCall?: Entry & { step: string }
   /** A call for this claim has thrown or hung. */
@@ -38,6 +42,8 @@ export interface Life {
   readonly ended: Entry | undefined
   /** No fault but a stop or a pause has met the worker. */
   readonly isSound: boolean
+  /** The first other fault. */
+  readonly fault: Entry | undefined
 }
 
 export class Facts {
@@ -61,6 +67,22 @@ export class Facts {
     this.isCalm = !this.hasHung && this.workers.every(({ isSound }) => isSound)
   }
 
+  /** Leaves out the calls or payloads of each row that was set aside before a note. Only rows with the `prefix` count. */
+  withoutSetAside(calls: readonly string[], { index }: Entry, prefix = ''): string[] {
+    const rows = this.journal.all('set aside').filter((row) => row.index < index && row.payload.startsWith(prefix))
+    return calls.filter((call) => !rows.some(({ payload }) => isOfRow(call, payload)))
+  }
+
+  /** Leaves out the calls that a resumable step may skip, because they have finished under an earlier claim. */
+  withoutResumed(calls: string[], { fate, granted }: Claim): string[] {
+    if (calls.length === 0) return calls
+    const earlier = this.claims.filter((other) => other.fate === fate && other.granted.index < granted.index)
+    return missing(
+      calls,
+      earlier.flatMap(({ finished }) => finished.filter((call) => fate.resumableCalls.has(call))),
+    )
+  }
+
   #readClaims(): void {
     const byName = new Map<string, Claim>()
     const fates = new Map<string, Fate>()
@@ -74,6 +96,8 @@ export class Facts {
           fate,
           granted: entry,
           finished: [],
+          finishedAt: new Map(),
+          failed: [],
           isAtFault: false,
           isSentBack: false,
           overQuota: new Set(),
@@ -88,13 +112,15 @@ export class Facts {
 
   #lifeOf(name: string): Life {
     const entries = this.journal.entries.filter(({ process }) => process === name)
+    const fault = this.journal.all('fault').find(({ kind, target }) => target === name && !HARMLESS.includes(kind))
     return {
       name,
       entries,
       claims: this.claims.filter(({ granted }) => granted.process === name),
       stopping: entries.find(({ type }) => type === 'stopping'),
       ended: entries.find(({ type }) => type === 'ended'),
-      isSound: !this.journal.all('fault').some(({ kind, target }) => target === name && !HARMLESS.includes(kind)),
+      isSound: !fault,
+      fault,
     }
   }
 }
@@ -130,6 +156,8 @@ function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payl
   if (claim.settled || type === 'lined up') return
   claim.lastCall = entry
   if (type === 'finished') claim.finished.push(`${step} ${payload}`)
+  if (type === 'finished') claim.finishedAt.set(`${step} ${payload}`, entry.at)
+  if (type === 'failed' || type === 'hung') claim.failed.push(payload)
   claim.isAtFault ||= type === 'failed' || type === 'hung'
   claim.isSentBack ||= type === 'sent back'
   if (type === 'over quota') claim.overQuota.add(step)

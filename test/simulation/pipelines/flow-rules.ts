@@ -1,6 +1,8 @@
 /** What must hold for the messages of each pipeline. */
-import { capacityOf, missing } from '../../workload/pipelines/model.js'
+
+import { isOfRow, missing } from '../../workload/pipelines/model.js'
 import { batchOf, innerOf, lanesOf, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
+import { capacityOf } from './capacity.js'
 import { type Claim, type Life, type Rule, warnsOfPause, warnsOfRepeats } from './facts.js'
 
 /** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
@@ -10,19 +12,25 @@ const SHARE_TOLERANCE = 0.06
 const REPROACHES = ['MILLRACE_STALLED', 'MILLRACE_ERROR']
 
 export const FLOW_RULES: Readonly<Record<string, Rule>> = {
-  *'no ack before the last stage has finished'({ claims }) {
-    for (const { name, fate, finished, settled } of claims) {
+  *'no ack before the last stage has finished'(facts) {
+    for (const claim of facts.claims) {
+      const { name, fate, finished, settled } = claim
       if (settled?.as !== 'ack') continue
-      const open = missing(fate.calls, finished)
+      const open = facts.withoutSetAside(facts.withoutResumed(missing(fate.calls, finished), claim), settled)
       if (open.length > 0) yield `${name} was acked at ${settled.at} without ${open.join(', ')}`
-      else if (fate.isDoomed) yield `${name} was acked at ${settled.at}, but a filter had refused it`
+      else if (facts.withoutSetAside(fate.bad, settled).length > 0)
+        yield `${name} was acked at ${settled.at}, but a filter had refused it`
     }
   },
 
   *'an attempt makes each call once'({ claims, scenario }) {
     // A broker source keeps a message that a queue would get back, and begins it again under the same claim.
-    for (const { name, fate, finished } of scenario.isBroker ? [] : claims) {
-      const extra = missing(finished, fate.calls)
+    for (const { name, fate, finished, failed } of scenario.isBroker ? [] : claims) {
+      // Without `when`, `setAside` runs a failed row again, to tell a bad row from an outage.
+      const suspects = fate.splits
+        .flatMap(({ step, rows }) => (step.setAside && !step.setAside.hasWhen ? rows : []))
+        .filter((row) => failed.some((payload) => isOfRow(payload, row)))
+      const extra = missing(finished, fate.calls).filter((call) => !suspects.some((row) => isOfRow(call, row)))
       if (extra.length > 0) yield `${name} also had ${extra.join(', ')}`
     }
   },
@@ -95,10 +103,14 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
     }
   },
 
-  *'no warning blames a sound pipeline'({ journal, isCalm, scenario }) {
+  *'no warning blames a sound pipeline'({ journal, isCalm, scenario, steps }) {
+    const hasChanges = steps.some((step) => step.kind === 'split' && step.changes)
     const hasPause = scenario.incidents.some(({ kind }) => kind === 'pause')
     for (const warning of isCalm ? journal.all('warned') : []) {
-      const isDue = warnsOfRepeats(warning) || (hasPause && warnsOfPause(warning))
+      const isDue =
+        warnsOfRepeats(warning) ||
+        (hasPause && warnsOfPause(warning)) ||
+        (hasChanges && warning.message.includes('other items'))
       if (REPROACHES.includes(warning.code) && !isDue) yield warning.message
     }
   },
@@ -106,7 +118,7 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
 
 type Span = readonly [from: number, to: number]
 
-function mostAtOnce(spans: readonly Span[]): number {
+export function mostAtOnce(spans: readonly Span[]): number {
   const changes = spans.flatMap(([from, to]): Span[] => [
     [from, 1],
     [to, -1],

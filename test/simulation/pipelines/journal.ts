@@ -14,6 +14,7 @@ export type Note =
   | { type: 'ended' | 'gone' }
   // The store.
   | { type: 'enqueued'; id: string }
+  | { type: 'set aside'; payload: string; headers: Readonly<Record<string, string>> }
   | { type: 'granted'; id: string; fence: number; attempt: number }
   | {
       type: 'settled'
@@ -38,21 +39,25 @@ export type Entry<Type extends Note['type'] = Note['type']> = Note & {
 
 export class Journal {
   readonly entries: Entry[] = []
+  readonly #byType = new Map<Note['type'], Entry[]>()
   /** The fence of each claim, by its token. */
   readonly #fences = new Map<string, number>()
   /** A process has stored a copy of these dead letters. On a broker, it then acks them. */
   readonly #moved = new Set<string>()
+  /** The ids in the queue of `setAside`, which stores each id once. */
+  readonly #setAside = new Set<string>()
 
   constructor(readonly onNote: (entry: Entry) => void) {}
 
   note(process: string, note: Note): void {
     const entry = Object.assign({ index: this.entries.length, at: world.elapsedMs, process }, note)
     this.entries.push(entry)
+    if (!this.#byType.get(entry.type)?.push(entry)) this.#byType.set(entry.type, [entry])
     this.onNote(entry)
   }
 
-  all<Type extends Note['type']>(...types: Type[]): Entry<Type>[] {
-    return this.entries.filter((entry): entry is Entry<Type> => types.includes(entry.type as Type))
+  all<Type extends Note['type']>(type: Type): readonly Entry<Type>[] {
+    return (this.#byType.get(type) ?? []) as Entry<Type>[]
   }
 
   /** Notes each claim and each release as it leaves a process. */
@@ -87,7 +92,8 @@ export class Journal {
     return this.entries.map(({ index: _, at, process, type, ...rest }) => {
       const items = 'items' in rest && rest.items.map(({ payload, fence }) => `${payload}#${fence}`).join(' ')
       const text = Object.entries({ ...rest, ...(items && { items }) }).map(
-        ([name, value]) => `${name}=${name === 'report' ? `\n${drawReport(value)}` : value}`,
+        ([name, value]) =>
+          `${name}=${name === 'report' ? `\n${drawReport(value)}` : name === 'headers' ? JSON.stringify(value) : value}`,
       )
       return [String(at).padStart(6), process.padEnd(8), type.padEnd(8), ...text].join(' ')
     })
@@ -101,9 +107,15 @@ export class Journal {
   }
 
   #noteEnqueues(process: string, queue: string | undefined, messages: NewMessage[]): void {
-    for (const { id, bytes } of messages)
-      if (queue === 'refused') this.#moved.add(`${process} ${JSON.parse(Buffer.from(bytes).toString())}`)
-      else if (process === 'outside') this.note(process, { type: 'enqueued', id })
+    for (const { id, bytes, headers = {} } of messages) {
+      const payload = JSON.parse(Buffer.from(bytes).toString())
+      if (process === 'outside') this.note(process, { type: 'enqueued', id })
+      else if (queue === 'refused') this.#moved.add(`${process} ${payload}`)
+      else if (queue === 'aside' && !this.#setAside.has(id)) {
+        this.#setAside.add(id)
+        this.note(process, { type: 'set aside', payload, headers })
+      }
+    }
   }
 
   #noteGrants(process: string, { claims }: ClaimReply): void {

@@ -1,6 +1,6 @@
-/** The promises of `mapParts`, `rateLimit`, `oneAtATime` and the priorities of `merge`. */
+/** The promises of `mapParts`, `rateLimit`, `oneAtATime`, `bulkhead` and the priorities of `merge`. */
 import type { Seen } from '../../workload/pipelines/app.js'
-import { capacityOf, costOf, idOf, keyOf, missing } from '../../workload/pipelines/model.js'
+import { costOf, idOf, keyOf, missing } from '../../workload/pipelines/model.js'
 import {
   batchOf,
   innerOf,
@@ -12,7 +12,9 @@ import {
   type Steps,
   stepsIn,
 } from '../../workload/pipelines/pipeline.js'
+import { capacityOf } from './capacity.js'
 import type { Claim, Life, Rule } from './facts.js'
+import { mostAtOnce } from './flow-rules.js'
 import type { Entry } from './journal.js'
 
 /** A message is so long on its way to a `merge`, at most: its hint and its claim must travel. */
@@ -21,21 +23,23 @@ const ARRIVAL_MS = 30
 const NO_AGEING_MS = 1e9
 
 export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
-  *'a message goes on after its parts, with their results'({ journal, claims }) {
-    for (const { step, items, results, indexes, index, process } of journal.all('rejoined')) {
+  *'a message goes on after its parts, with their results'(facts) {
+    const { journal, claims } = facts
+    for (const entry of journal.all('rejoined')) {
+      const { step, items, results, indexes, index, process } = entry
       const [whole] = items as [Seen]
-      const { fate } = claims.find(({ name }) => name === claimOf(whole)) as Claim
-      const due = fate.rejoins.get(`${step} ${whole.payload}`)
+      const claim = claims.find(({ name }) => name === claimOf(whole)) as Claim
+      const due = claim.fate.rejoins.get(`${step} ${whole.payload}`)
       const before = journal.all('finished').filter((each) => each.index < index && each.process === process)
       const finished = before.flatMap((call) =>
         call.items.flatMap((item) => (claimOf(item) === claimOf(whole) ? `${call.step} ${item.payload}` : [])),
       )
-      const open = missing(due?.calls ?? [], finished)
+      const open = facts.withoutSetAside(facts.withoutResumed(missing(due?.calls ?? [], finished), claim), entry)
       const places = results.map((result) => Number.parseInt(result.slice(`${whole.payload}/${step}.`.length), 10))
       const isInOrder =
         `${indexes}` === `${places}` && `${places}` === `${places.toSorted((one, other) => one - other)}`
       if (open.length > 0) yield `${nameOf(whole)} has left ${step} without ${open.join(', ')}`
-      if (!isInOrder || `${results.toSorted()}` !== `${due?.results.toSorted()}`)
+      if (!isInOrder || `${results.toSorted()}` !== `${facts.withoutSetAside(due?.results ?? [], entry, `${whole.payload}/${step}.`).sort()}`)
         yield `${nameOf(whole)} has left ${step} with [${results}] at [${indexes}]`
     }
   },
@@ -56,7 +60,16 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
 
   *'oneAtATime lets the deliveries of a key pass one by one, in their order'({ workers, scenario, isCalm }) {
     for (const [step, behind] of isCalm ? withStepsBehind(scenario.pipeline) : [])
-      if (step.kind === 'keyed') for (const worker of workers) yield* overlapsOf(turnsOf(worker, step, behind))
+      if (step.kind === 'keyed' && !step.concurrency)
+        for (const worker of workers) yield* overlapsOf(turnsOf(worker, step, behind))
+  },
+
+  *'a bulkhead bounds the deliveries of each key in flight'({ workers, scenario, isCalm }) {
+    for (const [step, behind] of isCalm ? withStepsBehind(scenario.pipeline) : []) {
+      if (step.kind !== 'keyed' || !step.concurrency) continue
+      const most = Math.max(0, ...workers.map((worker) => mostOfOneKey(turnsOf(worker, step, behind))))
+      if (most > step.concurrency) yield `${step.name} had ${most} deliveries of one key in flight`
+    }
   },
 
   *'behind oneAtATime, the messages of a key end in the order of their queue, unless one fails'(facts) {
@@ -68,7 +81,15 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
       step.kind === 'map' ? noneWentBack && !step.batch && !!step.options : ['policy', 'rate'].includes(step.kind)
     const first = steps.find((step) => !keepsOrder(step))
     // The keys of the queue and a second process would change the order.
-    if (first?.kind !== 'keyed' || inputs.length > 1 || scenario.keys || workers.length > 1 || !isCalm) return
+    if (
+      first?.kind !== 'keyed' ||
+      first.concurrency ||
+      inputs.length > 1 ||
+      scenario.keys ||
+      workers.length > 1 ||
+      !isCalm
+    )
+      return
     const failed = claims.flatMap(({ granted, isAtFault, isSentBack, overQuota }) =>
       // A broker has no old position to which a `RetryAfter` could send a message.
       isAtFault || isSentBack || (scenario.isBroker && overQuota.size > 0) ? granted.id : [],
@@ -183,6 +204,11 @@ function turnsOf({ entries }: Life, { name, keyCount }: Keyed, behind: Steps): T
     const key = keyOf(item.payload, keyCount)
     return own.length > 0 ? { name: nameOf(item), key, from: Math.min(...own), to: Math.max(...own) } : []
   })
+}
+
+function mostOfOneKey(turns: readonly Turn[]): number {
+  const spansOf = (key: number) => turns.filter((turn) => turn.key === key).map(({ from, to }) => [from, to] as const)
+  return Math.max(0, ...[...new Set(turns.map(({ key }) => key))].map((key) => mostAtOnce(spansOf(key))))
 }
 
 function* overlapsOf(turns: readonly Turn[]): Iterable<string> {

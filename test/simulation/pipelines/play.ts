@@ -2,6 +2,8 @@
  * Plays one generated pipeline of `../../workload/pipelines`, and checks its effects:
  *
  *   scenario.ts        adds the messages and the incidents to the pipeline, and draw-scenario.ts draws them
+ *   variations.ts      adds the options that need a store, and harder times
+ *   capacity.ts        computes how many messages a pipeline may claim
  *   store.ts           the queue or the broker that has the messages
  *   queues.ts          fills the pipeline's queues, and reads those that it writes to
  *   chain.ts           computes how fast a simple pipeline can be, and draw-chain.ts draws one
@@ -10,7 +12,8 @@
  *   journal.ts         the notes of the workers and of the store
  *   facts.ts           sorts these notes for the rules
  *   flow-rules.ts      what must hold for each message, and stop-rules.ts for each stop
- *   operator-rules.ts  the promises of `mapParts`, `rateLimit`, `oneAtATime` and the priorities of `merge`
+ *   operator-rules.ts  the promises of `mapParts`, `rateLimit`, `oneAtATime`, `bulkhead` and the priorities of `merge`
+ *   split-rules.ts     the promises of `resumable`, `setAside` and `toQueue`
  *   progress-rules.ts  how fast the messages must move, and when work may repeat
  *
  * planted-faults.ts lists the faults that test these rules.
@@ -32,10 +35,11 @@ import { OPERATOR_RULES } from './operator-rules.js'
 import { clearReportsOf, PROGRESS_RULES, paceOf } from './progress-rules.js'
 import { Queues } from './queues.js'
 import type { Incident, PipelineScenario } from './scenario.js'
+import { keptPartsOf, SPLIT_RULES } from './split-rules.js'
 import { STOP_RULES } from './stop-rules.js'
 import { Worker } from './worker.js'
 
-const RULES = { ...FLOW_RULES, ...STOP_RULES, ...OPERATOR_RULES, ...PROGRESS_RULES }
+const RULES = { ...FLOW_RULES, ...STOP_RULES, ...OPERATOR_RULES, ...PROGRESS_RULES, ...SPLIT_RULES }
 const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed'])
 
 /** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
@@ -83,6 +87,8 @@ export class PipelinePlay {
         claims: facts.claims.length,
         calls: journal.all('began').length,
         faults: journal.all('fault').length,
+        'parts that a later delivery had to skip': keptPartsOf(facts).length,
+        'rows set aside': journal.all('set aside').length,
         'endless plays': journal.all('circling').length,
         'pipelines whose reports had to name a clear bottleneck': clearReportsOf(facts).length > 0 ? 1 : 0,
       },
@@ -180,7 +186,7 @@ export class PipelinePlay {
     if (kind === 'stop') worker.stop()
     else if (kind === 'pause') worker.pause(ms)
     else if (kind === 'queue pause') void this.#queues.pause(ms)
-    else worker.link.strike(kind, ms)
+    else if (kind !== 'outage') worker.link.strike(kind, ms)
     if (kind === 'stop' || kind === 'kill') this.#startWorker(ms)
   }
 

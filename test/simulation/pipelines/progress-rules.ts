@@ -46,10 +46,15 @@ export const PROGRESS_RULES: Readonly<Record<string, Rule>> = {
   },
 }
 
-/** A claim that goes back repeats all its finished calls. A broker source may also begin a message again under the same claim. */
+/**
+ * A claim that goes back repeats all its finished calls. A broker source may also begin a message again under the same claim.
+ * `split-rules.ts` judges the parts of a resumable step.
+ */
 function repeatedParts(claim: Claim): string[] {
   const { finished, fate } = claim
-  return (isEnded(claim) ? missing(finished, fate.calls) : finished).filter((call) => fate.callsOfParts.has(call))
+  return (isEnded(claim) ? missing(finished, fate.calls) : finished).filter(
+    (call) => fate.callsOfParts.has(call) && !fate.resumableCalls.has(call),
+  )
 }
 
 function isEnded({ settled }: Claim): boolean {

@@ -5,11 +5,11 @@ import type { Store } from './store.js'
 
 /** An incident counts beats, the instants at which a worker claims or a function begins or ends. It meets the worker of its beat. */
 export interface Incident {
-  readonly kind: 'stop' | 'pause' | 'queue pause' | 'kill' | 'freeze' | 'cut' | 'lag'
+  readonly kind: 'stop' | 'pause' | 'queue pause' | 'outage' | 'kill' | 'freeze' | 'cut' | 'lag'
   /** The beats since the incident before, and then the time from the last beat. */
   readonly beats: number
   readonly delayMs?: number
-  /** How long the worker is paused, frozen, cut off or gone. */
+  /** How long the worker is paused, frozen, cut off or gone, or how long the services have an outage. */
   readonly ms?: number
 }
 

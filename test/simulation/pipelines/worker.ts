@@ -101,6 +101,8 @@ export class Worker {
         return source
       },
       note: (note) => this.#note(note),
+      isDown: () =>
+        this.journal.all('fault').some(({ kind, at, ms }) => kind === 'outage' && world.elapsedMs < at + ms),
       fenceOf,
     })
   }

@@ -2,6 +2,8 @@
 import { Writable } from 'node:stream'
 import {
   BatchError,
+  type Checkpoint,
+  checkpoint,
   type Delivery,
   type FlowReport,
   type MappedParts,
@@ -17,6 +19,7 @@ import { branchOf, costOf, isPoisonFor, keyOf, type PartCounts, partsOf, passes,
 import type { Rate, Split, Work } from './pipeline.js'
 
 type Item = Delivery<string>
+type SplitShape = PartCounts & Pick<Split, 'isLazy' | 'pageSize' | 'changes'>
 
 /** The payload of a delivery, and the claim that it belongs to. */
 export interface Seen {
@@ -45,6 +48,8 @@ export interface Surroundings {
   queue?(name: string): Queue<string>
   source(queue: string, options?: Pick<SourceOptions, 'signal'>): QueueSource<string>
   note(note: AppNote): void
+  /** Whether the services have an outage now. */
+  isDown?(): boolean
   /** Default: `delivery.fence`, which a broker lacks. */
   fenceOf?(delivery: Item): number
 }
@@ -67,6 +72,7 @@ export class App {
   readonly source: Surroundings['source']
   readonly #random: Random
   readonly #note: Surroundings['note']
+  readonly #isDown: Surroundings['isDown']
   readonly #seenOf: (delivery: Item) => Seen
   /** The payloads that each filter has sent back once. */
   readonly #requeued = new Set<string>()
@@ -75,12 +81,13 @@ export class App {
   readonly #isPaused = new BehaviorSubject(false)
   #calls = 0
 
-  constructor({ random, refused, queue, source, note, fenceOf = ({ fence }) => fence }: Surroundings) {
+  constructor({ random, refused, queue, source, note, isDown, fenceOf = ({ fence }) => fence }: Surroundings) {
     this.refused = refused
     this.queue = queue
     this.source = source
     this.#random = random
     this.#note = note
+    this.#isDown = isDown
     this.#seenOf = (delivery) => ({ payload: delivery.payload, fence: fenceOf(delivery), attempt: delivery.attempt })
   }
 
@@ -131,16 +138,16 @@ export class App {
     }
   }
 
-  split(name: string, work: Work, { isLazy, ...counts }: PartCounts & Pick<Split, 'isLazy'>) {
+  split(name: string, work: Work, shape: SplitShape) {
     const perform = (delivery: Item): Promise<void> => this.#perform(name, work, [delivery])
-    if (!isLazy)
-      return (payload: string, delivery: Item) => perform(delivery).then(() => partsOf(name, payload, counts))
+    if (!shape.isLazy)
+      return (_: string, delivery: Item) => perform(delivery).then(() => itemsOf(name, delivery, shape))
     // The work stands between the parts, so that it can fail while some of them are under way.
-    return async function* (payload: string, delivery: Item): AsyncGenerator<string> {
-      const parts = partsOf(name, payload, counts)
-      yield* parts.splice(0, parts.length / 2)
+    return async function* (_: string, delivery: Item): AsyncGenerator<string | Checkpoint> {
+      const items = itemsOf(name, delivery, shape)
+      yield* items.splice(0, items.length / 2)
       await perform(delivery)
-      yield* parts
+      yield* items
     }
   }
 
@@ -235,6 +242,10 @@ export class App {
       note('aborted')
       throw error
     }
+    if (work.canBeDown && this.#isDown?.()) {
+      note('failed')
+      throw new Error('an outage')
+    }
     const poisoned = deliveries.filter(({ payload }) => isPoisonFor(step, payload, usual))
     const failing = poisoned.length > 0 ? poisoned : deliveries.filter((each) => isHit(each, work.fails))
     if (failing.length === 0) return note('finished')
@@ -255,6 +266,17 @@ export class App {
     this.#periods.set(step, period)
     return ++period.calls <= quota.calls ? 0 : period.endsAt - now
   }
+}
+
+function itemsOf(name: string, delivery: Item, shape: SplitShape): (string | Checkpoint)[] {
+  const { pageSize, changes } = shape
+  const parts = partsOf(name, delivery.payload, shape)
+  const arranged = (page: string[]): string[] => (changes && delivery.deliveryCount === 2 ? page.reverse() : page)
+  if (!pageSize) return arranged(parts)
+  const items: (string | Checkpoint)[] = []
+  for (let from = Number(delivery.cursor ?? 0); from < parts.length; from += pageSize)
+    items.push(...arranged(parts.slice(from, from + pageSize)), checkpoint(from + pageSize))
+  return items
 }
 
 /** `mergeMapSettled` wraps a result in an object, and `bufferTime` in an array. */

@@ -64,13 +64,13 @@ class Drawing {
     return {
       inputs: [...queues].map((queue) => this.#input(queue, queues.length > 1, hasPriorities)),
       merge: random.chance(0.8) ? 'merge' : 'rx.merge',
-      ageing: this.#maybe(hasPriorities ? 0.5 : 0, { stepMs: 1 + random.span(1_000) }),
+      ageing: random.maybe(hasPriorities ? 0.5 : 0, { stepMs: 1 + random.span(1_000) }),
       steps: this.#steps(0, hasHandlers),
       way,
       stop: random.pick(STOPS[way]),
       // A body that hangs would hold up its own loop.
       body: hasHandlers ? { ms: random.span(10) } : { ...this.#work(), hangs: undefined },
-      reportEveryMs: this.#maybe(0.2, 1_000),
+      reportEveryMs: random.maybe(0.2, 1_000),
     }
   }
 
@@ -78,8 +78,8 @@ class Drawing {
     const { random } = this
     if (!isMerged) return { queue, steps: [] }
     const options = {
-      weight: this.#maybe(0.5, 1 + random.below(5)),
-      reserve: this.#maybe(0.1, 1),
+      weight: random.maybe(0.5, 1 + random.below(5)),
+      reserve: random.maybe(0.1, 1),
       priority: hasPriorities ? random.below(3) : undefined,
     }
     return { queue, options, steps: random.chance(0.25) ? [this.#step(MAX_DEPTH)] : [] }
@@ -128,17 +128,17 @@ class Drawing {
     const { random } = this
     const lanes = {
       concurrency: 1 + random.span(7),
-      ordered: this.#maybe(0.4, true),
-      prefetch: this.mood.prefetches ? this.#maybe(0.6, 1 + random.below(4)) : undefined,
+      ordered: random.maybe(0.4, true),
+      prefetch: this.mood.prefetches ? random.maybe(0.6, 1 + random.below(4)) : undefined,
     }
     if (kind === 'map') {
-      const options = this.#maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() })
+      const options = random.maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() })
       if (random.chance(0.7)) return { kind, ...working, options }
-      const work = { ...working.work, namesFailures: this.#maybe(0.3, true) }
+      const work = { ...working.work, namesFailures: random.maybe(0.3, true) }
       return { kind, ...working, work, options, batch: this.#batch() }
     }
     const maxParts = 1 + random.span(depth === 0 ? 8 : 3)
-    const split = { kind, ...working, maxParts, isLazy: this.#maybe(0.5, true), options: this.#maybe(0.7, lanes) }
+    const split = { kind, ...working, maxParts, isLazy: random.maybe(0.5, true), options: random.maybe(0.7, lanes) }
     return depth < MAX_DEPTH && random.chance(0.4) ? this.#rejoined(split, depth) : split
   }
 
@@ -152,7 +152,7 @@ class Drawing {
   #rate(): Rate {
     const { random, mood } = this
     const [limit, perMs] = [1 + random.span(24), 5 + random.span(mood.maxWindowMs - 5)]
-    return { kind: 'rate', name: this.#name('rate'), limit, perMs, cost: this.#maybe(0.5, { min: 0, max: 3 }) }
+    return { kind: 'rate', name: this.#name('rate'), limit, perMs, cost: random.maybe(0.5, { min: 0, max: 3 }) }
   }
 
   #batch(): Batch {
@@ -160,7 +160,7 @@ class Drawing {
     return {
       size: 1 + random.span(24),
       withinMs: random.pick([0, 5, 50, 2_000]),
-      by: this.#maybe(0.3, 'keyOf'),
+      by: random.maybe(0.3, 'keyOf'),
       rate: random.chance(0.2) ? this.#rate() : undefined,
     }
   }
@@ -176,38 +176,36 @@ class Drawing {
     const { random } = this
     const operator = random.pick(['mergeMap', 'mergeMap', 'mergeMap', 'mergeMapSettled', 'rx.mergeMap'] as const)
     const isBatched = operator !== 'mergeMapSettled' && random.chance(0.4)
-    const ofLanes = { ordered: this.#maybe(0.25, true), prefetch: this.#maybe(0.2, 1 + random.below(4)) }
+    const ofLanes = { ordered: random.maybe(0.25, true), prefetch: random.maybe(0.2, 1 + random.below(4)) }
     return {
       kind: 'handler',
       name: this.#name('handler'),
       operator,
       lanes: 1 + random.span(9),
-      canPause: this.#maybe(this.mood.pauses && operator !== 'rx.mergeMap' ? 0.8 : 0, true),
+      canPause: random.maybe(this.mood.pauses && operator !== 'rx.mergeMap' ? 0.8 : 0, true),
       batch: isBatched ? this.#batch() : undefined,
       options: { ...(operator !== 'rx.mergeMap' && ofLanes), timeoutMs: this.#timeoutMs() },
-      work: { ...this.#work(), namesFailures: this.#maybe(isBatched ? 0.3 : 0, true) },
+      work: { ...this.#work(), namesFailures: random.maybe(isBatched ? 0.3 : 0, true) },
     }
   }
 
   #work(): Work {
     const { random, mood } = this
     return {
-      ms: this.#maybe(0.8, random.span(mood.maxMs)),
-      fails: this.#maybe(mood.fails ? 0.5 : 0, 0.1),
-      poison: this.#maybe(mood.poison ? 0.4 : 0, 0.05),
-      hangs: this.#maybe(mood.hangs ? 0.5 : 0, 0.06),
-      heedsSignal: this.#maybe(0.5, true),
-      quota: mood.quotas ? this.#maybe(0.4, { calls: 1 + random.span(12), perMs: 20 + random.span(2_000) }) : undefined,
+      ms: random.maybe(0.8, random.span(mood.maxMs)),
+      fails: random.maybe(mood.fails ? 0.5 : 0, 0.1),
+      poison: random.maybe(mood.poison ? 0.4 : 0, 0.05),
+      hangs: random.maybe(mood.hangs ? 0.5 : 0, 0.06),
+      heedsSignal: random.maybe(0.5, true),
+      quota: mood.quotas
+        ? random.maybe(0.4, { calls: 1 + random.span(12), perMs: 20 + random.span(2_000) })
+        : undefined,
     }
   }
 
   /** Only a call that hangs reaches this limit. */
   #timeoutMs(): number | undefined {
-    return this.#maybe(0.4, 2_000 + this.mood.maxMs)
-  }
-
-  #maybe<const T>(share: number, value: T): T | undefined {
-    return this.random.chance(share) ? value : undefined
+    return this.random.maybe(0.4, 2_000 + this.mood.maxMs)
   }
 
   #name(kind: string): string {

@@ -5,17 +5,14 @@
  * be the same in each attempt depend on that path alone.
  */
 import {
-  batchOf,
-  handlersIn,
+  type Fork,
   type Input,
   isFork,
-  lanesOf,
   type Pipeline,
   type Rate,
   type Split,
   type Step,
   type Steps,
-  stepsIn,
   type Work,
 } from './pipeline.js'
 
@@ -28,6 +25,11 @@ function hash(...words: string[]): number {
 
 export function idOf(payload: string): string {
   return payload.split('/', 1)[0] as string
+}
+
+/** Whether a payload, or a call as `step payload`, belongs to a row or to a part of it. */
+export function isOfRow(call: string, row: string): boolean {
+  return `${call}/`.startsWith(`${row}/`, call.indexOf(' ') + 1)
 }
 
 export const TROUBLED_KEY = 'troubled'
@@ -93,14 +95,26 @@ export class Fate {
   readonly callsOfParts = new Set<string>()
   /** For each `mapParts`, as `step payload`: the calls that must finish before the whole goes on, and the results that it then has. */
   readonly rejoins = new Map<string, { readonly calls: string[]; readonly results: string[] }>()
-  /** The message can only end as a dead letter. */
-  isDoomed = false
+  /** The calls for the parts of a resumable step. They may have finished in an earlier delivery. */
+  readonly resumableCalls = new Set<string>()
+  /** The parts of each split. */
+  readonly splits: { readonly step: Split; readonly rows: readonly string[] }[] = []
+  /** The calls of each branch of a resumable `broadcast` that ends with a handler. */
+  readonly resumableBranches: string[][] = []
+  /** The payloads that always fail. */
+  readonly bad: string[] = []
   #hasParts = false
+  #resumes = false
 
   constructor({ inputs, steps, body }: Pipeline, id: string) {
     const input = inputs.find(({ queue }) => id.startsWith(queue)) as Input
     const left = this.#follow([...input.steps, ...steps], [id])
     for (const payload of left) this.#call('body', payload, body)
+  }
+
+  /** The message can only end as a dead letter, unless its bad parts are set aside. */
+  get isDoomed(): boolean {
+    return this.bad.length > 0
   }
 
   /** Returns the payloads of the deliveries that come out of the steps. */
@@ -109,12 +123,7 @@ export class Fate {
   }
 
   #pass(step: Step, payload: string): string[] {
-    if (isFork(step)) {
-      this.#hasParts ||= step.kind === 'broadcast'
-      const taken = branchOf(step.name, payload, step.branches.length, step.isByTenant)
-      const branches = step.branches.filter((_, index) => step.kind === 'broadcast' || index === taken)
-      return branches.flatMap((steps) => this.#follow(steps, [payload]))
-    }
+    if (isFork(step)) return this.#fork(step, payload)
     if (!('work' in step)) return [payload]
     this.#call(step.name, payload, step.work)
     this.#hasParts ||= step.kind === 'split'
@@ -122,15 +131,31 @@ export class Fate {
     if (step.kind === 'split') return this.#split(step, payload)
     if (step.kind !== 'filter') return []
     if (step.otherwise === 'requeue' || passes(step.name, payload)) return [payload]
-    this.isDoomed ||= step.otherwise === 'dead-letter'
+    if (step.otherwise === 'dead-letter') this.bad.push(payload)
     return []
+  }
+
+  #fork({ kind, name, branches, isByTenant, resumable }: Fork, payload: string): string[] {
+    if (kind === 'route')
+      return this.#follow(branches[branchOf(name, payload, branches.length, isByTenant)] as Steps, [payload])
+    this.#hasParts = true
+    if (resumable) this.#resumes = true
+    return branches.flatMap((steps) => {
+      const from = this.calls.length
+      const left = this.#follow(steps, [payload])
+      if (resumable && left.length === 0) this.resumableBranches.push(this.calls.slice(from))
+      return left
+    })
   }
 
   #split(step: Split, payload: string): string[] {
     const parts = partsOf(step.name, payload, step)
+    this.splits.push({ step, rows: parts })
+    if (step.resumable) this.#resumes = true
     if (!step.through) return parts
     const from = this.calls.length - 1
     const results = this.#follow(step.through, parts)
+    if (step.resumable) this.#resumes = false
     this.rejoins.set(`${step.name} ${payload}`, { calls: this.calls.slice(from), results })
     return [`${payload}/${step.name}`]
   }
@@ -138,79 +163,9 @@ export class Fate {
   #call(name: string, payload: string, work: Work): void {
     this.calls.push(`${name} ${payload}`)
     if (this.#hasParts) this.callsOfParts.add(`${name} ${payload}`)
-    this.isDoomed ||= isPoisonFor(name, payload, work)
+    if (this.#resumes) this.resumableCalls.add(`${name} ${payload}`)
+    if (isPoisonFor(name, payload, work)) this.bad.push(payload)
   }
-}
-
-/** A stream of Node in object mode buffers 16 values on each side, and has one more in its hands. */
-const STREAM_BUFFERS = 2 * (16 + 1)
-
-/** The most messages that one consumer of the pipeline may hold: the capacities of its steps add up. */
-export function capacityOf(pipeline: Pipeline): number {
-  const { merge, way } = pipeline
-  const inputs = pipeline.inputs.map((input) => withNextBatches(input.steps, false))
-  const steps = withNextBatches(pipeline.steps, inputs.some(feedsAhead))
-  const sources = inputs.length
-  const ofBody = way === 'subscriber' ? sources : way === 'loop' || way === 'forEach' ? 1 : STREAM_BUFFERS
-  const ofMerge = merge === 'rx.merge' && sources > 1 ? sources : 0
-  const sum = roomOf([...inputs.flat(), ...steps], sources) + ofMerge + (handlersIn(steps).length > 0 ? 0 : ofBody)
-  // A `merge` passes each request on to all its sources, and `oneAtATime` claims for each request that it gets.
-  const ofKeys = (input: Steps): number => (input.some(({ kind }) => kind === 'keyed') ? sum + 1 : 0)
-  const ofInputs = inputs.reduce((more, input) => more + rejoined(input, sum) + ofKeys(input), 0)
-  return sum + ofInputs + rejoined(steps, ofBody)
-}
-
-/** Behind a stage, a `broadcast` or a `rateLimit`, the next batch of each lane fills meanwhile. It takes as much room as one more lane. */
-function withNextBatches(steps: Steps, isFedAhead: boolean): Steps {
-  return steps.map((step, index) => {
-    const isBehind = isFedAhead || step.kind === 'broadcast' || feedsAhead(steps.slice(0, index))
-    if (isFork(step)) return { ...step, branches: step.branches.map((branch) => withNextBatches(branch, isBehind)) }
-    if (step.kind === 'split' && step.through) return { ...step, through: withNextBatches(step.through, true) }
-    if (!batchOf(step) || !isBehind) return step
-    const lanes = 2 * (lanesOf(step) as number)
-    return step.kind === 'map' ? { ...step, options: { ...step.options, concurrency: lanes } } : { ...step, lanes }
-  })
-}
-
-function feedsAhead(steps: Steps): boolean {
-  return stepsIn(steps).some(({ kind }) => ['map', 'split', 'broadcast', 'rate'].includes(kind))
-}
-
-/** Each branch without a handler requests as many messages as the next step with lanes. `atEnd` is the demand behind the steps. */
-function rejoined(steps: Steps, atEnd: number): number {
-  let [demand, more] = [atEnd, 0]
-  for (const step of steps.toReversed()) {
-    if (isFork(step)) {
-      const isOpen = handlersIn([step]).length === 0
-      more += step.branches.reduce((sum, branch) => sum + rejoined(branch, demand), 0)
-      more += isOpen ? step.branches.length * demand : 0
-      demand = roomIn(step, 1) + (isOpen ? step.branches.length * demand : 0)
-    } else if (lanesOf(step)) demand = roomIn(step, 1)
-  }
-  return more
-}
-
-function roomOf(steps: Steps, sources: number): number {
-  return steps.reduce((sum, step) => sum + roomIn(step, sources), 0)
-}
-
-/** An operator of RxJS cannot ask for a message, so each source may offer it one more. */
-function roomIn(step: Step, sources: number): number {
-  if (isFork(step))
-    return roomOf(step.branches.flat(), sources) + (step.kind === 'broadcast' ? step.branches.length - 1 : 0)
-  if (step.kind === 'rxjs') return sources
-  if (step.kind === 'keyed') return step.lookAhead
-  if (!('work' in step)) return 0
-  const waiting = step.kind === 'handler' && step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
-  const own = (heldByLanes(step) + waiting) * (batchOf(step)?.size ?? 1)
-  if (step.kind !== 'split' || !step.through) return own
-  // The end of `mapParts` takes one part at a time. As many messages as were open may wait behind it.
-  return 2 * (own + roomOf(step.through, 1) + rejoined(step.through, 1) + 1)
-}
-
-/** A lane of `mapBatch` makes its next call while its last results leave. */
-function heldByLanes(step: Step): number {
-  return (lanesOf(step) ?? 0) * (step.kind === 'map' && step.batch ? 2 : 1)
 }
 
 /** The items of `wanted` that `present` lacks, or has less often. */

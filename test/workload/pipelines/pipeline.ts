@@ -26,6 +26,8 @@ export interface Work {
   readonly heedsSignal?: true
   /** The handler of a batch throws a `BatchError`, which names the deliveries at fault. */
   readonly namesFailures?: true
+  /** Each call throws during an outage. */
+  readonly canBeDown?: true
   /** What differs in a call for the troubled tenant. */
   readonly troubled?: Work
 }
@@ -96,6 +98,11 @@ export interface Split extends Working {
   readonly troubledParts?: number
   readonly isLazy?: true
   readonly resumable?: true
+  /** The split yields a `checkpoint` after so many items, and seeks to it. */
+  readonly pageSize?: number
+  /** In the second delivery of a message, the items of each page come in reverse. */
+  readonly changes?: true
+  readonly setAside?: { readonly hasWhen?: true }
   /** Makes it a `mapParts`. A handler in these steps ends only the parts. */
   readonly through?: Steps
 }
@@ -107,6 +114,7 @@ export interface Fork {
   readonly branches: readonly Steps[]
   /** A `route` sends the troubled tenant to its second branch, and all others to the first. */
   readonly isByTenant?: true
+  readonly resumable?: true
 }
 
 export type Step =
@@ -189,6 +197,25 @@ export function allStepsOf({ inputs, steps }: Pipeline): Step[] {
   return stepsIn([...inputs.flatMap((input) => input.steps), ...steps])
 }
 
+/** The steps that only whole messages reach. */
+function stepsOfWholes({ inputs, steps }: Pipeline): Step[] {
+  const makesParts = (step: Step): boolean =>
+    step.kind === 'route'
+      ? step.branches.flat().some(makesParts)
+      : isFork(step) || (step.kind === 'split' && !step.through)
+  const wholesIn = (list: Steps): Step[] =>
+    list
+      .slice(0, list.findIndex(makesParts) + 1 || undefined)
+      .flatMap((step) => (step.kind === 'route' ? step.branches.flatMap(wholesIn) : step))
+  return wholesIn([{ kind: 'route', name: 'merge', branches: inputs.map((input) => input.steps) }, ...steps])
+}
+
+/** A cursor belongs to a whole message, and keeps no results. */
+export function canResume(step: Step, pipeline: Pipeline): boolean {
+  const isFit = step.kind === 'split' ? !step.through || handlersIn(step.through).length > 0 : step.kind === 'broadcast'
+  return isFit && stepsOfWholes(pipeline).some((each) => 'name' in each && 'name' in step && each.name === step.name)
+}
+
 /** Replaces each step, the inner ones first. */
 export function changeSteps(pipeline: Pipeline, change: (step: Step) => Step | Steps): Pipeline {
   const changeInner = (step: Step): Step => {
@@ -208,7 +235,10 @@ export function handlersIn(steps: Steps): Handler[] {
 }
 
 /** False for a pipeline that no user would write. Only shrinking makes such a one. */
-export function isWellFormed({ inputs, steps, way, target }: Pipeline): boolean {
+export function isWellFormed(pipeline: Pipeline): boolean {
+  const { inputs, steps, way, target } = pipeline
+  if (allStepsOf(pipeline).some((step) => 'resumable' in step && step.resumable && !canResume(step, pipeline)))
+    return false
   const hasHandlers = handlersIn(steps).length > 0
   const settles = target ? !hasHandlers && target.queues.length > 0 : hasHandlers || !['run', 'collect'].includes(way)
   return settles && inputs.length > 0 && [steps, ...inputs.map((input) => input.steps)].every(isInOrder)

@@ -63,8 +63,8 @@ function operatorsOf(step: Step): string[] {
   const call = (...rest: unknown[]): string => `app.${method}(${[name, work, ...rest].map(literal).join(', ')})`
   if (step.kind === 'map') return mapping(step, call())
   if (step.kind === 'split') {
-    const { minParts, maxParts, troubledParts, isLazy } = step
-    return splitting(step, call({ minParts, maxParts, troubledParts, isLazy }))
+    const { minParts, maxParts, troubledParts, isLazy, resumable, pageSize, changes } = step
+    return splitting(step, call({ minParts, maxParts, troubledParts, isLazy, ...(resumable && { pageSize, changes }) }))
   }
   if (step.kind === 'filter') return [`filter(${call(step.otherwise)}${more({ otherwise: step.otherwise })})`]
   if (step.kind === 'handler') return handling(step, call())
@@ -72,9 +72,10 @@ function operatorsOf(step: Step): string[] {
   return [...(step.operator === 'rx.bufferTime' ? ['rx.bufferTime(100)'] : []), `rx.concatMap(${call()})`]
 }
 
-function forking({ kind, name, branches, isByTenant }: Fork): string {
+function forking({ kind, name, branches, isByTenant, resumable }: Fork): string {
   const flows = branches.map((steps) => `(all) => ${piped('all', steps)}`)
-  if (kind === 'broadcast') return `broadcast([${listed(flows)}])`
+  const names = resumable && code(`[${flows.map((_, index) => `'to${index}'`).join(', ')}]`)
+  if (kind === 'broadcast') return `broadcast([${listed(flows)}]${more({ resumable: names })})`
   const named = flows.map((flow, index) => `to${index}: ${flow}`)
   return `route(app.route('${name}', ${flows.length}${isByTenant ? ', true' : ''}), {${listed(named)}})`
 }
@@ -101,8 +102,9 @@ function mapping(step: Mapping, call: string): string[] {
   return [...batching(batch), `${batch ? 'mapBatch' : 'mapPayload'}(${call}${named})`]
 }
 
-function splitting({ name, options, through, resumable }: Split, call: string): string[] {
-  const named = more({ name, ...options, resumable })
+function splitting({ name, options, through, resumable, setAside }: Split, call: string): string[] {
+  const aside = setAside && { to: code("app.queue('aside')"), when: setAside.hasWhen && code('app.isPoison') }
+  const named = more({ name, ...options, resumable, setAside: aside })
   if (!through) return [`flatMapPayload(${call}${named})`]
   return [`mapParts(${call}, (parts) => ${piped('parts', through)}${named})`, `mapPayload(app.rejoin('${name}'))`]
 }

@@ -1,0 +1,121 @@
+/** The promises of `resumable`, `setAside` and `toQueue`. That no row is lost is the first rule of `flow-rules.ts`. */
+import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
+import type { Claim, Facts, Life, Rule } from './facts.js'
+
+/** A kill or a broken link may lose the parts that have finished this long before. */
+const UNSAVED_MS = 1_100
+/** A worker knows within this time that a target has stored a row. */
+const REPLY_MS = 50
+
+export const SPLIT_RULES: Readonly<Record<string, Rule>> = {
+  *'a resumable step repeats no finished part, except those of the last second before a fault'(facts) {
+    for (const { claim, calls, later } of keptPartsOf(facts)) {
+      const repeating = later.find(({ finished }) => calls.some((call) => finished.includes(call)))
+      if (repeating) yield `${claim.name} has finished ${calls.at(-1)}, but ${repeating.name} has repeated it`
+    }
+  },
+
+  *'only a bad row is set aside, also in an outage'({ journal, scenario }) {
+    for (const { payload, at } of journal.all('set aside'))
+      if (!new Fate(scenario.pipeline, idOf(payload)).bad.some((bad) => isOfRow(bad, payload)))
+        yield `${payload} was set aside at ${at}`
+  },
+
+  *'a row is set aside once, with its message, its position and its reason'({ journal, scenario }) {
+    const all = journal.all('set aside')
+    for (const { payload, headers } of all) {
+      const { 'millrace-id': id, 'millrace-part': position, 'millrace-reason': reason } = headers
+      const { splits } = new Fate(scenario.pipeline, idOf(payload))
+      // A row that has moved in its split counts as another row. Downstream of a `broadcast`, a row can exist twice.
+      const mayMove = splits.some(({ step }) => step.changes)
+      const copies = all.filter((each) => each.payload === payload && each.headers['millrace-part'] === position).length
+      if (copies > splits.filter(({ rows }) => rows.includes(payload)).length)
+        yield `${payload} was stored ${copies} times`
+      if (id !== idOf(payload) || !reason || !(mayMove || position === payload.match(/(?<=\.)\d+/g)?.join('.')))
+        yield `${payload} has the headers ${JSON.stringify(headers)}`
+    }
+  },
+
+  *'with setAside.when, bad rows do not kill a message that has good ones'({ claims, journal, isCalm, scenario }) {
+    if (!isCalm || scenario.isBroker || journal.all('fault').some(({ kind }) => kind === 'outage')) return
+    for (const { name, fate, settled } of claims)
+      if (settled?.isLast && settled.as !== 'ack' && survives(fate)) yield `${name} died at ${settled.at}`
+  },
+
+  *'each target gets all rows of an acked message, however full it is'(facts) {
+    for (const queue of facts.scenario.pipeline.target?.queues ?? []) {
+      const received = facts.journal
+        .all('received')
+        .flatMap((row) => (row.queue === queue ? `body ${row.payload}` : []))
+      for (const { name, fate, settled } of facts.journal.all('circling').length > 0 ? [] : facts.claims) {
+        if (settled?.as !== 'ack') continue
+        const lost = facts.withoutSetAside(missing(fate.calls.filter(isOfBody), received), settled)
+        if (lost.length > 0) yield `${name} was acked, but ${queue} lacks ${lost.join(', ')}`
+      }
+    }
+  },
+}
+
+function isOfBody(call: string): boolean {
+  return call.startsWith('body ')
+}
+
+function survives({ splits, bad }: Fate): boolean {
+  const asides = splits.filter(({ step, rows }) => step.setAside && rows.length > 0)
+  const isGood = (row: string): boolean => !bad.some((payload) => isOfRow(payload, row))
+  const isCovered = (payload: string): boolean => asides.some(({ rows }) => rows.some((row) => isOfRow(payload, row)))
+  return (
+    bad.length > 0 &&
+    bad.every(isCovered) &&
+    asides.every(({ step, rows }) => step.setAside?.hasWhen && rows.some(isGood))
+  )
+}
+
+/** A part that has finished under `claim`, in time for the cursor. The `later` claims of its message must skip it. */
+interface KeptPart {
+  readonly claim: Claim
+  readonly calls: readonly string[]
+  readonly later: readonly Claim[]
+}
+
+export function keptPartsOf(facts: Facts): KeptPart[] {
+  return facts.workers.flatMap((worker) =>
+    worker.claims.flatMap((claim) => {
+      const { fate, granted } = claim
+      if (fate.resumableCalls.size === 0) return []
+      const later = facts.claims.filter((other) => other.fate === fate && other.granted.index > granted.index)
+      // After the drain, only a handler can still finish a part.
+      const drainedAt = (worker.stopping?.at ?? Number.POSITIVE_INFINITY) + facts.scenario.source.drainMs
+      const isCut = (call: string): boolean => !call.startsWith('handler') && (claim.finishedAt.get(call) ?? 0) >= drainedAt
+      const isKept = (calls: string[]): boolean => finishedAt(calls, claim, facts) <= savedUntil(claim, worker) && !calls.some(isCut)
+      return later.length === 0
+        ? []
+        : resumablePartsOf(fate)
+            .filter(isKept)
+            .map((calls) => ({ claim, calls, later }))
+    }),
+  )
+}
+
+/** The calls of each good part. */
+function resumablePartsOf({ splits, calls, resumableBranches, bad }: Fate): string[][] {
+  const rows = splits.flatMap(({ step, rows }) => (step.resumable && !step.changes ? rows : []))
+  const parts = [...resumableBranches, ...rows.map((row) => calls.filter((call) => isOfRow(call, row)))]
+  return parts.filter((part) => !part.some((call) => bad.some((payload) => isOfRow(call, payload))))
+}
+
+/** Infinite unless the part has finished under this claim. */
+function finishedAt(calls: readonly string[], claim: Claim, { journal, scenario }: Facts): number {
+  const rows = calls.filter(isOfBody)
+  const due = scenario.pipeline.target?.queues.flatMap(() => rows) ?? []
+  const received = journal.all('received').filter(({ payload }) => rows.includes(`body ${payload}`))
+  if (missing(calls, claim.finished).length > 0 || received.length < due.length) return Number.POSITIVE_INFINITY
+  const lastAt = Math.max(...calls.map((call) => claim.finishedAt.get(call) as number), ...received.map(({ at }) => at))
+  return due.length > 0 ? lastAt + REPLY_MS : lastAt
+}
+
+/** The cursor must have all parts that have finished by this instant. A hang may end a lease, and no note says when. */
+function savedUntil({ settled, releasing }: Claim, { fault }: Life): number {
+  if (settled) return (releasing ?? settled).at
+  return fault ? fault.at - UNSAVED_MS : -1
+}

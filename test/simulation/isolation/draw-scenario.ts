@@ -74,7 +74,10 @@ function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
   // A store isolates whole messages from most trouble by itself.
   const needsSplit = trouble === 'a huge file' || random.chance(0.5)
   for (;;) {
-    const pipeline = changeSteps({ ...drawPipeline(random, MOOD), ...RUN }, (step) => shared(step, random))
+    const drawn = drawPipeline(random, MOOD)
+    // A lane that is reserved for another queue is no spare lane.
+    const inputs = drawn.inputs.map((input) => ({ ...input, options: { ...input.options, reserve: undefined } }))
+    const pipeline = changeSteps({ ...drawn, inputs, ...RUN }, (step) => shared(step, random))
     const steps = allStepsOf(pipeline)
     if (needsSplit && !steps.some(({ kind }) => kind === 'split')) continue
     const victim = random.pick(
@@ -171,7 +174,7 @@ function drawFlawed(random: Random): IsolationScenario {
 const SHAPE: Shape<IsolationScenario> = {
   optional: [
     ...['workers', 'latencyMs', 'isBroker', 'keepsOrder', 'heedsSignal', 'namesFailures', 'timeoutMs', 'prefetch'],
-    ...['batch', 'isLazy', 'through', 'troubledParts', 'resumable', 'reserve', 'priority', 'ageing', 'reportEveryMs'],
+    ...['batch', 'isLazy', 'through', 'troubledParts', 'resumable', 'priority', 'ageing', 'reportEveryMs'],
   ],
   counts: [],
   innerOf,

@@ -6,7 +6,10 @@ import type { PipelineScenario } from '../pipelines/scenario.js'
 /** The ways to depart from the recipe. */
 export const FLAWS = [
   'no bulkhead',
+  'no bulkhead downstream of a split',
   'no spare lane',
+  'a function without lanes',
+  'a rateLimit without spare capacity',
   'an ordered step',
   'batches of mixed tenants',
   'a circuitBreaker',
@@ -24,11 +27,13 @@ export interface IsolationScenario extends PipelineScenario {
 
 /** How many messages of one key a queue lets out at once. */
 const MAX_CLAIMS = 24
+/** How many parts of one key are in flight. The slowest step works them off in a third of a second. */
+const MAX_PARTS = 8
 
 export function withRecipe(scenario: IsolationScenario): IsolationScenario {
   const { share, flaw, keepsOrder, isBroker } = scenario
   if (!share) return scenario
-  const pipeline = changeSteps(scenario.pipeline, (step) => isolated(step, scenario))
+  const pipeline = changeSteps(scenario.pipeline, (step) => isolated(step, scenario).flatMap((each) => withBoundedParts(each, scenario)))
   // A broker has no turns. So the backlog of a key must wait upstream of the first step.
   const first = keepsOrder ? [operator('oneAtATime({ lookAhead: 1000 })')] : bulkheadOf(scenario)
   const inputs = pipeline.inputs.map((input) => ({ ...input, steps: [...first, ...input.steps] }))
@@ -43,6 +48,7 @@ function isolated(step: Step, scenario: IsolationScenario): Steps {
   const { share = 1, flaw } = scenario
   if (step.kind !== 'map' && step.kind !== 'split' && step.kind !== 'handler') return [step]
   if (step.kind !== 'split' && !step.work.troubled) return [step]
+  if (flaw === 'a function without lanes' && step.kind === 'map') return [...bulkheadOf(scenario), { ...step, options: undefined, batch: undefined }]
   const lanes = flaw === 'no spare lane' ? share : 2 * share
   const ordered = (flaw === 'an ordered step' && !('through' in step)) || undefined
   const options = { ...step.options, ordered }
@@ -51,6 +57,13 @@ function isolated(step: Step, scenario: IsolationScenario): Steps {
       ? { ...step, lanes, options, ...(ordered && { operator: 'mergeMap' }) }
       : { ...step, options: { ...options, concurrency: lanes } }
   return [...flawedSteps(scenario), ...bulkheadOf(scenario), batchedByTenant(widened, scenario)]
+}
+
+/** Otherwise one file fills each batch and buffer downstream, and the rows of other files queue up after its rows. */
+function withBoundedParts(step: Step, scenario: IsolationScenario): Steps {
+  if (step.kind !== 'split' || scenario.flaw === 'no bulkhead downstream of a split') return [step]
+  const bulkhead = bulkheadOf({ ...scenario, share: MAX_PARTS })
+  return step.through ? [{ ...step, through: [...bulkhead, ...step.through] }] : [step, ...bulkhead]
 }
 
 function batchedByTenant(step: Step, { flaw }: IsolationScenario): Step {
@@ -65,6 +78,7 @@ function bulkheadOf({ share, flaw }: IsolationScenario): Steps {
 
 function flawedSteps({ flaw }: IsolationScenario): Steps {
   if (flaw === 'a circuitBreaker') return [operator(CIRCUIT)]
+  if (flaw === 'a rateLimit without spare capacity') return [operator('rateLimit({ limit: 2, perMs: 1000 })')]
   return flaw === 'a oneAtATime across tenants' ? [operator('oneAtATime({ by: app.keyOf })')] : []
 }
 

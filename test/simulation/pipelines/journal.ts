@@ -126,11 +126,11 @@ export class Journal {
   }
 
   #noteSettlements(process: string, commands: SettleCommand[], results: SettleResult[]): void {
-    for (const [index, { state }] of results.entries()) {
+    for (const [index, { state, error }] of results.entries()) {
       const command = commands[index] as SettleCommand
       const key = `${command.id} ${command.token}`
       const fence = this.#fences.get(key)
-      if (state === 'stale' || !fence) continue
+      if (state === 'stale' || error || !fence) continue
       this.#fences.set(key, 0)
       const isMove = command.kind === 'ack' && this.#moved.has(`${process} ${command.id}`)
       const as = command.kind === 'requeue' && command.countAttempt ? 'failure' : command.kind

@@ -37,10 +37,9 @@ export class Queues {
   }
 
   async readTargets(): Promise<void> {
-    const { queues = [], maxLength } = this.scenario.pipeline.target ?? {}
     // The wrapper hides the store's scheduler, which has no timers.
     const backend = witnessed(this.store, () => {})
-    for (const name of queues) {
+    for (const { name, maxLength } of this.scenario.pipeline.targets ?? []) {
       const queue = new Queue<string>(name, { backend, limits: { maxLength } })
       await queue.stats()
       void queue.work(({ payload }) => {

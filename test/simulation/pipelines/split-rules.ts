@@ -43,7 +43,7 @@ export const SPLIT_RULES: Readonly<Record<string, Rule>> = {
   },
 
   *'each target gets all rows of an acked message, however full it is'(facts) {
-    for (const queue of facts.scenario.pipeline.target?.queues ?? []) {
+    for (const { name: queue } of facts.scenario.pipeline.targets ?? []) {
       const received = facts.journal
         .all('received')
         .flatMap((row) => (row.queue === queue ? `body ${row.payload}` : []))
@@ -107,7 +107,7 @@ function resumablePartsOf({ splits, calls, resumableBranches, bad }: Fate): stri
 /** Infinite unless the part has finished under this claim. */
 function finishedAt(calls: readonly string[], claim: Claim, { journal, scenario }: Facts): number {
   const rows = calls.filter(isOfBody)
-  const due = scenario.pipeline.target?.queues.flatMap(() => rows) ?? []
+  const due = scenario.pipeline.targets?.flatMap(() => rows) ?? []
   const received = journal.all('received').filter(({ payload }) => rows.includes(`body ${payload}`))
   if (missing(calls, claim.finished).length > 0 || received.length < due.length) return Number.POSITIVE_INFINITY
   const lastAt = Math.max(...calls.map((call) => claim.finishedAt.get(call) as number), ...received.map(({ at }) => at))

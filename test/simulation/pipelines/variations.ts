@@ -116,6 +116,6 @@ function withLookAhead(scenario: PipelineScenario, random: Random): PipelineScen
 export function withTarget<S extends PipelineScenario>(scenario: S, random: Random): S {
   const { pipeline } = scenario
   if (handlersIn(pipeline.steps).length > 0) return scenario
-  const target = { queues: random.pick([['rows'], ['rows', 'archive']]), maxLength: 1 + random.span(20) }
-  return { ...scenario, pipeline: { ...pipeline, target, way: 'run', stop: 'sink signal' } }
+  const targets = random.pick([['rows'], ['rows', 'archive']]).map((name) => ({ name, maxLength: 1 + random.span(20) }))
+  return { ...scenario, pipeline: { ...pipeline, targets, way: 'run', stop: 'sink signal' } }
 }

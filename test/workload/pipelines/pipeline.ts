@@ -163,7 +163,7 @@ export interface Pipeline {
   /** The body of the loop, the subscriber or the writer. It settles the deliveries that no handler has got. */
   readonly body: Work
   /** Turns `run` into a `toQueue` that waits for room in these queues. The body is its `map`. */
-  readonly target?: { readonly queues: readonly string[]; readonly maxLength: number }
+  readonly targets?: readonly { readonly name: string; readonly maxLength: number }[]
   /** A sink passes a report to `App.onReport` at this interval. */
   readonly reportEveryMs?: number
 }
@@ -236,11 +236,11 @@ export function handlersIn(steps: Steps): Handler[] {
 
 /** False for a pipeline that no user would write. Only shrinking makes such a one. */
 export function isWellFormed(pipeline: Pipeline): boolean {
-  const { inputs, steps, way, target } = pipeline
+  const { inputs, steps, way, targets } = pipeline
   if (allStepsOf(pipeline).some((step) => 'resumable' in step && step.resumable && !canResume(step, pipeline)))
     return false
   const hasHandlers = handlersIn(steps).length > 0
-  const settles = target ? !hasHandlers && target.queues.length > 0 : hasHandlers || !['run', 'collect'].includes(way)
+  const settles = targets ? !hasHandlers && targets.length > 0 : hasHandlers || !['run', 'collect'].includes(way)
   return settles && inputs.length > 0 && [steps, ...inputs.map((input) => input.steps)].every(isInOrder)
 }
 

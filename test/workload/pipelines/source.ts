@@ -116,21 +116,21 @@ function handling({ name, operator, lanes, canPause, batch, options }: Handler, 
 }
 
 /** The last argument of a sink or of `stream.pipeline`. */
-function optionsOf({ way, stop, reportEveryMs, target }: Pipeline): string {
+function optionsOf({ way, stop, reportEveryMs, targets }: Pipeline): string {
   const reports = reportEveryMs !== undefined && ['run', 'collect', 'forEach'].includes(way)
   const fields = [
     ...(stop === 'sink signal' || stop === 'stream signal' ? ['signal'] : []),
-    ...(target ? ['waitForRoom: true'] : []),
+    ...(targets ? ['waitForRoom: true'] : []),
     ...(reports ? ['onReport: app.onReport', `reportEveryMs: ${reportEveryMs}`] : []),
   ]
   return fields.length > 0 ? `, { ${fields.join(', ')} }` : ''
 }
 
 function consuming(pipeline: Pipeline): string {
-  const { way, stop, steps, body, target } = pipeline
+  const { way, stop, steps, body, targets } = pipeline
   const options = optionsOf(pipeline)
-  if (target) {
-    const queues = target.queues.map((name) => `app.queue('${name}')`)
+  if (targets) {
+    const queues = targets.map(({ name }) => `app.queue('${name}')`)
     const to = queues.length > 1 ? `[${queues.join(', ')}]` : queues[0]
     return `await toQueue(flow, ${to}, app.forward('body', ${literal(body)})${options})`
   }

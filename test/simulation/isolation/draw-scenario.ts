@@ -67,7 +67,8 @@ function drawTenants(random: Random): IsolationScenario {
     share: random.pick([1, 2, 2, 4]),
     keepsOrder: ((!isBroker || world.workers === 1) && random.chance(0.25)) || undefined,
   }
-  return withTarget(scenario, random)
+  // Without a slow step, a huge file would cost thousands of calls.
+  return withTarget({ ...scenario, pipeline: { ...pipeline, body: { ms: 10, isSteady: true } } }, random)
 }
 
 function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
@@ -75,11 +76,11 @@ function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
   const needsSplit = trouble === 'a huge file' || random.chance(0.5)
   for (;;) {
     const drawn = drawPipeline(random, MOOD)
+    if (needsSplit && !allStepsOf(drawn).some(({ kind }) => kind === 'split')) continue
     // A lane that is reserved for another queue is no spare lane.
     const inputs = drawn.inputs.map((input) => ({ ...input, options: { ...input.options, reserve: undefined } }))
     const pipeline = changeSteps({ ...drawn, inputs, ...RUN }, (step) => shared(step, random))
     const steps = allStepsOf(pipeline)
-    if (needsSplit && !steps.some(({ kind }) => kind === 'split')) continue
     const victim = random.pick(
       steps.filter((step) => (trouble === 'a huge file' ? step.kind === 'split' : lanesOf(step))),
     )

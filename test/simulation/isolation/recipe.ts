@@ -1,6 +1,6 @@
 /** The recipe for many tenants. It is applied at each play, so shrinking cannot take it out of a scenario. */
 import { CIRCUIT } from '../../workload/pipelines/draw.js'
-import { changeSteps, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
+import { changeSteps, type Pipeline, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
 import type { PipelineScenario } from '../pipelines/scenario.js'
 
 /** The ways to depart from the recipe. */
@@ -15,6 +15,7 @@ export const FLAWS = [
   'a circuitBreaker',
   'a oneAtATime across tenants',
   'a backlog beyond lookAhead',
+  'several workers at a full target',
 ] as const
 
 export interface IsolationScenario extends PipelineScenario {
@@ -33,7 +34,9 @@ const MAX_PARTS = 8
 export function withRecipe(scenario: IsolationScenario): IsolationScenario {
   const { share, flaw, keepsOrder, isBroker } = scenario
   if (!share) return scenario
-  const pipeline = changeSteps(scenario.pipeline, (step) => isolated(step, scenario).flatMap((each) => withBoundedParts(each, scenario)))
+  const pipeline = changeSteps({ ...scenario.pipeline, targets: targetsOf(scenario) }, (step) =>
+    isolated(step, scenario).flatMap((each) => withBoundedParts(each, scenario)),
+  )
   // A broker has no turns. So the backlog of a key must wait upstream of the first step.
   const first = keepsOrder ? [operator('oneAtATime({ lookAhead: 1000 })')] : bulkheadOf(scenario)
   const inputs = pipeline.inputs.map((input) => ({ ...input, steps: [...first, ...input.steps] }))
@@ -48,7 +51,8 @@ function isolated(step: Step, scenario: IsolationScenario): Steps {
   const { share = 1, flaw } = scenario
   if (step.kind !== 'map' && step.kind !== 'split' && step.kind !== 'handler') return [step]
   if (step.kind !== 'split' && !step.work.troubled) return [step]
-  if (flaw === 'a function without lanes' && step.kind === 'map') return [...bulkheadOf(scenario), { ...step, options: undefined, batch: undefined }]
+  if (flaw === 'a function without lanes' && step.kind === 'map')
+    return [...bulkheadOf(scenario), { ...step, options: undefined, batch: undefined }]
   const lanes = flaw === 'no spare lane' ? share : 2 * share
   const ordered = (flaw === 'an ordered step' && !('through' in step)) || undefined
   const options = { ...step.options, ordered }
@@ -64,6 +68,12 @@ function withBoundedParts(step: Step, scenario: IsolationScenario): Steps {
   if (step.kind !== 'split' || scenario.flaw === 'no bulkhead downstream of a split') return [step]
   const bulkhead = bulkheadOf({ ...scenario, share: MAX_PARTS })
   return step.through ? [{ ...step, through: [...bulkhead, ...step.through] }] : [step, ...bulkhead]
+}
+
+/** Workers poll for room, and take no turns. So a target that they share must not stay full. */
+function targetsOf({ pipeline: { targets }, workers = 1, flaw }: IsolationScenario): Pipeline['targets'] {
+  if (workers === 1 || flaw === 'several workers at a full target') return targets
+  return targets?.map(({ name }) => ({ name, maxLength: 100_000 }))
 }
 
 function batchedByTenant(step: Step, { flaw }: IsolationScenario): Step {

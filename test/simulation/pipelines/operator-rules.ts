@@ -39,7 +39,11 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
       const isInOrder =
         `${indexes}` === `${places}` && `${places}` === `${places.toSorted((one, other) => one - other)}`
       if (open.length > 0) yield `${nameOf(whole)} has left ${step} without ${open.join(', ')}`
-      if (!isInOrder || `${results.toSorted()}` !== `${facts.withoutSetAside(due?.results ?? [], entry, `${whole.payload}/${step}.`).sort()}`)
+      if (
+        !isInOrder ||
+        `${results.toSorted()}` !==
+          `${facts.withoutSetAside(due?.results ?? [], entry, `${whole.payload}/${step}.`).sort()}`
+      )
         yield `${nameOf(whole)} has left ${step} with [${results}] at [${indexes}]`
     }
   },

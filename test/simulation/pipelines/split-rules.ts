@@ -84,10 +84,9 @@ export function keptPartsOf(facts: Facts): KeptPart[] {
       const { fate, granted } = claim
       if (fate.resumableCalls.size === 0) return []
       const later = facts.claims.filter((other) => other.fate === fate && other.granted.index > granted.index)
-      // After the drain, only a handler can still finish a part.
-      const drainedAt = (worker.stopping?.at ?? Number.POSITIVE_INFINITY) + facts.scenario.source.drainMs
-      const isCut = (call: string): boolean => !call.startsWith('handler') && (claim.finishedAt.get(call) ?? 0) >= drainedAt
-      const isKept = (calls: string[]): boolean => finishedAt(calls, claim, facts) <= savedUntil(claim, worker) && !calls.some(isCut)
+      const isCut = (call: string): boolean => (claim.finishedAt.get(call) ?? 0) >= cutAt(call, worker, facts)
+      const isKept = (calls: string[]): boolean =>
+        finishedAt(calls, claim, facts) <= savedUntil(claim, worker) && !calls.some(isCut)
       return later.length === 0
         ? []
         : resumablePartsOf(fate)
@@ -112,6 +111,12 @@ function finishedAt(calls: readonly string[], claim: Claim, { journal, scenario 
   if (missing(calls, claim.finished).length > 0 || received.length < due.length) return Number.POSITIVE_INFINITY
   const lastAt = Math.max(...calls.map((call) => claim.finishedAt.get(call) as number), ...received.map(({ at }) => at))
   return due.length > 0 ? lastAt + REPLY_MS : lastAt
+}
+
+/** When a stop gives up on a call. Only a handler has a grace after the drain. */
+function cutAt(call: string, { stopping }: Life, { scenario: { source } }: Facts): number {
+  if (!stopping) return Number.POSITIVE_INFINITY
+  return stopping.at + source.drainMs + (call.startsWith('handler') ? source.graceMs : 0)
 }
 
 /** The cursor must have all parts that have finished by this instant. A hang may end a lease, and no note says when. */

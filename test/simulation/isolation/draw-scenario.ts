@@ -17,7 +17,7 @@ import {
 import type { Random } from '../../workload/random.js'
 import { withTarget } from '../pipelines/variations.js'
 import { Scenarios, type Shape } from '../shrinking.js'
-import { FLAWS, type IsolationScenario } from './recipe.js'
+import { FLAWS, type IsolationScenario, withRecipe } from './recipe.js'
 
 type Trouble = IsolationScenario['trouble']
 
@@ -169,7 +169,11 @@ function drawAny(random: Random): IsolationScenario {
 
 function drawFlawed(random: Random): IsolationScenario {
   const flaw = random.chance(0.4) ? 'no bulkhead' : random.pick(FLAWS)
-  return { ...drawTenants(random), keepsOrder: undefined, flaw }
+  for (;;) {
+    const sound = { ...drawTenants(random), keepsOrder: undefined }
+    const flawed = { ...sound, flaw }
+    if (JSON.stringify(withRecipe(flawed).pipeline) !== JSON.stringify(withRecipe(sound).pipeline)) return flawed
+  }
 }
 
 const SHAPE: Shape<IsolationScenario> = {

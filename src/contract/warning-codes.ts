@@ -9,7 +9,7 @@
 export type WarningCode =
   /**
    * A message is acked before all work on it is done, for example because a handler follows a handler. Event: `acks-early`.
-   * Or a stage or a handler has returned an error instead of throwing it.
+   * Or `mapBatch` or a handler has returned an error instead of throwing it.
    *
    * Intended: make the first handler a `mergeMapSettled`. Return an error that is a result as `{ error }`.
    */

@@ -1,13 +1,15 @@
 /**
  * Tells the meter of a step how one call has ended. Exists only while a sink has `onReport`.
  */
+
 import { isMap } from 'node:util/types'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
+import type { Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { indexesOf } from '../claims/place.js'
 import type { LaneTimer, Meter } from '../reporting/meter.js'
-import { type Deliveries, MemberErrors } from './recovery.js'
+import { MemberErrors } from './recovery.js'
 import type { TimeLimit } from './time-limit.js'
 
 /** A step recognises the repeats of at least so many of its latest messages. */

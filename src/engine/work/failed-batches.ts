@@ -12,11 +12,14 @@ type Member = DeliveryHandle<unknown>
 const MAX_MEMBERS = 10_000
 
 export class FailedBatches {
-  /** The size of the last failed call of each member. */
+  /** The size of the largest group in which each member may run. */
   readonly #sizes = new Map<string, number>()
 
+  /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
   add(members: readonly Member[]): void {
-    for (const member of members) this.#sizes.set(nameOf(member), members.length)
+    const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
+    const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
+    for (const member of members) this.#sizes.set(nameOf(member), maxSize)
     for (const oldest of this.#sizes.keys()) {
       if (this.#sizes.size <= MAX_MEMBERS) break
       this.#sizes.delete(oldest)
@@ -32,17 +35,17 @@ export class FailedBatches {
   }
 
   /** Cuts a batch into groups, and keeps its order. */
-  halve(members: readonly Member[]): Member[][] {
+  groupsOf(members: readonly Member[]): Member[][] {
     const groups: Member[][] = []
     let maxSize = 0
     for (const member of members) {
-      const half = Math.ceil((this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY) / 2)
+      const own = this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY
       const group = groups.at(-1)
-      maxSize = Math.min(maxSize, half)
+      maxSize = Math.min(maxSize, own)
       if (group && group.length < maxSize) group.push(member)
       else {
         groups.push([member])
-        maxSize = half
+        maxSize = own
       }
     }
     return groups

@@ -13,7 +13,7 @@ import { cooldownMsOf } from '../../contract/checks.js'
 import type { RetryAfter } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
+import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
 import { keepsRetrying, noteRetry } from '../claims/repeats.js'
 import { isAborted } from './after-abort.js'
@@ -21,7 +21,6 @@ import { coolLimits } from './limit-cooldowns.js'
 import type { Step } from './step.js'
 import type { Tolls } from './tolls.js'
 
-export type Deliveries = readonly DeliveryHandle<unknown>[]
 export type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
 
 /** The number of a call under one claim, from 1. Or a call that searches a failed batch for the member at fault. */
@@ -84,8 +83,9 @@ export class Recovery {
   /** Takes the place of the first call, if members of the batch come back from an interrupted search. */
   async resumeSearch(members: Deliveries): Promise<void> {
     const { failedBatches } = this.worker.step
-    for (const group of failedBatches.halve(members))
-      await this.#runAgain(group, failedBatches.hasAny(group) ? LAST_CALL : 1)
+    // A member that has been narrowed down gets no retry in place, which could meet the limit again and again.
+    for (const group of failedBatches.groupsOf(members))
+      await this.#runAgain(group, group.length === 1 && failedBatches.hasAny(group) ? LAST_CALL : 1)
     this.#forgetFinished(members)
   }
 

@@ -1,5 +1,6 @@
 /**
  * Warns of an error that user code has returned instead of thrown. Such an error counts as a result, so its message is acked.
+ * `mapPayload` does not warn, because programs use it to pass a caught error on to a fallback.
  */
 import { isNativeError, isProxy } from 'node:util/types'
 import { isBatchError } from '../../contract/batch-error.js'
@@ -9,7 +10,6 @@ import type { DeliveryHandle } from '../claims/delivery.js'
 const REMEDIES = {
   'a handler': 'To try again, throw that error.',
   'the handler of a batch': 'To fail one member, call fail(error) on its delivery.',
-  'mapPayload()': 'To try again, throw that error.',
   'mapBatch()': 'To fail that member, set returnsErrors: true.',
 }
 

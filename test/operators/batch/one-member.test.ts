@@ -1,6 +1,5 @@
 /** The trouble of one member does not cost the other members of its batch. */
 import {
-  BatchError,
   batch,
   batchSignal,
   circuitBreaker,
@@ -8,7 +7,6 @@ import {
   type Failure,
   flatMapPayload,
   mapBatch,
-  mapPayload,
   mergeMap,
   pipe,
   RetryAfter,
@@ -263,25 +261,4 @@ describe('mapBatch with returnsErrors', () => {
     expect([soon.repeats, soon.failures, soon.saved.toSorted()]).toEqual([[[1, 3]], [], upTo(5)])
     expect((await play({ 1: new RetryAfter(10), 3: new RetryAfter(900) }, upstream)).repeats).toEqual([])
   })
-})
-
-describe('mapPayload', () => {
-  it.each([
-    [BAD, { concurrency: 1 }, ['MILLRACE_ACKS_EARLY']],
-    [new BatchError(BAD), { concurrency: 1 }, ['MILLRACE_ACKS_EARLY']],
-    [new RetryAfter(5), undefined, ['MILLRACE_ACKS_EARLY']],
-    [BAD, undefined, []],
-  ])('that returns %s with the options %j warns %j', (error, options, warnings) =>
-    marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 1)
-      const { acked } = await drain(
-        pipe(
-          queue.source(),
-          mapPayload(async () => error, options),
-          finish,
-        ),
-      )
-      expect([acked, seen.warnings]).toEqual([1, warnings])
-    }),
-  )
 })

@@ -8,9 +8,9 @@
  */
 import { LimitError, PipelineError } from '../../contract/errors.js'
 import { type Deferred, deferred } from '../async/deferred.js'
-import type { Reader } from '../async/reader.js'
+import { type Reader, stopAndRelease } from '../async/reader.js'
 import { ACK } from '../claims/commands.js'
-import { type DeliveryHandle, deliveriesOf } from '../claims/delivery.js'
+import { type AnyDelivery, deliveriesOf } from '../claims/delivery.js'
 import { fatalVerdict } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { PartClaim } from '../claims/part-claim.js'
@@ -22,8 +22,6 @@ import { type Feeder, Handover } from '../stages/handover.js'
 import { keepResults } from '../stages/result-clean-up.js'
 import { Upstream } from '../stages/upstream.js'
 import { refuseIfHeapIsFull } from './full-heap.js'
-
-type Item = DeliveryHandle<unknown>
 
 interface PartResult {
   /** The index of the part, and then those of the splits inside the inner pipeline. */
@@ -57,7 +55,7 @@ export class Rejoin implements Feeder {
   }
 
   /** Call it before a message is split. Returns the function to call when its parts are done. */
-  begin(whole: Item): () => void {
+  begin(whole: AnyDelivery): () => void {
     const { held } = whole
     const results: PartResult[] = []
     this.#open.set(held, results)
@@ -89,10 +87,7 @@ export class Rejoin implements Feeder {
   async return(end?: { readonly error: unknown }): Promise<void> {
     this.#state = 'left'
     this.#upstream.stop()
-    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
-    const returning = this.source.return()
-    this.handover.abort(end)
-    await returning
+    await stopAndRelease(this.source, () => this.handover.abort(end))
   }
 
   async #collect(): Promise<void> {
@@ -102,7 +97,7 @@ export class Rejoin implements Feeder {
     this.#passEndOn()
   }
 
-  #take(given: Item): void {
+  #take(given: AnyDelivery): void {
     const part = this.#upstream.withPolicies(given)
     let whole = part.held.parent
     while (whole && !this.#open.has(whole)) whole = whole.parent
@@ -125,7 +120,7 @@ export class Rejoin implements Feeder {
     void (error ? held.settleParent(async () => fatalVerdict(part, error)) : held.settle(ACK))
   }
 
-  async #passOn(whole: Item): Promise<void> {
+  async #passOn(whole: AnyDelivery): Promise<void> {
     this.#waiting += 1
     await this.handover.put(whole)
     this.#waiting -= 1
@@ -141,7 +136,7 @@ export class Rejoin implements Feeder {
   }
 }
 
-function refuse(part: Item, message: string): never {
+function refuse(part: AnyDelivery, message: string): never {
   part.held.release()
   throw new PipelineError(message)
 }

@@ -36,7 +36,7 @@ const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATi
  *
  * **A release.** When a message goes back to its old position, at a pause, a `RetryAfter` or an open circuit, say, the messages that wait
  * for it go back too, and so keep their order. Parts and the results of `mapParts` stay, because finished parts would be repeated.
- * A broker has no old position. So there a `RetryAfter` keeps the order only with `inPlace`.
+ * A broker without `key` has no old position. So there a `RetryAfter` keeps the order only with `inPlace`.
  *
  * **A stop** gives the waiting messages back at once. For `drainMs`, those that a stage has begun go on in their order.
  * The source cannot have `autoAck`.

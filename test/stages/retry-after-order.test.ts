@@ -18,6 +18,7 @@ import {
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+import { limitedApi } from './limited-api.js'
 
 const ORDERED = { concurrency: 4, ordered: true }
 const uneven = (n: number) => wait(5 + ((n * 7) % 30)).then(() => n)
@@ -139,6 +140,19 @@ describe('a RetryAfter in an ordered stage repeats no call', () => {
       expect([calls.join(''), save.done.join('')]).toEqual(['01230', '0123'])
     }))
 })
+
+it.each([
+  ['mapPayload', mapPayload],
+  ['flatMapPayload', flatMapPayload],
+])('an ordered %s goes on although later messages always use up the quota before the first', (_, stage) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const [api, save] = [limitedApi(3), worker(1)]
+    const upload = (n: number) => wait(n === 0 ? 50 : 5).then(() => api.call([n]))
+    await run(pipe(queue.source(), stage(upload, ORDERED), concatMap(save)), { signal: stopAt(6_000) })
+    expect(save.done.flat()).toEqual(upTo(4))
+  }),
+)
 
 it('the recipe for strict order keeps it through an outage, with two workers and a deploy', () =>
   marbles(

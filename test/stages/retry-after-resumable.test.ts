@@ -159,6 +159,19 @@ it('a file ends although its first stage uses up the quota of its handler in eac
     { maxFrames: 50 * LONG_MS },
   ))
 
+it('a file of a key ends although its download uses up the quota of its handler in each delivery', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {} })
+    await queue.enqueue(0, { key: 'a' })
+    const { call } = limitedApi(1, 6_000)
+    const flow = pipe(
+      queue.source(IDLE),
+      flatMapPayload(() => call(['row']), { resumable: true }),
+      mergeMap(call, 1),
+    )
+    expect(await run(flow, { signal: stopAt(90_000) })).toMatchObject({ acked: 1 })
+  }))
+
 it('a stop lets the parts finish that have passed the limit', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)

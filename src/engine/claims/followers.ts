@@ -23,9 +23,16 @@ export interface FollowingClaim extends CoolingClaim {
   release(): void
 }
 
+/** A message waits in its lane once its releases have thrown away results so often. Its followers may use up the limit each time. */
+const MAX_WASTEFUL_RELEASES = 3
+/** Another worker may finish a message, so nothing else would remove its count. */
+const MAX_COUNTS = 10_000
+
 export class Followers {
-  /** The released messages and their followers, until the store has them. */
-  readonly #returning = new Set<FollowingClaim>()
+  /** The released messages and their followers, each with its cause, until the store has them. */
+  readonly #returning = new Map<FollowingClaim, FollowingClaim>()
+  /** By the id of a message: the deliveries whose release has cost a follower its result. */
+  readonly #wasteful = new Map<string, Set<number>>()
   /** A claim that is on its way may still bring later messages of these keys. */
   readonly #keys = new Set<string | undefined>()
   #allBack: Deferred<void> | undefined
@@ -36,7 +43,7 @@ export class Followers {
     const all = [...neighbours]
     const followers = all.slice(all.indexOf(cause) + 1).filter((other) => isOnSamePath(other, cause))
     this.#keys.add(cooldownKeyOf(cause))
-    for (const held of [cause, ...followers]) this.#returning.add(held)
+    for (const held of [cause, ...followers]) this.#returning.set(held, cause)
     for (const held of followers.toReversed()) if (held.mayGoBack) held.release()
   }
 
@@ -44,8 +51,13 @@ export class Followers {
     return this.#returning.size > 0 && this.#returning.has(held)
   }
 
+  /** Whether the message must wait out this `RetryAfter` in its lane. Its count then begins anew. */
+  takeWait({ claim: { id } }: FollowingClaim): boolean {
+    return (this.#wasteful.get(id)?.size ?? 0) >= MAX_WASTEFUL_RELEASES && this.#wasteful.delete(id)
+  }
+
   onArrived(held: FollowingClaim): void {
-    if (this.#keys.size > 0 && cooldownKeysOf(held).some((key) => this.#keys.has(key))) this.#returning.add(held)
+    if (this.#keys.size > 0 && cooldownKeysOf(held).some((key) => this.#keys.has(key))) this.#returning.set(held, held)
   }
 
   /** Returns a promise if the next claim must wait. Call it again then. */
@@ -57,9 +69,16 @@ export class Followers {
   }
 
   onClaimEnded(held: FollowingClaim): void {
-    if (!this.has(held)) return
+    const cause = this.#returning.size > 0 && this.#returning.get(held)
+    if (!cause) return
+    if (held.callsPassed > cause.callsPassed) this.#countWaste(cause)
     this.#returning.delete(held)
     if (this.#returning.size === 0) this.#allBack?.resolve()
+  }
+
+  #countWaste({ claim: { id, deliveryCount } }: FollowingClaim): void {
+    if (this.#wasteful.size > MAX_COUNTS) this.#wasteful.clear()
+    this.#wasteful.set(id, (this.#wasteful.get(id) ?? new Set<number>()).add(deliveryCount))
   }
 }
 

@@ -12,7 +12,6 @@ import { type Command, endOf, forClaim, withNotes } from './commands.js'
 import type { ClaimContext } from './context.js'
 import type { StageOrder } from './followers.js'
 import { HeldClaim } from './held-claim.js'
-import type { LaneWaits } from './lane-waits.js'
 import { Lease } from './lease.js'
 import { warnIfRepeating } from './repeats.js'
 import { atRequestTimeout } from './request-timeout.js'
@@ -72,10 +71,6 @@ export class StoreClaim extends HeldClaim {
 
   get mustFollow(): boolean {
     return this.workload.followers.has(this)
-  }
-
-  get laneWaits(): LaneWaits {
-    return this.workload.laneWaits
   }
 
   get payload(): unknown {

@@ -4,6 +4,7 @@
  *   splitter.ts         reads the items, through items.ts
  *   parts.ts            settles a message when its parts have ended, with their results from part-results.ts
  *   finished-parts.ts   the option `resumable`. It recognises items by fingerprint.ts
+ *   cut.ts              ends the delivery of a resumable message at a long `RetryAfter`
  *   set-aside.ts        the option `setAside`. suspects.ts tells a bad part from an outage
  *   rejoin.ts           lets a message go on as a whole when its parts are done. full-heap.ts bounds their results
  */

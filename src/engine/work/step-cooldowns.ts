@@ -39,7 +39,9 @@ export class StepCooldowns {
   tryBegin(deliveries: Deliveries, error: unknown): boolean {
     const cooldownMs = cooldownMsOf(error)
     if (cooldownMs === undefined) return false
-    const { inPlace } = error as RetryAfter
+    const inPlace =
+      (error as RetryAfter).inPlace ??
+      (deliveries.some(({ root }) => root.workload.followers.takeWait(root)) || undefined)
     const waiter = deliveries.find(({ held, root }) => inPlace ?? (held.wouldRepeatParts || keepsRetrying(root)))
     if (!waiter) return false
     const { held, root } = waiter
@@ -80,7 +82,7 @@ export class StepCooldowns {
       for (const delivery of deliveries) this.#releaseIfNothingIsLost(delivery)
       for (const delivery of deliveries) if (delivery.held.isHeld) this.#announce(delivery, until)
     })
-    for (const { held, root } of deliveries) root.laneWaits.delete(held)
+    for (const { held, root } of deliveries) root.workload.laneWaits.delete(held)
     for (const held of unseen) held.endWait()
   }
 
@@ -88,7 +90,7 @@ export class StepCooldowns {
   #announce(delivery: AnyDelivery, until: number): void {
     const { held, root, renewals } = delivery
     renewals.onLaneWait(root, until)
-    root.laneWaits.set(held, { until, giveUp: () => this.#tryCut(delivery, undefined) || held.release() })
+    root.workload.laneWaits.set(held, { until, giveUp: () => this.#tryCut(delivery, undefined) || held.release() })
   }
 
   /** Each part that begins to wait asks again. So a message is released when its last part in flight has met the limit too. */
@@ -97,18 +99,21 @@ export class StepCooldowns {
     const cooldown = held.isHeld && root.isHeld && this.#cooldowns.causedBy(held)
     // A store that cannot cool down would hand out the next message.
     if (!cooldown || cooldown.inPlace || cooldown.leftMs <= 0 || !root.queue.backend.features.claimLimits) return
-    if (!((cooldown.leftMs > MAX_RESUMABLE_WAIT_MS && this.#canResume(delivery)) || isUntouched(delivery))) return
+    const losesNothing = (cooldown.leftMs > MAX_RESUMABLE_WAIT_MS && canResume(delivery)) || isUntouched(delivery)
+    if (!losesNothing || this.#mayCircle(delivery)) return
     if (!this.#tryCut(delivery, cooldown.end)) void releaseFor(held, Math.ceil(cooldown.leftMs))
     void root.whenOver().then(() => {
       cooldown.isStored ||= root.endedAs === 'released'
     })
   }
 
-  /** The cursor keeps all finished parts of the message. It does not keep those of a split inside a split. */
-  #canResume({ held, root }: AnyDelivery): boolean {
-    if (!root.isResumable || root.lease.partsDone > 0 || (held.parent ?? root) !== root) return false
-    const isPatient = root.claim.deliveryCount % PATIENCE.deliveries === 0 && !hasDonePart(held)
-    return !isPatient || (this.#refused.get(held)?.refusals ?? 0) > PATIENCE.waits
+  /** Releases could keep this resumable message from ever finishing a part. */
+  #mayCircle({ held, root }: AnyDelivery): boolean {
+    if (!root.isResumable || hasDonePart(held)) return false
+    if (keepsRetrying(root)) return true
+    const repeatsCalls = root.callsPassed > 0 || (held instanceof PartClaim && !held.areAllUntouched)
+    const refusals = this.#refused.get(held)?.refusals ?? 0
+    return repeatsCalls && root.claim.deliveryCount % PATIENCE.deliveries === 0 && refusals <= PATIENCE.waits
   }
 
   /** Returns false unless the delivery is a part of a resumable split. */
@@ -128,6 +133,11 @@ export function releaseFor(held: HeldClaim, restMs: number): Promise<unknown> {
 function isUntouched({ held, root }: AnyDelivery): boolean {
   if (!(held instanceof PartClaim) || held.parent !== root || root.wouldRepeatParts || keepsRetrying(root)) return false
   return (cooldownKeyOf(root) !== undefined || root.callsPassed === 0) && held.areAllUntouched
+}
+
+/** The cursor keeps all finished parts of the message. It does not keep those of a split inside a split. */
+function canResume({ held, root }: AnyDelivery): boolean {
+  return root.isResumable && root.lease.partsDone === 0 && (held.parent ?? root) === root
 }
 
 function hasDonePart(held: HeldClaim): boolean {

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
 import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
+import { waitEndOf } from '../engine/store/stored-wait.js'
 import { firstLine, groupOf } from './errors.js'
 
 /** A dead letter counts as a present trouble for so long. */
@@ -37,6 +38,8 @@ export interface SeenClaim extends Pick<StoredMessage, 'id' | 'key' | 'attempt' 
   readonly claimedAt: number
   /** When it began, or when a read first showed its present progress and cursor. The store does not keep their times. */
   readonly quietSince: number
+  /** The end of its last wait for a `RetryAfter` in a lane. It may have passed. */
+  readonly waitsUntil?: number | undefined
 }
 
 /** The reason why the ready message `id` cannot start. */
@@ -86,10 +89,12 @@ export async function readDetails(driver: WholeDriver, { at, stats }: Sample, be
 /** The store lists the oldest claim first. */
 async function readClaims(driver: WholeDriver): Promise<SeenClaim[]> {
   const { items } = await driver.list('claimed', { limit: 2 * MAX_CLAIMS_KEPT })
-  return items.map(({ id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 }) => {
+  return items.map((message) => {
+    const { id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 } = message
+    const times = { claimedAt, quietSince: claimedAt, waitsUntil: waitEndOf(message) }
     // The copy lets go of the reply, which has the payloads too.
     const optional = { ...(key !== undefined && { key }), ...(progress && { progress: Uint8Array.from(progress) }) }
-    return { id, attempt, consumer, claimedAt, quietSince: claimedAt, ...optional, ...(cursor && { cursor }) }
+    return { id, attempt, consumer, ...times, ...optional, ...(cursor && { cursor }) }
   })
 }
 

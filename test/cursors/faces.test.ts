@@ -6,6 +6,7 @@ import { workOn } from '../diagnosis/shop.js'
 import { served } from '../http/client.js'
 import { operatorOf, storeOf } from '../http/routes/operator.js'
 import { queueOn } from '../support/queues.js'
+import { HOW_FAR, importHalf, STATES } from './half-done.js'
 
 async function setUp() {
   const backend = storeOf('memory')
@@ -73,4 +74,33 @@ it('the command prints the cursor of a message', async () => {
   expect((await millrace('why', url, 'q', 'a')).out).toContain('Cursor: {"row":7}')
   expect(JSON.parse((await millrace('why', url, 'q', 'a', '--json')).out).cursor).toEqual({ row: 7 })
   expect((await millrace('peek', url, 'q')).out).toContain('cursor {"row":7}')
+})
+
+it('the command says how far a file is across its deliveries, in each state', async () => {
+  const { url, backend } = await openStore()
+  await importHalf(backend)
+  const calls = STATES.flatMap((state) => [
+    ['why', state],
+    ['peek', '--state', state],
+  ])
+  for (const [verb, ...words] of [...calls, ['dead', '--id', 'dead']]) {
+    const { out } = await millrace(verb, url, 'files', ...words)
+    expect(out).toContain(HOW_FAR)
+    expect(out).not.toMatch(/cursor|partsDone/i)
+  }
+  expect((await millrace('why', url, 'files', 'claimed')).out).toContain('waits out a RetryAfter in a lane')
+})
+
+it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', async () => {
+  const { backend, ask } = await setUp()
+  await importHalf(backend)
+  const hiding = operatorOf(backend, { hidePayloads: true })
+  for (const route of ['history', ...STATES.flatMap((state) => [`message?id=${state}`, `messages?state=${state}`])]) {
+    const answer = JSON.stringify(await ask(`/queues/files/${route}`))
+    expect(answer, route).toContain(`"parts":"${HOW_FAR}"`)
+    expect(answer, route).not.toMatch(/cursor|base64/i)
+    expect(JSON.stringify(await hiding.ask(`/queues/files/${route}`)), route).not.toContain(HOW_FAR)
+  }
+  const diagnoses = await Promise.all([ask, hiding.ask].map((each) => each('/queues/files/diagnose')))
+  expect(diagnoses.map((each) => JSON.stringify(each).includes(HOW_FAR))).toEqual([true, false])
 })

@@ -2,6 +2,7 @@ import { type Command, Option } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { type Choice, type Chosen, choose } from '../../diagnosis/dead/choice.js'
 import { onDriver } from '../../diagnosis/open.js'
+import { describeParts } from '../../diagnosis/parts.js'
 import { ago } from '../../diagnosis/words.js'
 import type { DeadLetter } from '../../index.js'
 import { queueVerb, YES } from '../arguments.js'
@@ -28,6 +29,7 @@ interface Found {
   /** The one that `--id` names. */
   readonly letter?: Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'key' | 'headers' | 'log'> & {
     readonly stack: string | undefined
+    readonly parts?: string
   }
 }
 
@@ -81,6 +83,7 @@ async function detailsOf(
   { id, payload, attempts, errors, key, headers, log }: DeadLetter<unknown>,
 ) {
   const inspected = await onDriver(backend, queue.name, (driver) => driver.inspect(id))
+  const parts = inspected && describeParts(inspected)
   return {
     payload,
     attempts,
@@ -88,6 +91,7 @@ async function detailsOf(
     key,
     headers,
     ...(log && { log }),
+    ...(parts && { parts }),
     stack: inspected?.state === 'dead' ? inspected.stack : undefined,
   }
 }
@@ -110,7 +114,7 @@ function textOf(found: Found, options: DeadOptions): string {
   return parts.filter(Boolean).join('\n\n')
 }
 
-function letterOf({ key, headers, payload, errors, stack, log }: NonNullable<Found['letter']>): string {
+function letterOf({ key, headers, payload, errors, stack, log, parts }: NonNullable<Found['letter']>): string {
   const block = (title: string, lines: readonly string[]) =>
     lines.length > 0 && [title, ...lines.map(printable)].join('\n  ')
   const lines = [
@@ -120,6 +124,7 @@ function letterOf({ key, headers, payload, errors, stack, log }: NonNullable<Fou
       Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
     ),
     `Payload: ${jsonOf(payload)}`,
+    parts && `Progress: ${parts}`,
     block('Errors, oldest first:', errors),
     block('Stack of the last error:', stack?.split('\n') ?? []),
     ...linesOfLog(log).map(printable),

@@ -2,7 +2,9 @@
  * The input of each rule, and the measures that rules share.
  */
 import type { QueueStats } from '../../contract/driver.js'
-import type { Details } from '../evidence.js'
+import type { Finding } from '../../contract/finding.js'
+import type { Details, SeenClaim } from '../evidence.js'
+import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'
 import { amount, duration } from '../words.js'
 
@@ -21,6 +23,17 @@ export interface Facts extends Details {
 export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {
   const wait = duration(oldestReadyAgeMs)
   return ready === 1 ? `1 message has waited for ${wait}.` : `${amount(ready)} messages wait, the oldest for ${wait}.`
+}
+
+/** A sentence to append, if the message is split. */
+export function partsOf(claim: SeenClaim): string {
+  const parts = describeParts(claim)
+  return parts ? ` It has ${parts}.` : ''
+}
+
+/** For the dashboard, which shows progress in its tables, and with `hidePayloads` nowhere. */
+export function withoutParts(finding: Finding): Finding {
+  return { ...finding, sentence: finding.sentence.replace(/ It has [\d,]+ parts? done(, [\d,]+ set aside)?\./g, '') }
 }
 
 /** `configure` is both the method and the subcommand. */

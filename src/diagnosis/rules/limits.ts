@@ -4,7 +4,7 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, count, countIs } from '../words.js'
-import { type Facts, raise, WAIT_MS, waiting } from './facts.js'
+import { type Facts, partsOf, raise, WAIT_MS, waiting } from './facts.js'
 
 const NEARLY_FULL = 0.9
 
@@ -26,8 +26,31 @@ export function paused({ queue, stats, hold }: Facts): Finding | undefined {
   }
 }
 
+/** A queue has one finding of each code. A wait in a lane comes first, because it may be why a key is busy. */
+export function limited(facts: Facts): Finding | undefined {
+  const [inLane, inStore] = [waitingInLane(facts), heldByStore(facts)]
+  return inLane && inStore ? { ...inLane, sentence: `${inLane.sentence} ${inStore.sentence}` } : (inLane ?? inStore)
+}
+
+function waitingInLane({ queue, now, claims }: Facts): Finding | undefined {
+  const [oldest, ...others] = claims.filter(({ waitsUntil = now }) => waitsUntil > now)
+  if (!oldest) return undefined
+  const { id, key, consumer, waitsUntil } = oldest
+  const message = `Message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
+  const more = others.length > 0 ? ` At least ${countIs(others.length, 'other message')} waiting too.` : ''
+  return {
+    code: 'limited',
+    severity: 'note',
+    sentence: `${message} waits out a RetryAfter in a lane of ${describeName(consumer)}, for ${age(now, waitsUntil)} more.${partsOf(oldest)}${more}`,
+    remedy: {
+      text: 'Wait. A resume ends no wait in a lane. To keep lanes free for other keys, use a bulkhead.',
+      action: { verb: 'why', queue, id },
+    },
+  }
+}
+
 /** A rate holds messages back all the time, and on purpose. So it gives no finding. */
-export function limited({ queue, now, stats, hold, settings }: Facts): Finding | undefined {
+function heldByStore({ queue, now, stats, hold, settings }: Facts): Finding | undefined {
   if (!hold || hold.limit === 'rate' || hold.limit === 'pause' || stats.paused || stats.limited === 0) return undefined
   const { limit, key = '', id, until } = hold
   if (until === undefined && stats.oldestReadyAgeMs < WAIT_MS) return undefined

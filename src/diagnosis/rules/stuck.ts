@@ -4,7 +4,7 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, countIs, MINUTE_MS } from '../words.js'
-import { type Facts, FEW } from './facts.js'
+import { type Facts, FEW, partsOf } from './facts.js'
 
 /** A claim is stuck when it is so many times as old as the others, and older than `MIN_MS`. */
 const FACTOR = 10
@@ -14,7 +14,9 @@ export function stuck(facts: Facts): Finding | undefined {
   const { queue, now, stats, claims } = facts
   const [comparedMs, aloneMs] = [FACTOR * usualMs(facts), limitWithoutMeasure(facts)]
   const limitMs = Math.max(MIN_MS, Math.min(comparedMs, aloneMs))
-  const [oldest, ...others] = claims.filter(({ quietSince }) => now - quietSince >= limitMs)
+  const [oldest, ...others] = claims.filter(
+    ({ quietSince, waitsUntil = quietSince }) => now - Math.max(quietSince, waitsUntil) >= limitMs,
+  )
   if (!oldest) return undefined
   const { id, consumer, claimedAt, quietSince, progress, cursor } = oldest
   const quiet = progress || cursor ? `and its progress has not changed for ${age(quietSince, now)}` : 'without progress'
@@ -23,7 +25,7 @@ export function stuck(facts: Facts): Finding | undefined {
   return {
     code: 'stuck',
     severity: stats.oldestReadyAgeMs >= 15 * MINUTE_MS ? 'alarm' : isSure || stats.ready > 0 ? 'warning' : 'note',
-    sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${more}`,
+    sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest)}${more}`,
     remedy: {
       text: 'If its handler hangs, retry the message. That aborts the handler, and counts no attempt.',
       action: { verb: 'retry', queue, id },

@@ -6,8 +6,8 @@
  */
 import { asBuffer } from '../../contract/codec.js'
 import type { StoredMessage } from '../../contract/driver.js'
+import { isPartsProgress } from '../../contract/parts-progress.js'
 
-const PARTS_PROGRESS = /^\{"partsDone":\d+(?:,"waitsUntil":\d+)?\}$/
 const WAIT_LINE = 'Millrace waits out a RetryAfter of '
 
 export interface PartsProgress {
@@ -22,7 +22,7 @@ export function waitLine(ms: number): string {
 /** `undefined` for a progress that user code has reported. */
 export function partsProgressIn(progress: Uint8Array | undefined): PartsProgress | undefined {
   const text = progress ? asBuffer(progress).toString() : ''
-  return PARTS_PROGRESS.test(text) ? JSON.parse(text) : undefined
+  return isPartsProgress(text) ? JSON.parse(text) : undefined
 }
 
 /** The end of the last wait of the present claim. It may have passed. */

@@ -23,7 +23,7 @@ import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
-import { contentOf } from '../routes/show.js'
+import { showClaim } from '../routes/show.js'
 import type { RunCount } from './run-counts.js'
 import { Sampler, type Scope } from './sampler.js'
 import type { Totals } from './totals.js'
@@ -88,10 +88,7 @@ export class Monitor {
     if (queue?.error) throw queue.error
     if (!queue?.reading || !queue.checked) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
     const { details } = queue.checked
-    const claims = details.claims.map(({ quietSince: _, cursor, progress = cursor, ...claim }) => ({
-      ...claim,
-      ...(progress && { progress: contentOf(progress, true) }),
-    }))
+    const claims = details.claims.map(showClaim)
     return { ...queue.reading, settings: details.settings, series: queue.history.series(), claims }
   }
 

@@ -11,6 +11,7 @@ import type { Finding, FindingCode } from '../../../contract/finding.js'
 import { openDriver, type WholeDriver } from '../../../contract/whole-driver.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
+import { withoutParts } from '../../../diagnosis/rules/facts.js'
 import type { StoreReader } from '../../../diagnosis/store/reader.js'
 import { deathsBetween, trendOf } from '../../../diagnosis/trend.js'
 import { History } from './history.js'
@@ -82,7 +83,7 @@ export class WatchedQueue {
     const sample = { at: this.reading.at, stats: this.reading.stats }
     try {
       const details = await watchdog.guard(() => readDetails(this.#driver, sample, this.checked?.details))
-      const findings = findingsOf(this.name, this.history.samples, details)
+      const findings = findingsOf(this.name, this.history.samples, details).map(withoutParts)
       this.checked = { ...sample, details, codes: codesOf(findings) }
       this.reading = { ...sample, findings, isDiagnosed: this.#hasTrend(sample) }
       this.needsDetails = false
@@ -105,7 +106,7 @@ export class WatchedQueue {
       this.needsDetails = true
       return
     }
-    const all = findingsOf(this.name, history.samples, checked.details)
+    const all = findingsOf(this.name, history.samples, checked.details).map(withoutParts)
     const isSame = isSameCounts(checked.stats, sample.stats)
     // The stuck message may be the one that has moved.
     const isKept = ({ code }: Finding) => checked.codes.includes(code) && (isSame || code !== 'stuck')

@@ -5,8 +5,11 @@ import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
 import { asBuffer, storedJson } from '../../../contract/codec.js'
 import { firstLine } from '../../../diagnosis/errors.js'
+import type { SeenClaim } from '../../../diagnosis/evidence.js'
+import { describeParts } from '../../../diagnosis/parts.js'
+import { advancedIn } from '../../../engine/store/stored-cursor.js'
 import { resultErrorIn } from '../../../engine/store/stored-result.js'
-import type { Content, Message } from '../answers.js'
+import type { Content, Message, QueueHistory } from '../answers.js'
 import type { Stored } from './scan.js'
 
 /** A payload in a list. A longer one is truncated, and marked as such. @limit The dashboard */
@@ -39,6 +42,13 @@ export function showWhole(stored: Stored & { readonly stack?: string }, view: Vi
   }
 }
 
+/** A claim without progress shows its cursor instead. */
+export function showClaim(seen: SeenClaim): QueueHistory['claims'][number] {
+  const { quietSince: _, waitsUntil: __, cursor, progress = advancedIn(cursor), ...claim } = seen
+  const parts = describeParts(seen)
+  return { ...claim, ...(parts && { parts }), ...(progress && { progress: contentOf(progress, true) }) }
+}
+
 export function lastErrorOf(stored: Stored): string | undefined {
   if ('endedAt' in stored) return stored.errors.at(-1)
   return 'reason' in stored ? stored.reason : stored.lastError
@@ -67,12 +77,20 @@ function contentsOf(
   stored: Stored,
   view: View,
   maxBytes: number,
-): Pick<Message, 'payload' | 'progress' | 'cursor' | 'result'> {
+): Pick<Message, 'payload' | 'parts' | 'progress' | 'cursor' | 'result'> {
   if (view.hidePayloads) return {}
+  const parts = !('endedAt' in stored) && describeParts(stored)
   const progress = 'progress' in stored && stored.progress && { progress: contentOf(stored.progress, true, maxBytes) }
-  const cursor = 'cursor' in stored && stored.cursor && { cursor: contentOf(stored.cursor, true, maxBytes) }
+  const advanced = 'cursor' in stored && advancedIn(stored.cursor)
+  const cursor = advanced && { cursor: contentOf(advanced, true, maxBytes) }
   const result = 'result' in stored && stored.result && { result: resultOf(stored.result, maxBytes) }
-  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress, ...cursor, ...result }
+  return {
+    payload: contentOf(stored.bytes, view.isJson, maxBytes),
+    ...(parts && { parts }),
+    ...progress,
+    ...cursor,
+    ...result,
+  }
 }
 
 function resultOf(stored: Uint8Array, maxBytes: number): Content {

@@ -1,7 +1,9 @@
 /** One message: why it is where it is, its errors, its payload, its result, its log and its headers. */
+
 import type { LogLine } from '../../../contract/driver.js'
 import type { Advice } from '../../../contract/finding.js'
 import { STEP } from '../../../contract/names.js'
+import { isPartsProgress } from '../../../contract/parts-progress.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmCancel, confirmPurge, confirmRerun } from '../../dialogs/confirm.js'
 import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
@@ -107,7 +109,7 @@ function Body({ message }: { message: Message }) {
           </Card>
         )}
         {log && <Log lines={log} />}
-        {progress && (
+        {progress && !isPartsProgress(progress.text) && (
           <Card title="Progress">
             <Stored content={progress} />
           </Card>

@@ -29,6 +29,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
   const hasKeys = useEver(messages.some(({ key }) => key !== undefined))
   const hasErrors = useEver(hidesPayloads || messages.some(({ errors }) => errors.length > 0))
   const hasResults = useEver(messages.some(({ result }) => result !== undefined))
+  const hasParts = useEver(messages.some(({ parts }) => parts !== undefined))
   return (
     <Table
       label="Messages"
@@ -43,6 +44,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
         },
         hasKeys && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
+        hasParts && { title: 'Progress', cell: ({ parts }) => <Parts text={parts} /> },
         hasResults && { title: 'Result', cell: ({ result }) => <Snippet text={result?.text} /> },
         state === 'claimed' && {
           title: 'Consumer',
@@ -62,6 +64,11 @@ function useEver(isTrue: boolean): boolean {
   const was = useRef(false)
   was.current ||= isTrue
   return was.current
+}
+
+/** How far a split is. It wraps, because a narrow column would cut off the parts that were set aside. */
+export function Parts({ text }: { text: string | undefined }) {
+  return text ? <span class="parts soft">{text}</span> : <Snippet text={undefined} />
 }
 
 export function MessageLink({ queue, id, number }: { queue: string; id: string; number?: number | undefined }) {

@@ -1,0 +1,17 @@
+/**
+ * Says how far the parts of a message are. The command, the dashboard and the findings show the same words.
+ */
+import type { StoredMessage } from '../contract/driver.js'
+import { partsIn } from '../engine/store/stored-cursor.js'
+import { partsProgressIn } from '../engine/store/stored-wait.js'
+import { amount, count } from './words.js'
+
+/** `8,000 parts done, 3 set aside`. A resumable split counts across attempts, and any other split only while it is claimed. */
+export function describeParts({ progress, cursor }: Pick<StoredMessage, 'progress' | 'cursor'>): string | undefined {
+  const kept = partsIn(cursor)
+  const counted = partsProgressIn(progress)
+  if (!kept && !counted) return undefined
+  const setAside = kept?.setAside ?? 0
+  const done = count(Math.max(kept?.done ?? 0, counted?.partsDone ?? 0) - setAside, 'part')
+  return setAside > 0 ? `${done} done, ${amount(setAside)} set aside` : `${done} done`
+}

@@ -50,7 +50,13 @@ describe('a key is named', () => {
     ],
     ['if it has no backlog', TURNS, 4, [mergeMap(hang, 4)], /4 lanes/],
     ['if the others wait in a prefetch', TURNS, 4, [mergeMap(hang, 4, { prefetch: 9 })], /4 lanes/],
-    ['if its batches hang', TURNS, 50, [batch({ size: 5, withinMs: 5 }), mergeMap(hang, 2)], /2 lanes/],
+    [
+      'if its batches hang',
+      TURNS,
+      50,
+      [batch({ size: 5, withinMs: 5 }), mergeMap(hang, 2)],
+      /2 lanes.*concurrency: 5.*its batch/,
+    ],
     [
       'in a stage',
       TURNS,
@@ -92,6 +98,8 @@ describe('a key is named', () => {
 })
 
 describe('no key is named', () => {
+  const inPairs = (queue) =>
+    queue.enqueueAll(upTo(60).map((payload) => ({ payload, key: payload % 4 < 2 ? 'anna' : 'ben' })))
   const nobody = () => {}
   const pausedBen = (queue) => queue.pause({ key: 'ben' }).then(() => queue.enqueue(0, { key: 'ben' }))
   it.each([
@@ -107,6 +115,7 @@ describe('no key is named', () => {
       (queue) => queue.enqueue(0, { key: 'ben', delayMs: 6_000 }),
     ],
     ['if the keys get their turns', TURNS, 200, [mergeMap(slow(300), 4)], undefined],
+    ['if two keys alternate', {}, 0, [mergeMap(() => wait(500), 2)], inPairs],
     ['for one long call in a single lane', TURNS, 1, [concatMap(hang)], undefined],
     ['with a bulkhead', TURNS, 50, [bulkhead({ concurrency: 4 }), mergeMap(hang, 5)], undefined],
   ])('%s', (_, options, count, steps, later) =>

@@ -16,7 +16,8 @@ const MAX_QUEUES = 8
 
 export class BlockedKeys {
   readonly key: string | undefined
-  readonly #since: number
+  /** Since when no new message of another key has arrived. Keys that alternate can look like one key in all samples. */
+  #since: number
   readonly #ending = new AbortController()
   #sampled: ReadonlySet<HeldClaim> = new Set()
   /** A call of the key has lasted from one sample to the next. */
@@ -52,6 +53,7 @@ export class BlockedKeys {
     // Where keys take turns, an old message has waited for a delay, a limit or its own key's backlog.
     if (queue.settings?.perKey && !queue.backend.features.longPolls) return
     const waitedMs = this.#now - this.#since - Math.max(0, claim.enqueuedAt - this.first.claim.enqueuedAt)
+    this.#since = this.#now
     // Some brokers give no times. A message that comes right after a standstill has probably waited for its end.
     if ((Number.isNaN(waitedMs) ? this.#now - this.#movedAt : waitedMs) >= HARMFUL_MS) this.onBlocked()
   }

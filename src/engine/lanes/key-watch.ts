@@ -108,7 +108,10 @@ export class LaneWatch extends KeyWatch {
       const busy = [...calls].map((deliveries) => deliveries.map(({ held }) => held).filter(counts))
       return calls.size > 0 && places > 0 ? { busy, places } : undefined
     }
-    const describe: Watched['describe'] = (held) => describeLanes(describeName(name), lanesOf(step), held)
+    const describe: Watched['describe'] = (held) => {
+      const size = [...calls].reduce((most, { length }) => Math.max(most, length), 1)
+      return describeLanes(describeName(name), lanesOf(step), size, held)
+    }
     super({ scope, meter: step.meter, sample, describe })
   }
 
@@ -121,11 +124,18 @@ export class LaneWatch extends KeyWatch {
   }
 }
 
-function describeLanes(name: string, lanes: number, { parent, queue }: HeldClaim): readonly [string, string] {
+/** `size` is that of the step's batches. A bound counts each member, so a smaller one would shrink them. */
+function describeLanes(
+  name: string,
+  lanes: number,
+  size: number,
+  { parent, queue }: HeldClaim,
+): readonly [string, string] {
   if (lanes === 1)
     return [`holds the only lane of ${name}`, 'Give that step more lanes, and put a bulkhead upstream of it.']
-  const share = `{ concurrency: ${Math.ceil(lanes / 4)} }`
+  const share = `{ concurrency: ${size * Math.ceil(lanes / 4)} }`
   const { claimLimits, longPolls } = queue.backend.features
   const inStore = !parent && claimLimits && !longPolls ? `, or give the queue perKey: ${share}` : ''
-  return [`holds most of the ${lanes} lanes of ${name}`, `Put bulkhead(${share}) upstream of that step${inStore}.`]
+  const place = size > 1 ? 'its batch' : 'that step'
+  return [`holds most of the ${lanes} lanes of ${name}`, `Put bulkhead(${share}) upstream of ${place}${inStore}.`]
 }

@@ -29,6 +29,8 @@ export interface BulkheadOptions<T = unknown> extends KeyOptions<T> {
   readonly lookAheadBytes?: number
 }
 
+export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
+
 const RULES = {
   concurrency: integer(1),
   by: notAsync,
@@ -79,7 +81,12 @@ export function bulkhead<T>(options: BulkheadOptions<T>): (source: Observable<De
 export function bulkhead<T>(options: BulkheadOptions<T>): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
   checkArguments('bulkhead({ concurrency })', {}, options)
   checkOptions(options, 'bulkhead', RULES, { required: ['concurrency'] })
-  const { concurrency, by, lookAhead = 1_000, lookAheadBytes = 32 * 2 ** 20 } = options
+  const {
+    concurrency,
+    by,
+    lookAhead = DEFAULT_BOUNDS.lookAhead,
+    lookAheadBytes = DEFAULT_BOUNDS.lookAheadBytes,
+  } = options
   const subject = { name: 'bulkhead', kind: 'limit', operator: 'bulkhead' } as const
   const plan = {
     subject,

@@ -9,12 +9,12 @@ import { InvalidOptionError, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, duration, integer, name as nameRule, type Rules } from '../contract/options.js'
 import { backend as backendRule } from '../contract/rules.js'
-import type { AnyDelivery } from '../engine/claims/delivery.js'
+import type { Reader } from '../engine/async/reader.js'
 import { asFlow, DerivedFlow } from '../engine/flow/flow.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { Offers } from '../engine/rxjs/offers.js'
+import { DEFAULT_BOUNDS } from './bulkhead.js'
 import { type Key, KeyFinder } from './keys/key.js'
-import { keyedOperator } from './keys/keyed-waits.js'
 import { KeyedLimiter } from './rate-limit/keyed-limiter.js'
 import { Limit } from './rate-limit/limit.js'
 import { LimitStore } from './rate-limit/limit-store.js'
@@ -45,9 +45,13 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
    * Default: the limit holds in this process.
    */
   readonly backend?: Backend
+}
+
+export interface KeyedRateLimitOptions<V = DeliveriesBeforeTheHandler> extends RateLimitOptions<V> {
   /**
    * Gives each key the whole limit, and its own cooldown after a `RetryAfter`. Returns a string, a number, or an array of those. A value
    * whose key is `undefined` or `null` has no limit. Values wait for their key as in `bulkhead`: without a lane, while other keys pass.
+   * It restores no order after a release, so put `oneAtATime` upstream of it. The source cannot have `autoAck`.
    */
   readonly by?: (value: V) => Key
   /** With `by`: how many messages may wait for their keys, as in `bulkhead`. 0 to 10,000. Default 1,000. */
@@ -63,7 +67,7 @@ const RULES = {
   backend: backendRule,
   by: notAsync,
   lookAhead: prefetchRule,
-} satisfies Rules<RateLimitOptions>
+} satisfies Rules<KeyedRateLimitOptions>
 
 /**
  * Paces deliveries or batches evenly, so that the next stage or handler begins at most `limit` calls in any `perMs`. Pipelines that use
@@ -96,9 +100,9 @@ export function rateLimit(
  * ```
  */
 export function rateLimit<V extends DeliveriesBeforeTheHandler>(
-  options: RateLimitOptions<V>,
+  options: KeyedRateLimitOptions<V>,
 ): (source: Observable<V>) => Flow<V>
-export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
+export function rateLimit<V>(options: KeyedRateLimitOptions<V>): (source: Observable<V>) => Flow<V> {
   checkArguments('rateLimit({ limit, perMs })', {}, options)
   const checked = checkOptions(options, 'rateLimit', RULES, { required: ['limit', 'perMs'] })
   const { limit, perMs, burst = 1, cost, name, backend, by, lookAhead } = checked
@@ -108,27 +112,16 @@ export function rateLimit<V>(options: RateLimitOptions<V>): (source: Observable<
   const subject = { name: name ?? 'rateLimit', kind: 'limit', operator: 'rateLimit' } as const
   const state = new Limit(subject, { limit, perMs, burst }, cost, backend && new LimitStore(backend, subject.name))
   const keys = by && new KeyFinder('rateLimit', by as never)
+  const bounds = { ...DEFAULT_BOUNDS, ...(lookAhead !== undefined && { lookAhead }), concurrency: 1 }
   return (source) => {
     const flow = asFlow(source)
     if (flow.isHandled)
       throw new PipelineError(
         'rateLimit() stands after the handler, where it limits no call: move it before the handler',
       )
-    if (keys) {
-      const plan = {
-        subject,
-        keys,
-        limit: state as Limit<unknown> as Limit<AnyDelivery>,
-        concurrency: 1,
-        lookAhead: lookAhead ?? 1_000,
-        lookAheadBytes: 32 * 2 ** 20,
-      }
-      return keyedOperator(
-        'rateLimit',
-        (flow, scope) => new KeyedLimiter(plan, flow, scope),
-      )(source) as unknown as Flow<V>
-    }
     return new DerivedFlow(flow.clock, (scope) => {
+      const keyed = keys && new KeyedLimiter({ ...bounds, subject, keys, limit: state }, flow, scope)
+      if (keyed) return new Offers(keyed.handover as Reader<V>, scope, undefined, keyed.source.credit)
       const limiter = new RateLimiter(flow, scope, state)
       return new Offers(limiter, scope, undefined, limiter.credit)
     })

@@ -100,8 +100,11 @@ export class Recovery {
       )
     })
     if (staysInLane) return this.worker.attempt(members, callNumber)
-    const command = { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } as const
-    return this.worker.settle(members, ({ held }) => held.settle(command))
+    // A released message keeps its position, and then waits for its key in the operator. A broker would count that delivery.
+    const rerun = { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } as const
+    return this.worker.settle(members, ({ held }) =>
+      held.settle(held.queue.backend.features.longPolls ? rerun : RELEASE),
+    )
   }
 
   #remember(unsettled: Deliveries, blamed: Deliveries): void {

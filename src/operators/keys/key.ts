@@ -38,9 +38,10 @@ export class KeyFinder {
     readonly by: KeyOptions<never>['by'],
   ) {}
 
-  keyOf(delivery: AnyDelivery): string | number | undefined {
+  /** `value` is the batch of the delivery, if the operator takes batches. */
+  keyOf(delivery: AnyDelivery, value: unknown = delivery): string | number | undefined {
     const { operator, by } = this
-    const key = by ? comparable(callSync(`${operator}.by`, by, delivery as never)) : delivery.key
+    const key = by ? comparable(callSync(`${operator}.by`, by, value as never)) : delivery.key
     if (key === undefined) return void this.#onKeyless(delivery)
     this.#hasFoundKey = true
     if (key === null || typeof key === 'string' || typeof key === 'number') return key ?? undefined

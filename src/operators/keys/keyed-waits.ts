@@ -10,15 +10,17 @@
  *   key-queues.ts      lets a number of deliveries of each key be in flight
  *   key-sequencer.ts   `oneAtATime`, which keeps the order through a release with open-claims.ts
  *   key-isolator.ts    `bulkhead`, which bounds the waiting deliveries with look-ahead.ts
+ *   ../rate-limit/keyed-limiter.ts   `rateLimit` with `by`
  */
 
 import type { Observable } from 'rxjs'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { type Reader, stopAndRelease } from '../../engine/async/reader.js'
-import { type AnyDelivery, assertDelivery } from '../../engine/claims/delivery.js'
+import { type AnyDelivery, assertDelivery, deliveriesOf, withFailure, withOnly } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import type { Demand } from '../../engine/consumer/demand.js'
+import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import type { ClaimThrottle } from '../../engine/consumer/throttles.js'
 import { type BaseFlow, DerivedFlow } from '../../engine/flow/flow.js'
@@ -41,6 +43,8 @@ const WHEN_FULL =
 export interface KeyPlan {
   readonly keys: KeyFinder
   readonly subject: Subject
+  /** A batch then waits as one value. */
+  readonly takesBatches?: boolean
 }
 
 export function keyedOperator(
@@ -56,7 +60,7 @@ export function keyedOperator(
   }
 }
 
-export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feeder {
+export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery> implements Feeder {
   readonly handover: Handover
   readonly source: Reader<unknown>
   protected readonly waiting: WaitingRoom<AnyDelivery>
@@ -104,7 +108,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
   }
 
   /** Calls `passOn`, now or after a time in `waiting`. */
-  protected abstract enter(key: unknown, delivery: AnyDelivery): void
+  protected abstract enter(key: unknown, value: V): void
   /** How many deliveries wait beyond the look-ahead. Each of them takes the place of one request. */
   protected abstract get excess(): number
 
@@ -135,10 +139,10 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     })
   }
 
-  protected passOn(delivery: AnyDelivery, hasWaited = false): void {
-    this.#meter?.onFinished(1)
+  protected passOn(value: V, hasWaited = false): void {
+    this.#meter?.onFinished(Array.isArray(value) ? value.length : 1)
     this.#passedAt = this.clock.now()
-    const leaving = this.handover.put(delivery)
+    const leaving = Array.isArray(value) ? this.handover.putBatch(value) : this.handover.put(value as AnyDelivery)
     if (leaving !== undefined && !hasWaited) this.onNoLane(leaving)
   }
 
@@ -179,7 +183,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     this.#requests += 1
     try {
       const { done, value } = await this.source.next()
-      if (!done) this.#accept(value as AnyDelivery)
+      if (!done) this.#accept(value as V)
       else if (this.#state === 'open') this.#state = 'source-ended'
       this.#requests -= 1
       this.onChange()
@@ -188,18 +192,23 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan> implements Feed
     }
   }
 
-  #accept(delivery: AnyDelivery): void {
-    assertDelivery(delivery, this.plan.keys.operator)
-    if (this.#state === 'ended') return delivery.held.release()
-    this.#upstream.releaseIfPaused(delivery.held)
-    this.#watch.onArrival(delivery.held)
+  #accept(value: V): void {
+    const { keys, takesBatches } = this.plan
+    const members = Array.isArray(value) ? deliveriesOf(value) : [value as AnyDelivery]
+    if (!takesBatches || !Array.isArray(value)) assertDelivery(value, keys.operator)
+    if (this.#state === 'ended') return releaseNewestFirst(members.map(({ held }) => held))
+    for (const { held } of members) {
+      this.#upstream.releaseIfPaused(held)
+      this.#watch.onArrival(held)
+    }
+    const sound = members.filter(({ passage }) => !passage.failure)
     let key: unknown
     try {
-      key = delivery.passage.failure ? undefined : this.plan.keys.keyOf(delivery)
+      key = sound[0] && keys.keyOf(sound[0], withOnly(value, sound))
     } catch (error) {
-      return this.passOn(delivery.with(delivery.payload, { failure: { error } }))
+      return this.passOn(withFailure(value, error))
     }
-    if (key === undefined) this.passOn(delivery)
-    else this.enter(key, delivery)
+    if (key === undefined) this.passOn(value)
+    else this.enter(key, value)
   }
 }

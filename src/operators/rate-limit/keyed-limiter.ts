@@ -4,7 +4,7 @@
  * After a value has passed, its key takes no turn until the lanes have emptied the handover. Otherwise a key could pile up values
  * there, which would all start at once, and wait for the limit in their lanes.
  */
-import type { AnyDelivery } from '../../engine/claims/delivery.js'
+import { type AnyDelivery, deliveriesOf, withFailure } from '../../engine/claims/delivery.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import type { Wait } from '../../engine/lanes/waiting-room.js'
@@ -13,25 +13,26 @@ import { KeyedWaits, type KeyPlan } from '../keys/keyed-waits.js'
 import { type Bounds, LookAhead } from '../keys/look-ahead.js'
 import type { Charged, Limit } from './limit.js'
 
-interface Plan extends KeyPlan, Bounds {
-  readonly limit: Limit<AnyDelivery>
+interface Plan<V> extends KeyPlan, Bounds {
+  readonly limit: Limit<V>
 }
 
-interface Waiter extends Charged<AnyDelivery> {
-  readonly wait: Wait<AnyDelivery>
+interface Waiter<V> extends Charged<V> {
+  /** One for each member of the value. */
+  readonly waits: readonly Wait<AnyDelivery>[]
   /** Only the head of a queue has one. */
   turn?: Turn
 }
 
-export class KeyedLimiter extends KeyedWaits<Plan> {
+export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
   readonly #scope: Scope
   readonly #lookAhead: LookAhead
-  readonly #queues = new Map<string, Set<Waiter>>()
+  readonly #queues = new Map<string, Set<Waiter<V>>>()
   /** The keys whose head has left, and whose next value has no turn yet. */
   readonly #resting: string[] = []
 
-  constructor(plan: Plan, flow: BaseFlow<unknown>, scope: Scope) {
-    super(plan, flow, scope, scope.demand)
+  constructor(plan: Plan<V>, flow: BaseFlow<unknown>, scope: Scope) {
+    super({ ...plan, takesBatches: true }, flow, scope, scope.demand)
     this.#scope = scope
     this.#lookAhead = new LookAhead(plan, scope.splitTurns)
   }
@@ -45,22 +46,23 @@ export class KeyedLimiter extends KeyedWaits<Plan> {
     super.onChange()
   }
 
-  protected enter(given: unknown, delivery: AnyDelivery): void {
+  protected enter(given: unknown, value: V): void {
+    const sound = deliveriesOf(value).filter(({ passage }) => !passage.failure)
     const key = String(given)
     try {
-      this.#enqueue(key, this.plan.limit.charge(delivery, [delivery], this.#scope, key))
+      this.#enqueue(key, this.plan.limit.charge(value, sound, this.#scope, key))
     } catch (error) {
-      this.passOn(delivery.with(delivery.payload, { failure: { error } }))
+      this.passOn(withFailure(value, error))
     }
   }
 
-  #enqueue(key: string, charged: Charged<AnyDelivery>): void {
-    const { value } = charged
-    const waiter = { ...charged, wait: this.waiting.add(value, [value.held]) }
+  #enqueue(key: string, charged: Charged<V>): void {
+    const members = deliveriesOf(charged.value)
+    const waiter = { ...charged, waits: members.map((each) => this.waiting.add(each, [each.held])) }
     const queue = this.#queues.get(key)
-    this.#lookAhead.add(value)
-    this.#queues.set(key, (queue ?? new Set<Waiter>()).add(waiter))
-    void value.held.whenOver().then(() => this.#leave(key, waiter) && this.onChange())
+    for (const each of members) this.#lookAhead.add(each)
+    this.#queues.set(key, (queue ?? new Set<Waiter<V>>()).add(waiter))
+    void Promise.all(members.map(({ held }) => held.whenOver())).then(() => this.#leave(key, waiter) && this.onChange())
     if (!queue) this.#takeTurn(key)
   }
 
@@ -76,10 +78,12 @@ export class KeyedLimiter extends KeyedWaits<Plan> {
   }
 
   /** Returns false if the waiter has left before. */
-  #leave(key: string, waiter: Waiter): boolean {
+  #leave(key: string, waiter: Waiter<V>): boolean {
     if (!this.#queues.get(key)?.delete(waiter)) return false
-    this.waiting.remove(waiter.wait)
-    this.#lookAhead.remove(waiter.value)
+    for (const wait of waiter.waits) {
+      this.waiting.remove(wait)
+      this.#lookAhead.remove(wait.value)
+    }
     waiter.turn?.leave()
     if (waiter.turn) this.#resting.push(key)
     return true

@@ -68,6 +68,7 @@ export class LimitStore {
       const answeredAt = this.clock.now()
       // One late answer must not lead to long permits, for which all workers would wait.
       this.tripMs = Math.min(2 * this.tripMs + 10, Math.max(0.7 * this.tripMs, answeredAt - sentAt))
+      if (key === '' && reply.cooldownMs > 0) this.#reportCooldown(answeredAt + Math.min(reply.cooldownMs, BOUND_MS))
       return { ...reply, request, sentAt, answeredAt }
     }
     return queue.request(send, { boundMs: BOUND_MS, signal: closing.signal }).finally(() => this.#closeIfUnused())
@@ -79,6 +80,11 @@ export class LimitStore {
     const remedy = error instanceof ClosedError ? 'Stop the pipeline before you close it' : 'Millrace keeps trying'
     const message = `calls wait, because rateLimit ${describeName(this.name)} cannot use its ${this.backend.name} backend: ${describeReason(error)}. ${remedy}.`
     this.#emit({ type: 'backend-warning', code, message })
+  }
+
+  /** The report of a worker that has not met the `RetryAfter` itself would otherwise advise a higher limit. */
+  #reportCooldown(until: number): void {
+    for (const { demand } of this.#pipelines.keys()) demand.step?.meter?.outcomes.onRefused(0, until)
   }
 
   #emit(event: OwnEvent): void {

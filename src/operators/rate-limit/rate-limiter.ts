@@ -9,7 +9,7 @@
 import { Alarm, type Clock } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
 import { type Reader, type Result, stopAndRelease } from '../../engine/async/reader.js'
-import { assertDelivery, deliveriesOf, mapDeliveries } from '../../engine/claims/delivery.js'
+import { assertDelivery, deliveriesOf, withFailure } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
@@ -146,10 +146,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     try {
       this.#pass(this.#limit.charge(value, sound, this.#scope), claims)
     } catch (error) {
-      const failed = mapDeliveries(value, (each) =>
-        each.passage.failure ? each : each.with(each.payload, { failure: { error } }),
-      )
-      this.#results.push(failed)
+      this.#results.push(withFailure(value, error))
     }
   }
 

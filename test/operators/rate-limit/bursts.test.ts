@@ -25,8 +25,8 @@ describe.each([
 
   it('with bursts loses no time to a second limit, and keeps both windows', () =>
     onFleet(async (fleet) => {
-      const [calls, tokens] = [50, 20_000].map((limit) => ({ limit, perMs: 60_000, burst: limit }))
-      await fleet.fill(upTo(400).map((n) => (n % 20 < 2 ? 3_000 : 100)))
+      const [calls, tokens] = [100, 40_000].map((limit) => ({ limit, perMs: 60_000, burst: limit }))
+      await fleet.fill(upTo(600).map((n) => (n % 40 < 4 ? 3_000 : 100)))
       fleet.start(workers, (backend) => [
         limited(backend, { ...calls, name: 'calls' }),
         limited(backend, { ...tokens, cost }),
@@ -36,7 +36,7 @@ describe.each([
       const counted = fleet.calls.map(({ at }) => ({ at }))
       expect(peakOf(counted, 60_000)).toBeLessThanOrEqual(calls.limit)
       expect(peakOf(fleet.calls, 60_000)).toBeLessThanOrEqual(tokens.limit)
-      expect(shareOf(counted, calls, 0, 300_000)).toBeGreaterThanOrEqual(0.8)
+      expect(shareOf(counted, calls, 0, 300_000)).toBeGreaterThanOrEqual(0.9)
     }))
 
   it('warns of the long pause after a cost far above it', () =>

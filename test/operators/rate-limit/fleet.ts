@@ -102,9 +102,9 @@ export class Worker {
     fleet.workers.push(this)
   }
 
-  run(flow): this {
+  run(flow, options = {}): this {
     const onFailure = ({ error }) => this.fleet.failures.push(error)
-    this.#running = run(flow, { signal: this.#stopping.signal, onFailure })
+    this.#running = run(flow, { signal: this.#stopping.signal, onFailure, ...options })
     return this
   }
 

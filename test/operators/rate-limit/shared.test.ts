@@ -50,6 +50,18 @@ describe('a shared limit', () => {
       expectAtLimit(fleet, 1_000, { ...RATE, limit: 50 })
     }))
 
+  it('holds beside a second one that is reached too', () =>
+    onFleet(async (fleet) => {
+      await fleet.fill(upTo(300))
+      fleet.start(6, (backend) => [
+        limited(backend),
+        limited(backend, { name: 'second' }),
+        mergeMap(() => fleet.call(), 4),
+      ])
+      await wait(8_000)
+      expectAtLimit(fleet, 2_000)
+    }))
+
   it('does not let small costs starve a large one', () =>
     onFleet(async (fleet) => {
       await startPlain(fleet, 2)
@@ -155,6 +167,25 @@ describe.each([
       expect(new Set(fleet.calls.slice(20).map(({ key }) => key)).size).toBe(3)
     }))
 })
+
+it.each([
+  [
+    'the cooldown of another worker',
+    ({ store }) => onDriver(store, '@limit/api', (it) => it.book('', { cooldownMs: 60_000 })),
+  ],
+  ['an outage of the store', ({ network }) => Object.assign(network, { isDown: true })],
+])('a report advises no higher limit during %s', (_, block) =>
+  onFleet(async (fleet) => {
+    const [queue, worker, changes] = [await fleet.fill(upTo(200), { onWarning() {} }), new Worker(fleet), []]
+    const onReport = ({ bottleneck }) => changes.push(bottleneck.change?.kind)
+    worker.run(pipe(queue.source(), limited(worker.backend), mergeMap(String, 8)), { onReport })
+    await wait(6_000)
+    expect(changes.at(-1)).toBe('higher-limit')
+    await block(fleet)
+    await wait(20_000)
+    expect(changes.at(-1)).not.toBe('higher-limit')
+  }),
+)
 
 describe('without its store', () => {
   it('calls wait, the process says why, and a stop does not wait', () =>

@@ -1,4 +1,5 @@
 /** Who migrates a schema, and who may use the schema afterwards. */
+import { drain, mergeMap, pipe, rateLimit } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -7,6 +8,7 @@ import { millrace } from '../../cli/in-process.js'
 import { WITH_CLOSURES } from '../../releases/versions.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { gate } from '../../support/wait.js'
 import { withOldSchema } from './operating/old-schema.js'
 import { expectToWork, Rig } from './operating/rig.js'
 
@@ -88,6 +90,22 @@ describe('a migration', () => {
     await server.query(postgresSchema(schema))
     await expectToWork(service)
     expect(await rightsIn(schema)).toEqual(before)
+  })
+
+  it('is needed only by a shared rateLimit, which says so and then goes on', async () => {
+    const { rig, schema, serviceUrl, revision } = await oldRig('45f73e93')
+    await expectToWork(rig.client(serviceUrl))
+    const [backend, warned] = [rig.backend(serviceUrl), gate<string>()]
+    const queue = rig.queue(backend, {
+      onWarning: ({ code, message }) => code === 'MILLRACE_ERROR' && warned.open(message),
+    })
+    await queue.enqueue('a')
+    const limit = rateLimit({ name: 'api', backend, limit: 10, perMs: 1_000 })
+    const draining = drain(pipe(queue.source(), limit, mergeMap(String, 1)))
+    expect(await warned.promise).toMatch(/calls wait.*too old for a shared rateLimit.*postgresSchema/)
+    expect(await revision()).toBe(3)
+    await server.query(postgresSchema(schema))
+    expect(await draining).toMatchObject({ acked: 1 })
   })
 
   it.each(WITH_CLOSURES)('drops no function of %s, because a running statement may be calling it', async (release) => {

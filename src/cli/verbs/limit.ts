@@ -38,7 +38,7 @@ async function showLimit(driver: QueueDriver, name: string, options: LimitOption
   if (resumed) await driver.book(bookKeyOf(key), { cooldownMs: 0 })
   const running =
     cooldownMs > 0 ? `It cools down for ${duration(cooldownMs)}. --resume ends that.` : 'It has no cooldown.'
-  const usage = `${subject} has used ${amount(used)} of ${amount(limit)} in the last ${duration(perMs)}.`
+  const usage = `${subject} has used ${amount(used)} of ${amount(limit)} in the last ${amount(perMs)} ms.`
   const state = { name, key, limit, perMs, used, cooldownMs: resumed ? 0 : cooldownMs, resumed }
   print(state, options, () => `${usage} ${resumed ? 'Its cooldown has ended.' : running}`)
 }

@@ -68,7 +68,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
   protected readonly blockers = new Set<HeldClaim>()
   protected readonly clock: Clock
   readonly #upstream: Upstream
-  readonly #meter: Meter | undefined
+  readonly meter: Meter | undefined
   readonly #alarm: Alarm
   readonly #watch: KeyWatch
   #passedAt = Number.NEGATIVE_INFINITY
@@ -92,17 +92,17 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
       if (this.#state !== 'idle') this.onChange()
     })
     this.handover = new Handover(flow.clock, this.#upstream.throttlesBehind, this)
-    this.#meter = scope.addMeter(subject)
+    this.meter = scope.addMeter(subject)
     this.#watch = new KeyWatch({
       scope,
-      meter: this.#meter,
+      meter: this.meter,
       sample: () => {
         const busy = this.#isFull ? this.waiting.waits.map(({ claims }) => claims) : []
         return this.waiting.size > 0 ? { busy, places: busy.length } : undefined
       },
       describe: () => [`fills the look-ahead of ${keys.operator}`, WHEN_FULL],
     })
-    const upstream = this.#upstream.scope.with({ meter: this.#meter })
+    const upstream = this.#upstream.scope.with({ meter: this.meter })
     this.source = flow.read(throttle ? upstream.throttledBy(throttle) : upstream)
     this.#state = 'open'
   }
@@ -121,7 +121,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
     const { room } = this.handover
     const { wanted } = this
     while (this.#state === 'open' && this.#requests < wanted) void this.#request()
-    this.#meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
+    this.meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
     if (this.#mustFlush() || this.#isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
     if (this.#state !== 'source-ended' || this.#requests + this.waiting.size > 0) return
     this.#state = 'ended'
@@ -140,7 +140,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
   }
 
   protected passOn(value: V, hasWaited = false): void {
-    this.#meter?.onFinished(Array.isArray(value) ? value.length : 1)
+    this.meter?.onFinished(Array.isArray(value) ? value.length : 1)
     this.#passedAt = this.clock.now()
     const leaving = Array.isArray(value) ? this.handover.putBatch(value) : this.handover.put(value as AnyDelivery)
     if (leaving !== undefined && !hasWaited) this.onNoLane(leaving)

@@ -25,15 +25,17 @@ interface Waiter<V> extends Charged<V> {
 }
 
 export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
-  readonly #scope: Scope
   readonly #lookAhead: LookAhead
   readonly #queues = new Map<string, Set<Waiter<V>>>()
   /** The keys whose head has left, and whose next value has no turn yet. */
   readonly #resting: string[] = []
 
-  constructor(plan: Plan<V>, flow: BaseFlow<unknown>, scope: Scope) {
+  constructor(
+    plan: Plan<V>,
+    flow: BaseFlow<unknown>,
+    readonly scope: Scope,
+  ) {
     super({ ...plan, takesBatches: true }, flow, scope, scope.demand)
-    this.#scope = scope
     this.#lookAhead = new LookAhead(plan, scope.splitTurns)
   }
 
@@ -50,7 +52,7 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
     const sound = deliveriesOf(value).filter(({ passage }) => !passage.failure)
     const key = String(given)
     try {
-      this.#enqueue(key, this.plan.limit.charge(value, sound, this.#scope, key))
+      this.#enqueue(key, this.plan.limit.charge(value, sound, this, key))
     } catch (error) {
       this.passOn(withFailure(value, error))
     }

@@ -11,6 +11,7 @@ import { describeName } from '../../contract/safe-text.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { describeReason } from '../../engine/reporting/describe.js'
+import type { Meter } from '../../engine/reporting/meter.js'
 import type { Reporter } from '../../engine/reporting/reporter.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
 
@@ -24,12 +25,18 @@ export interface Answer extends BookReply {
   readonly answeredAt: number
 }
 
+/** One subscription of the operator. */
+export interface Pipeline {
+  readonly scope: Scope
+  readonly meter: Meter | undefined
+}
+
 export class LimitStore {
   /** The clock of the pipelines. */
   clock: Clock = REAL_CLOCK
   /** About the longest of the recent round trips. */
   tripMs = 0
-  readonly #pipelines = new Map<Scope, Reporter>()
+  readonly #pipelines = new Map<Pipeline, Reporter>()
   #open: { readonly queue: OpenQueue<unknown>; readonly closing: AbortController } | undefined
 
   constructor(
@@ -48,12 +55,12 @@ export class LimitStore {
   }
 
   /** Keeps the store open until the pipeline holds no message any more. Its calls may outlast the operator's subscription. */
-  keepOpenFor(scope: Scope, { reporter, queue }: HeldClaim): void {
-    if (this.#pipelines.has(scope)) return
-    this.#pipelines.set(scope, reporter)
+  keepOpenFor(pipeline: Pipeline, { reporter, queue }: HeldClaim): void {
+    if (this.#pipelines.has(pipeline)) return
+    this.#pipelines.set(pipeline, reporter)
     this.clock = queue.clock
-    void scope.closed().then(() => {
-      this.#pipelines.delete(scope)
+    void pipeline.scope.closed().then(() => {
+      this.#pipelines.delete(pipeline)
       this.#closeIfUnused()
     })
   }
@@ -68,7 +75,7 @@ export class LimitStore {
       const answeredAt = this.clock.now()
       // One late answer must not lead to long permits, for which all workers would wait.
       this.tripMs = Math.min(2 * this.tripMs + 10, Math.max(0.7 * this.tripMs, answeredAt - sentAt))
-      if (key === '' && reply.cooldownMs > 0) this.#reportCooldown(answeredAt + Math.min(reply.cooldownMs, BOUND_MS))
+      this.#report(key === '' ? Math.min(reply.cooldownMs, BOUND_MS) : 0)
       return { ...reply, request, sentAt, answeredAt }
     }
     return queue.request(send, { boundMs: BOUND_MS, signal: closing.signal }).finally(() => this.#closeIfUnused())
@@ -80,11 +87,15 @@ export class LimitStore {
     const remedy = error instanceof ClosedError ? 'Stop the pipeline before you close it' : 'Millrace keeps trying'
     const message = `calls wait, because rateLimit ${describeName(this.name)} cannot use its ${this.backend.name} backend: ${describeReason(error)}. ${remedy}.`
     this.#emit({ type: 'backend-warning', code, message })
+    for (const { meter } of this.#pipelines.keys()) if (meter) meter.limits = []
   }
 
-  /** The report of a worker that has not met the `RetryAfter` itself would otherwise advise a higher limit. */
-  #reportCooldown(until: number): void {
-    for (const { demand } of this.#pipelines.keys()) demand.step?.meter?.outcomes.onRefused(0, until)
+  /** A report must not advise a higher limit during an outage, or during the cooldown that another worker has begun. */
+  #report(cooldownMs: number): void {
+    for (const { scope, meter } of this.#pipelines.keys()) {
+      if (meter) meter.limits = ['rateLimit']
+      if (cooldownMs > 0) scope.demand.step?.meter?.outcomes.onRefused(0, this.clock.now() + cooldownMs)
+    }
   }
 
   #emit(event: OwnEvent): void {

@@ -10,11 +10,10 @@ import { callSync } from '../../contract/arguments.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 import { describeName } from '../../contract/safe-text.js'
 import { type AnyDelivery, type Deliveries, mapDeliveries, withOnly } from '../../engine/claims/delivery.js'
-import type { Scope } from '../../engine/consumer/scope.js'
 import type { Subject } from '../../engine/reporting/meter.js'
 import { type Gate, msOf, type Terms } from '../../engine/work/rate-window.js'
 import type { Quota, Toll } from '../../engine/work/tolls.js'
-import type { LimitStore } from './limit-store.js'
+import type { LimitStore, Pipeline } from './limit-store.js'
 import { LocalQuota } from './local-quota.js'
 import { SharedQuota } from './shared-quota.js'
 
@@ -55,15 +54,16 @@ export class Limit<V> {
   }
 
   /** `sound` are the members of the value that have not failed. Throws if the function `cost` fails. */
-  charge(value: V, sound: Deliveries, scope: Scope, key?: string): Charged<V> {
+  charge(value: V, sound: Deliveries, pipeline: Pipeline, key?: string): Charged<V> {
     const first = sound[0] as AnyDelivery
     const cost = this.#costOf(value, sound)
     this.#warnIfOversized(first, cost)
-    this.store?.keepOpenFor(scope, first.held)
+    this.store?.keepOpenFor(pipeline, first.held)
     const quota = (): Quota => this.quotaOf(key, first.held.queue.clock.now())
     const isShared = this.store !== undefined
+    const { step, stage } = pipeline.scope.demand
     // A loop or a subscriber pays no toll, and turns alone do not keep a shared limit.
-    const isPrepaid = isShared && !scope.demand.step && !scope.demand.stage
+    const isPrepaid = isShared && !step && !stage
     const costOf = (members: Deliveries): number =>
       members.length === sound.length ? cost : (this.#costOfSome(value, sound, members) ?? cost)
     const toll: Toll = { quota, key, isShared, isPrepaid, costOf, isTaken: false }

@@ -28,13 +28,12 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly #limit: Limit<V>
   readonly #quota: Quota
-  readonly #scope: Scope
   readonly #clock: Clock
   readonly #source: Reader<V>
   readonly #results = new Channel<V>()
   readonly #claimants = new Set<Claimant>()
   readonly #alarm: Alarm
-  readonly #meter: Meter | undefined
+  readonly meter: Meter | undefined
   readonly #isDraining: boolean
   /** For each value that waits, the function that gives up its turn. */
   readonly #turns = new Set<() => void>()
@@ -47,16 +46,19 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
   #leadMs = 0
   #end: { readonly error?: unknown } | undefined
 
-  constructor(flow: BaseFlow<V>, scope: Scope, limit: Limit<V>) {
+  constructor(
+    flow: BaseFlow<V>,
+    readonly scope: Scope,
+    limit: Limit<V>,
+  ) {
     this.#limit = limit
     this.#quota = limit.quotaOf(undefined, flow.clock.now())
-    this.#scope = scope
     this.#clock = flow.clock
     this.#alarm = new Alarm(flow.clock, () => this.#update())
     this.#waiting = new WaitingRoom(flow.clock, { waitsFor: 'limit' })
     this.#isDraining = scope.options.untilEmpty ?? false
-    this.#meter = scope.addMeter(limit.subject)
-    this.#source = flow.read(scope.with({ meter: this.#meter }).throttledBy(this))
+    this.meter = scope.addMeter(limit.subject)
+    this.#source = flow.read(scope.with({ meter: this.meter }).throttledBy(this))
   }
 
   get credit(): number | undefined {
@@ -92,7 +94,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     while (!this.#end && this.#requests + this.#turns.size < this.#results.demand && this.#mayRequest())
       void this.#request()
     if (this.#end && this.#requests + this.#turns.size === 0) this.#results.end(this.#end)
-    this.#meter?.enter(this.#holdsBack() ? 'limited' : undefined)
+    this.meter?.enter(this.#holdsBack() ? 'limited' : undefined)
   }
 
   /** Whether no value could pass now, even if the source had one and a lane were free. Sets the alarm for the end of that time. */
@@ -144,7 +146,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     // No call follows for a delivery that has failed on its way.
     if (sound.length === 0) return this.#results.push(value)
     try {
-      this.#pass(this.#limit.charge(value, sound, this.#scope), claims)
+      this.#pass(this.#limit.charge(value, sound, this), claims)
     } catch (error) {
       this.#results.push(withFailure(value, error))
     }
@@ -154,7 +156,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     this.#lastCost = cost
     const turn = new Turn([[gate(), cost]], this.#clock)
     const passOn = (): void => {
-      this.#meter?.onFinished(claims.length)
+      this.meter?.onFinished(claims.length)
       this.#results.push(value)
     }
     if (turn.tryPay()) return passOn()

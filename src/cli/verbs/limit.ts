@@ -2,12 +2,10 @@
  * The subcommand that shows a shared `rateLimit`, and ends its cooldown.
  */
 import type { Command } from 'commander'
-import { bookKeyOf } from '../../contract/bookings.js'
-import type { QueueDriver } from '../../contract/driver.js'
-import { LIMIT } from '../../contract/names.js'
 import { shellWord } from '../../contract/safe-text.js'
-import { onDriver } from '../../diagnosis/open.js'
+import { askLimit } from '../../diagnosis/shared-limit.js'
 import { amount, duration } from '../../diagnosis/words.js'
+import type { Backend } from '../../index.js'
 import { verb } from '../arguments.js'
 import { type OutputOptions, print } from '../output.js'
 import { onBackend } from '../store.js'
@@ -22,20 +20,17 @@ export function addLimit(program: Command): void {
     .argument('<name>', 'the option name of the rateLimit')
     .option('--key <key>', 'a result of its function by; an array as JSON without spaces')
     .option('--resume', 'end the cooldown of a RetryAfter. Workers go on within 2 s')
-    .action((url, name, options) =>
-      onBackend(url, (backend) => onDriver(backend, LIMIT + name, (driver) => showLimit(driver, name, options))),
-    )
+    .action((url, name, options) => onBackend(url, (backend) => showLimit(backend, name, options)))
 }
 
-async function showLimit(driver: QueueDriver, name: string, options: LimitOptions): Promise<void> {
+async function showLimit(backend: Backend, name: string, options: LimitOptions): Promise<void> {
   const { key, resume } = options
   const subject = `${key === undefined ? '' : `key ${shellWord(key)} of `}limit ${shellWord(name)}`
-  if (!driver.book) throw new Error('this store cannot keep a shared rateLimit')
-  const { limit, perMs, used, cooldownMs } = await driver.book(bookKeyOf(key), {})
+  const { limit, perMs, used, cooldownMs } = await askLimit(backend, name, key)
   if (limit === 0 && cooldownMs === 0)
     throw new Error(`${subject} is idle or unknown${key === undefined ? '. If it has keys, name one with --key' : ''}`)
   const resumed = resume === true && cooldownMs > 0
-  if (resumed) await driver.book(bookKeyOf(key), { cooldownMs: 0 })
+  if (resumed) await askLimit(backend, name, key, { cooldownMs: 0 })
   const running =
     cooldownMs > 0 ? `It cools down for ${duration(cooldownMs)}. --resume ends that.` : 'It has no cooldown.'
   const usage = `${subject} has used ${amount(used)} of ${amount(limit)} in the last ${amount(perMs)} ms.`

@@ -1,0 +1,15 @@
+/**
+ * Lets the command read a shared `rateLimit`, and end its cooldown.
+ */
+import { type BookReply, type BookRequest, bookKeyOf } from '../contract/bookings.js'
+import type { Backend } from '../contract/driver.js'
+import { UnsupportedError } from '../contract/errors.js'
+import { LIMIT } from '../contract/names.js'
+import { onDriver } from './store/reader.js'
+
+export function askLimit(backend: Backend, name: string, key?: string, request: BookRequest = {}): Promise<BookReply> {
+  return onDriver(backend, LIMIT + name, (driver) => {
+    if (!driver.book) throw new UnsupportedError(backend.name, 'shared limits')
+    return driver.book(bookKeyOf(key), request)
+  })
+}

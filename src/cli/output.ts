@@ -4,7 +4,7 @@
 
 import { styleText } from 'node:util'
 import { stringify } from '../contract/codec.js'
-import { escaped, MASK, printable, shellWord, withoutSecrets } from '../contract/safe-text.js'
+import { escaped, MASK, printable, shellWord, withoutSecrets, paddingOf, widthOf } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { readVariable } from './variables.js'
 
@@ -82,12 +82,12 @@ export function styled(style: Parameters<typeof styleText>[0], text: string): st
 /** Aligns columns: numbers on the right, everything else on the left. */
 export function table(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const lines = [head, ...rows].map((row) => row.map((cell) => printable(String(cell))))
-  const widths = head.map((_, column) => lines.reduce((most, line) => Math.max(most, line[column]?.length ?? 0), 0))
+  const widths = head.map((_, column) => lines.reduce((most, line) => Math.max(most, widthOf(line[column] ?? '')), 0))
   const isRight = head.map((_, column) => rows.some((row) => typeof row[column] === 'number'))
   const [first = '', ...others] = lines.map((line) => {
     const cells = line.map((cell, column) => {
-      const width = widths[column] ?? 0
-      return isRight[column] ? cell.padStart(width) : cell.padEnd(width)
+      const padding = paddingOf(cell, widths[column] ?? 0)
+      return isRight[column] ? padding + cell : cell + padding
     })
     return cells.join('  ').trimEnd()
   })

@@ -13,6 +13,11 @@ export const MASK = 'PASSWORD'
 const UNPRINTABLE = /(?![\u{200C}\u{E0020}-\u{E007F}]|\u{200D})[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu
 const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
 
+/** Emoji, and the full-width characters of Chinese, Japanese and Korean. */
+const WIDE =
+  /\u{FE0F}|[\p{Emoji_Presentation}\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6\u{20000}-\u{3FFFD}]/u
+const MAX_WARNING_LENGTH = 2_000
+
 const SECRET_FIELD = /pass|pwd?$|secret|(?:access|api|auth)_?(?:token|key)|auth$|credential|privateKey|tls$/i
 const SECRET_PARAMETER = /((?:password|passphrase|access_token)(?:=|":\s?))(.*?)(?=&\w+=|$)/gis
 /** An `@` behind such a parameter belongs to its value. */
@@ -83,6 +88,22 @@ export function shortened(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text
   const half = Math.floor((maxLength - ' … '.length) / 2)
   return `${text.slice(0, half)} … ${text.slice(-half)}`.replace(/\p{Cs}/gu, '')
+}
+
+/** An error in a warning may hold a whole page of HTML. The event of the warning has all of it. */
+export function warningText(text: string): string {
+  return shortened(printable(text), MAX_WARNING_LENGTH)
+}
+
+/** How many columns of a terminal a printable text takes. */
+export function widthOf(text: string): number {
+  if (/^[ -~]*$/.test(text)) return text.length
+  return [...new Intl.Segmenter().segment(text)].reduce((width, { segment }) => width + (WIDE.test(segment) ? 2 : 1), 0)
+}
+
+/** The spaces that fill a text up to so many columns. */
+export function paddingOf(text: string, width: number): string {
+  return ' '.repeat(Math.max(0, width - widthOf(text)))
 }
 
 /** A name or an id as one word of a shell. Only one with control characters needs more than `sh`: bash or zsh. */

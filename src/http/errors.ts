@@ -6,7 +6,7 @@ import { STATUS_CODES } from 'node:http'
 import { unescape as percentDecode } from 'node:querystring'
 import { isCodecOutage } from '../contract/codec-calls.js'
 import { MillraceError } from '../contract/errors.js'
-import { printable } from '../contract/safe-text.js'
+import { printable, warningText } from '../contract/safe-text.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import type { Warnings } from '../engine/reporting/warnings.js'
 import type { Head } from './transport/transport.js'
@@ -77,7 +77,7 @@ export function reportError(error: unknown, request?: Head, warnings?: Warnings)
     message: `an HTTP request failed: ${describeSafely(error, request)}`,
   } as const
   if (warnings) warnings.warn({ type: 'backend-warning', ...warning })
-  else process.emitWarning(warning.message, { type: 'MillraceWarning', code: warning.code })
+  else process.emitWarning(warningText(warning.message), { type: 'MillraceWarning', code: warning.code })
   return { status: 500, body: { code, message: 'the server has failed, and its log says why' } }
 }
 

@@ -64,6 +64,12 @@ function instrumentsOf(meter: Meter) {
     consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
     attempts: counter('millrace.attempts', 'The deliveries that have ended, by how', '{attempt}'),
     stepFinished: counter('millrace.step.finished', 'The messages and parts that a step of a pipeline has finished'),
+    stepOutcomes: counter(
+      'millrace.step.outcomes',
+      'The messages and parts of the calls of a step, by how they have ended',
+    ),
+    stepRepeated: counter('millrace.step.repeated', 'The messages and parts on which a step has worked again'),
+    stepCalls: counter('millrace.step.calls', 'The calls of a step. A batch is one call', '{call}'),
     stepTime: time('millrace.step.time', 'The time of the lanes of a step, by what they do'),
     bottleneckTime: time('millrace.bottleneck.time', 'The time of a pipeline, by what limits it'),
   }

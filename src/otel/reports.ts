@@ -2,8 +2,8 @@
  * Turns the reports of a pipeline into counters. A gauge would keep its last value after the pipeline has ended.
  */
 import { name as nameRule } from '../contract/options.js'
-import type { FlowReport } from '../contract/report.js'
-import { STAGE } from './attributes.js'
+import type { FlowReport, StepCounts } from '../contract/report.js'
+import { OUTCOME, STAGE } from './attributes.js'
 import { instruments } from './instruments.js'
 
 const PIPELINE = 'messaging.millrace.pipeline'
@@ -15,8 +15,9 @@ const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limi
  * Makes an `onReport` that records each report as metrics. It needs no middleware.
  *
  * `millrace.step.time` adds up the seconds of all lanes of a step, by the label `messaging.millrace.state`: `working`, `waiting`,
- * `held_up` or `limited`. `millrace.bottleneck.time` has the `kind` of the bottleneck in `messaging.millrace.bottleneck`. All three
- * metrics have the labels `messaging.millrace.pipeline` and `messaging.millrace.stage`.
+ * `held_up` or `limited`. `millrace.bottleneck.time` has the `kind` of the bottleneck in `messaging.millrace.bottleneck`.
+ * `millrace.step.outcomes` counts by `messaging.millrace.outcome`: `succeeded`, `failed` or `refused`. The successes of a source are its acks.
+ * All metrics have the labels `messaging.millrace.pipeline` and `messaging.millrace.stage`.
  *
  * @example
  * ```ts
@@ -25,16 +26,28 @@ const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limi
  */
 export function recordReports(pipeline: string): (report: FlowReport) => void {
   nameRule(pipeline, 'recordReports.pipeline')
-  return ({ ms, steps, bottleneck }) => {
+  return ({ ms, steps, details, bottleneck }) => {
     const { stepTime, stepFinished, bottleneckTime } = instruments()
     const seconds = ms / 1_000
-    for (const step of steps) {
+    for (const [index, step] of steps.entries()) {
       const labels = { [PIPELINE]: pipeline, [STAGE]: step.name }
       stepFinished.add(Math.round(step.perSecond * seconds), labels)
+      if (details?.length === steps.length && step.kind !== 'limit') recordCounts(details[index] as StepCounts, labels)
       for (const [share, state] of Object.entries(STATES))
         stepTime.add(step[share as keyof typeof STATES] * step.lanes * seconds, { ...labels, [STATE]: state })
     }
     const stage = bottleneck.step && { [STAGE]: bottleneck.step.name }
     bottleneckTime.add(seconds, { [PIPELINE]: pipeline, [BOTTLENECK]: bottleneck.kind, ...stage })
   }
+}
+
+function recordCounts(
+  { calls, repeated, succeeded, failed, refused }: StepCounts,
+  labels: Record<string, string>,
+): void {
+  const { stepCalls, stepRepeated, stepOutcomes } = instruments()
+  stepCalls.add(calls, labels)
+  stepRepeated.add(repeated, labels)
+  for (const [outcome, count] of Object.entries({ succeeded, failed, refused }))
+    stepOutcomes.add(count, { ...labels, [OUTCOME]: outcome })
 }

@@ -1,13 +1,15 @@
+import { isDeepStrictEqual } from 'node:util'
 import { has } from '../contract/options.js'
-import type { FlowReport, StepReport } from '../contract/report.js'
-import { printable } from '../contract/safe-text.js'
-import { percent } from '../engine/reporting/readings.js'
+import type { FlowReport, StepDetails, StepReport } from '../contract/report.js'
+import { paddingOf, printable, widthOf } from '../contract/safe-text.js'
+import { hasLanes, percent } from '../engine/reporting/readings.js'
 
 const BAR_WIDTH = 20
 const LEGEND = '█ working  ▓ limited  ░ held up  · waiting'
 
 /**
- * Makes a picture of a report, for a terminal or a log. It has a line for each step, and ends with what limits the pipeline.
+ * Makes a picture of a report, for a terminal or a log. It has a line for each step, then the counts of the steps that have
+ * failures, repeats or batches, and ends with what limits the pipeline.
  *
  * @example
  * ```ts
@@ -16,13 +18,16 @@ const LEGEND = '█ working  ▓ limited  ░ held up  · waiting'
  */
 export function drawReport(report: FlowReport): string {
   has('the steps of a report', 'map')(report?.steps, 'drawReport.report.steps')
-  const { steps, bottleneck } = report
-  const width = Math.max(...steps.map((step) => nameOf(step).length), 'step'.length)
+  const { steps, details, bottleneck } = report
+  // After a trip through JSON, the bottleneck has a copy of its step.
+  const marked =
+    steps.find((step) => step === bottleneck.step) ?? steps.findLast((step) => isDeepStrictEqual(step, bottleneck.step))
+  const width = Math.max(...steps.map((step) => widthOf(nameOf(step))), 'step'.length)
   const line = (name: string, lanes: string, rate: string, rest: string): string =>
-    `${name.padEnd(width)}  ${lanes.padStart(5)}  ${rate.padStart(8)}  ${rest}`
+    `${name}${paddingOf(name, width)}  ${lanes.padStart(5)}  ${rate.padStart(8)}  ${rest}`
   const lines = steps.map((step) => {
-    const lanes = step.kind === 'stage' || step.kind === 'handler' ? figureOf(step.lanes) : ''
-    const mark = step === bottleneck.step ? '  ◀' : ''
+    const lanes = hasLanes(step) ? figureOf(step.lanes) : ''
+    const mark = step === marked ? '  ◀' : ''
     return line(
       nameOf(step),
       lanes,
@@ -30,7 +35,25 @@ export function drawReport(report: FlowReport): string {
       `${barOf(step)} ${percent(step.working + step.limited).padStart(5)}${mark}`,
     )
   })
-  return [line('step', 'lanes', 'a second', LEGEND), ...lines, bottleneck.sentence, bottleneck.remedy].join('\n')
+  const counts = steps.map(
+    (step, index) =>
+      hasLanes(step) && details?.length === steps.length && countsOf(step, details[index] as StepDetails),
+  )
+  return [line('step', 'lanes', 'a second', LEGEND), ...lines, ...counts, bottleneck.sentence, bottleneck.remedy]
+    .filter(Boolean)
+    .join('\n')
+}
+
+/** Returns nothing if the rate of the step says it all. */
+function countsOf(
+  step: StepReport,
+  { succeeded, failed, refused, repeated, batchSize }: StepDetails,
+): string | undefined {
+  const notes = Object.entries({ failed, refused, repeated }).flatMap(([word, count]) =>
+    count > 0 ? `${figureOf(count)} ${word}` : [],
+  )
+  if (batchSize > 1) notes.push(`batches of ${figureOf(batchSize)}`)
+  return notes.length > 0 ? `${nameOf(step)}: ${figureOf(succeeded)} succeeded, ${notes.join(', ')}` : undefined
 }
 
 function nameOf({ name }: StepReport): string {

@@ -114,6 +114,8 @@ it('records the reports of a pipeline', async () => {
   const metrics = await collect()
   const ofLookUp = (name: string) => metrics[name].filter((point) => point[STAGE] === 'look up')
   expect(ofLookUp('millrace.step.finished')).toMatchObject([{ 'messaging.millrace.pipeline': 'import', value: 45 }])
+  expect(ofLookUp('millrace.step.calls')).toMatchObject([{ value: 45 }])
+  expect(ofLookUp('millrace.step.outcomes')[0]).toMatchObject({ 'messaging.millrace.outcome': 'succeeded', value: 45 })
   expect(ofLookUp('millrace.step.time')[0]).toMatchObject({
     'messaging.millrace.state': 'working',
     value: expect.closeTo(45),

@@ -15,6 +15,7 @@ import { encodeResult, encodeResultBy, encodeResultError, wrapEncoded } from '..
 import type { Command } from './commands.js'
 import { endedWithClaim } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { keyOf } from './place.js'
 import { PartClaim } from './part-claim.js'
 
 /** Throws or rejects if the result cannot be stored. The claim is then still held. */
@@ -45,7 +46,7 @@ export function ackWithoutResult(
   result: { readonly isWanted: boolean },
 ): Promise<unknown> {
   const { id, attempt } = held.claim
-  if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
+  if (result.isWanted) held.reporter.onFailed({ ...keyOf(held), id, attempt, error, next: 'none', delayMs: 0 })
   return held.settle({ kind: 'ack', result: encodeResultError(error) })
 }
 

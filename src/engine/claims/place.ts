@@ -1,16 +1,20 @@
 /**
- * Says where in a pipeline a message has failed: in which stage, and at which part.
+ * Says where in a pipeline a message has failed: under which key, in which stage, and at which part.
  */
 import type { Failure } from '../../contract/events.js'
 import { describePlace } from '../reporting/describe.js'
 import type { HeldClaim } from './held-claim.js'
 import { PartClaim } from './part-claim.js'
 
-export function placeOf(held: HeldClaim): Pick<Failure, 'stage' | 'part'> {
+export function placeOf(held: HeldClaim): Pick<Failure, 'key' | 'stage' | 'part'> {
   const failed = failedPartOf(held)
   const stage = failed.step?.name ?? failed.step?.stage
   const part = indexesOf(failed)
-  return { ...(stage !== undefined && { stage }), ...(part.length > 0 && { part }) }
+  return { ...keyOf(held), ...(stage !== undefined && { stage }), ...(part.length > 0 && { part }) }
+}
+
+export function keyOf({ claim: { key } }: HeldClaim): Pick<Failure, 'key'> {
+  return key === undefined ? {} : { key }
 }
 
 /** Only a step with a `name` changes the reason, because programs may compare the reasons of the others. */

@@ -12,6 +12,7 @@ import { makeDeadLetter, queueForAll } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Renewals } from '../claims/renewals.js'
 import { type Context, StoreClaim } from '../claims/store-claim.js'
+import { keyOf } from '../claims/place.js'
 import { describeReason } from '../reporting/describe.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -175,7 +176,7 @@ export class Inbox<T> {
     if (attempt <= lastAttempt) return false
     const error = new Error(`the message has come back after attempt ${lastAttempt}, which was its last`)
     if (!this.#tryMove(held, error)) return false
-    this.context.reporter.onFailed({ id, attempt, error, next: 'dead-letter', delayMs: 0 })
+    this.context.reporter.onFailed({ ...keyOf(held), id, attempt, error, next: 'dead-letter', delayMs: 0 })
     return true
   }
 

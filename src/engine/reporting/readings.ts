@@ -24,6 +24,10 @@ export function loadOf({ step, fill }: Reading): number {
   return step.working * fill + step.limited
 }
 
+export function repeatedShareOf({ repeated, calls, batchSize }: Reading): number {
+  return repeated / (calls * batchSize || 1)
+}
+
 export function isSource({ step }: Reading): boolean {
   return step.kind === 'source'
 }

@@ -12,6 +12,7 @@ import {
   percent,
   type Reading,
   type Readings,
+  repeatedShareOf,
   SATURATED,
   STARVED,
   waitsForLaterSteps,
@@ -76,7 +77,11 @@ function findDoubt(finding: Finding, targets: Readings, readings: Readings): str
   const refusing = (change === 'higher-quota' ? others : readings).find(({ isCoolingDown }) => isCoolingDown)
   if (refusing) return `${nameOf(refusing)} meets a RetryAfter at this rate already.`
   if (!at) return undefined
-  return firstOf(readings, describeStrain) ?? firstOf(others, describeTie) ?? describeSupply(at, readings)
+  // A higher quota also frees the time of the repeats.
+  const rivals = others.filter(
+    (each) => change !== 'higher-quota' || loadOf(each) * (1 - repeatedShareOf(each)) >= SATURATED,
+  )
+  return firstOf(readings, describeStrain) ?? firstOf(rivals, describeTie) ?? describeSupply(at, readings)
 }
 
 function firstOf(readings: Readings, describe: (reading: Reading) => string | undefined): string | undefined {

@@ -2,7 +2,16 @@
  * Finds the failures, refusals and keys that limit a pipeline. Its times alone would mislead: a step whose calls fail at once looks idle,
  * and one whose calls time out or repeat looks short of lanes.
  */
-import { highest, isSource, NOTABLE, nameOf, percent, type Reading, type Readings } from './readings.js'
+import {
+  highest,
+  isSource,
+  NOTABLE,
+  nameOf,
+  percent,
+  type Reading,
+  type Readings,
+  repeatedShareOf,
+} from './readings.js'
 import type { Finding } from './remedies.js'
 
 /** Fewer failures may be chance. */
@@ -76,8 +85,8 @@ function findRefusals(readings: Readings, { at, kind, sentence }: Finding): Find
   const fact = `${nameOf(refusing)} has met a RetryAfter${count}.`
   const quota = { kind: 'limit', change: 'higher-quota', targets: [refusing] } as const
   if (kind === 'limit') return { ...quota, at, sentence: `${sentence} ${fact}` }
-  const repeatedShare = at.repeated / (at.calls * at.batchSize)
-  if (kind === 'no-messages' || !(repeatedShare >= NOTABLE)) return undefined
+  const repeatedShare = repeatedShareOf(at)
+  if (kind === 'no-messages' || repeatedShare < NOTABLE) return undefined
   return {
     ...quota,
     at: refusing,

@@ -69,6 +69,7 @@ export class Splitter {
   /** Fulfils with true after the last item. It awaits only what it must, because a promise costs as much as a part. */
   async #passAll(): Promise<boolean> {
     while (this.#isWanted) {
+      this.outlet.timer?.enter('working')
       this.#isReading = true
       const reading = this.items.next()
       const { done, value } = isThenable(reading) ? await this.#timed(reading) : reading
@@ -76,6 +77,8 @@ export class Splitter {
       if (done) return this.#closing === undefined
       const item = !this.items.isAsync && isThenable(value) ? await this.#timed(value) : value
       if (!this.#isWanted) break
+      // The steps downstream run from here on, also while the splitter yields to the event loop.
+      this.outlet.timer?.enter('heldUp')
       const waiting = this.outlet.put(item)
       if (waiting !== undefined) await this.#idle(waiting)
       if (this.#clock.now() - this.#yieldedAt <= MAX_BUSY_MS || !this.#isWanted) continue
@@ -96,9 +99,7 @@ export class Splitter {
   async #idle(waiting: Promise<void>): Promise<void> {
     this.#isIdle = true
     this.parts.splitting.endWork()
-    this.outlet.timer?.enter('heldUp')
     await waiting
-    this.outlet.timer?.enter('working')
     this.#resumeWork()
   }
 

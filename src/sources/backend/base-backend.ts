@@ -18,7 +18,7 @@ import { sizeOf } from '../../contract/ceilings.js'
 import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriver } from '../../contract/driver.js'
 import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
-import { printable } from '../../contract/safe-text.js'
+import { warningText } from '../../contract/safe-text.js'
 import type { StoreSpace } from '../../contract/space.js'
 import type { WarningCode } from '../../contract/warning-codes.js'
 
@@ -84,7 +84,7 @@ export abstract class BaseBackend implements Backend {
       const mayTake = queue === undefined || queue === (driver as unknown as BaseDriver).queue
       if (mayTake && owner.warn?.(code, message)) return
     }
-    process.emitWarning(printable(text), { type: 'MillraceWarning', code })
+    process.emitWarning(warningText(text), { type: 'MillraceWarning', code })
   }
 
   /** Tells the objects of a queue that their calls wait for a store at work, and not for a silent one. */

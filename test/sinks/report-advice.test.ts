@@ -1,0 +1,165 @@
+/** A report gives a remedy only if it is sure, and otherwise the facts. `test/simulation/advice` applies the remedies. */
+import {
+  batch,
+  drain,
+  drawReport,
+  type FlowReport,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  Queue,
+  RetryAfter,
+  rateLimit,
+  retryLater,
+  run,
+} from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
+
+const save = (work, lanes: number, options = {}) => mergeMap(work, lanes, { name: 'save', ...options })
+const enrich = (ms: number, name = 'enrich') => mapPayload((n) => wait(ms).then(() => n), { concurrency: 1, name })
+const taking = (ms: number) => () => wait(ms)
+const unauthorized = () => Promise.reject(new Error('401'))
+
+/** A service that works on one call at a time. */
+function queueing(ms: number) {
+  let last: Promise<unknown> = Promise.resolve()
+  return () => {
+    last = last.then(() => wait(ms))
+    return last
+  }
+}
+
+function eachNth(n: number, rare, usual) {
+  let calls = 0
+  return () => (++calls % n === 0 ? rare() : usual())
+}
+
+/** Returns the reports on three seconds. */
+async function reportsOf(helpers, count: number, operators, options = {}): Promise<FlowReport[]> {
+  const { queue } = await numbers(helpers, count, options)
+  const reports: FlowReport[] = []
+  const onReport = (report) => reports.push(report)
+  await run(queue.source().pipe(...operators), {
+    signal: stopAt(3_001),
+    graceMs: 0,
+    reportEveryMs: 1_000,
+    onReport,
+    ...quiet,
+  })
+  return reports.slice(0, 3)
+}
+
+it.each([
+  ['a handler', () => [save(unauthorized, 4)]],
+  ['a function without lanes', () => [mapPayload(unauthorized), save(taking(1), 4)]],
+])('names the error if all messages fail in %s, also while they wait for their retries', (_, operatorsOf) =>
+  marbles(async (helpers) => {
+    const reports = await reportsOf(helpers, 20, [retryLater({ baseMs: 9_000 }), ...operatorsOf()])
+    expect(reports.map(({ bottleneck }) => bottleneck)).toMatchObject(
+      ['20 of 20', 'its last 20', 'its last 20'].map((count) => ({
+        kind: 'step',
+        sentence: expect.stringContaining(`has failed in ${count} attempts, last with Error: 401.`),
+        remedy: '',
+      })),
+    )
+  }),
+)
+
+it.each([
+  ['an overloaded service', () => [save(queueing(50), 32, { timeoutMs: 500 })], /timed out.*overloaded/, 'fewer-lanes'],
+  ['a service that hangs', () => [save(taking(9_000), 8, { timeoutMs: 500 })], /timed out in 16 of 16/, undefined],
+  ['a service at its capacity', () => [save(queueing(20), 8)], /at least 160 ms, up from 20 ms/, undefined],
+  ['calls near their time limit', () => [save(taking(80), 2, { timeoutMs: 100 })], /time out after 100 ms/, undefined],
+  [
+    'a tie with a rateLimit',
+    () => [rateLimit({ limit: 20, perMs: 1_000 }), save(taking(100), 2)],
+    /of its capacity too/,
+    undefined,
+  ],
+  ['a tie of two steps', () => [enrich(50), save(taking(50), 1)], /Give "enrich" and "save" more lanes/, 'more-lanes'],
+  [
+    'a limit of tokens',
+    () => [rateLimit({ limit: 900, perMs: 1_000, cost: () => 90 }), save(taking(1), 2)],
+    /Raise that limit[^.]*\.$/,
+    'higher-limit',
+  ],
+  [
+    'a stage that a 429 repeats',
+    () => [
+      enrich(50),
+      save(
+        eachNth(2, () => Promise.reject(new RetryAfter(1)), taking(1)),
+        1,
+      ),
+    ],
+    /"save" has met a RetryAfter.* of "enrich" is repeated/,
+    'higher-quota',
+  ],
+])('judges %s', (_, operatorsOf, text, change) =>
+  marbles(async (helpers) => {
+    const [, { bottleneck }] = await reportsOf(helpers, 250, operatorsOf())
+    expect(`${bottleneck.sentence} ${bottleneck.remedy}`).toMatch(text)
+    expect([bottleneck.change?.kind, bottleneck.remedy !== '']).toEqual([change, change !== undefined])
+  }),
+)
+
+it.each([
+  ['its rate', { rate: { limit: 2, perMs: 200 } }, taking(50)],
+  ['maxClaimed', { limits: { maxClaimed: 1 } }, taking(50)],
+  ['a cooldown. "save" has met a RetryAfter', {}, () => Promise.reject(new RetryAfter(9_000))],
+])('names the one cause that holds a queue back: %s', (cause, options, work) =>
+  marbles(async (helpers) => {
+    const [, { bottleneck }] = await reportsOf(helpers, 80, [save(work, 8)], options)
+    expect(bottleneck.sentence.split('because of ')[1]).toBe(`${cause}.`)
+  }),
+)
+
+it('does not take the time of the steps downstream for the work of a split', async () => {
+  let now = performance.now()
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
+  onTestFinished(() => clock.mockRestore())
+  await using queue = new Queue<number>('q', { backend: memoryBackend() })
+  await queue.enqueue(100)
+  const compute = () => {
+    now += 3
+  }
+  const working: number[] = []
+  const onReport = ({ steps }) => working.push(steps[1].working)
+  await drain(pipe(queue.source(), flatMapPayload(upTo), save(compute, 8)), { onReport, reportEveryMs: 3_600_000 })
+  expect(working[0]).toBeCloseTo(0)
+})
+
+describe('the picture', () => {
+  it('is the same after a trip through JSON, and for a report of 0.7.0', () =>
+    marbles(async (helpers) => {
+      const [, report] = await reportsOf(helpers, 80, [save(taking(50), 1)])
+      const { ms, steps, bottleneck } = JSON.parse(JSON.stringify(report))
+      expect(drawReport({ ms, steps, bottleneck })).toBe(drawReport(report))
+    }))
+
+  it('aligns wide and combined characters', () =>
+    marbles(async (helpers) => {
+      const stages = ['注文の保存処理です', '👩‍💻 🇯🇵', 'cafe\u0301', 'ｶﾅ'].map((name) => enrich(1, name))
+      const [report] = await reportsOf(helpers, 0, [...stages, save(taking(1), 1)])
+      const lines = drawReport(report).split('\n').slice(2, 7)
+      expect(lines.map((line) => / +(?= {6}1 )|$/.exec(line)[0].length)).toEqual([0, 13, 14, 16, 14])
+    }))
+
+  it('has the counts of a step that fails or has batches, and no line for a missing remedy', () =>
+    marbles(async (helpers) => {
+      const work = eachNth(2, unauthorized, taking(1))
+      const [report] = await reportsOf(helpers, 4, [
+        retryLater({ baseMs: 9_000 }),
+        batch({ size: 2, withinMs: 1 }),
+        save(work, 1),
+      ])
+      expect(drawReport(report).split('\n').slice(3)).toEqual([
+        'save: 3 succeeded, 2 failed, 2 repeated, batches of 1.5',
+        report.bottleneck.sentence,
+      ])
+    }))
+})

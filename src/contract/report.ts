@@ -1,6 +1,7 @@
 /**
  * The report that `onReport` gets. It says how busy each step is, and names the limit of the pipeline. It is plain JSON.
  */
+import type { PrefetchObstacle } from './events.js'
 import type { ClaimLimit } from './listings.js'
 
 export interface FlowReport {
@@ -78,9 +79,11 @@ export interface StepDetails extends StepCounts {
   readonly lastError?: string
   /** The wait of a `RetryAfter` of this step reaches into the time of this report. */
   readonly isCoolingDown: boolean
+  /** For how many milliseconds its oldest call in flight has worked. A split begins anew at each item. */
+  readonly runningMs: number
   /** Absent until a call has succeeded. */
   readonly callMs?: CallTimes
-  /** For a limit: its operator. For a source: the causes that may have held its messages back. */
+  /** For a limit: its operator. For a source: the limits that it may have reached. */
   readonly limits: readonly (
     | ClaimLimit
     | 'pause'
@@ -90,6 +93,8 @@ export interface StepDetails extends StepCounts {
     | 'circuitBreaker'
     | (string & {})
   )[]
+  /** For a source: the setting that turns each `prefetch` off. */
+  readonly prefetchOff?: PrefetchObstacle
   /** The part of the share `waiting` in which the lanes wait for an ack. */
   readonly settling: number
   /** The part of the share `heldUp` in which results wait for those of earlier calls. */
@@ -104,6 +109,7 @@ export interface CallTimes {
   readonly first: number
   /** The quickest of its latest calls, which are 16 at most. */
   readonly latest: number
+  readonly slowest: number
   /** Its `timeoutMs`. */
   readonly timeout?: number
 }

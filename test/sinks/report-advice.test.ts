@@ -13,6 +13,7 @@ import {
   rateLimit,
   retryLater,
   run,
+  toQueue,
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -72,6 +73,7 @@ it.each([
 it.each([
   ['an overloaded service', () => [save(queueing(50), 32, { timeoutMs: 500 })], /timed out.*overloaded/, 'fewer-lanes'],
   ['a service that hangs', () => [save(taking(9_000), 8, { timeoutMs: 500 })], /timed out in 16 of 16/, undefined],
+  ['calls that do not end', () => [save(taking(9_000), 8)], /A call of "save" has not ended after 2 s/, undefined],
   ['a service at its capacity', () => [save(queueing(20), 8)], /at least 160 ms, up from 20 ms/, undefined],
   ['calls near their time limit', () => [save(taking(80), 2, { timeoutMs: 100 })], /time out after 100 ms/, undefined],
   [
@@ -117,6 +119,27 @@ it.each([
     expect(bottleneck.sentence.split('because of ')[1]).toBe(`${cause}.`)
   }),
 )
+
+it('advises no prefetch that the queue would turn off', () =>
+  marbles(async (helpers) => {
+    const trip = { request: 50, reply: 50 }
+    const options = { maxDeliveries: 2, latencies: { claim: trip, settle: trip } }
+    const [, { bottleneck }] = await reportsOf(helpers, 80, [save(taking(1), 1)], options)
+    expect(bottleneck).toMatchObject({
+      kind: 'round-trip',
+      sentence: expect.stringMatching(/maxDeliveries/),
+      remedy: '',
+    })
+  }))
+
+it('advises no lanes for toQueue, which has no such option', () =>
+  marbles(async (helpers) => {
+    const [from, to] = [await numbers(helpers, 80), await numbers(helpers, 0)]
+    const found: unknown[] = []
+    const onReport = ({ bottleneck }) => found.push(bottleneck)
+    await toQueue(from.queue.source(), to.queue, { map: () => wait(50).then(() => 1), signal: stopAt(1_001), onReport })
+    expect(found).toMatchObject([{ step: { name: 'toQueue' }, remedy: '' }])
+  }))
 
 it('does not take the time of the steps downstream for the work of a split', async () => {
   let now = performance.now()

@@ -7,6 +7,7 @@
 import type { ClaimReply } from '../../contract/driver.js'
 import type { Context } from '../claims/store-claim.js'
 import type { Limit, Meter } from '../reporting/meter.js'
+import { obstacleOf } from './prefetch-obstacle.js'
 
 export class SourceMeter {
   #queue: 'backlog' | 'empty' | 'limited' = 'backlog'
@@ -33,17 +34,26 @@ export class SourceMeter {
   onReply(reply: ClaimReply, max: number): void {
     const { claims, limited, paused } = reply
     const { meter } = this
+    meter.prefetchOff = obstacleOf(this.context)
     meter.onFinished(claims.length)
     if (claims.length > 0)
       meter.outcomes.onCall(claims.length, claims.filter(({ deliveryCount }) => deliveryCount > 1).length)
     if (claims.length >= max) this.#queue = 'backlog'
     else this.#queue = limited || paused ? 'limited' : 'empty'
     if (this.#queue === 'limited') meter.limits = this.#causesOf(reply)
+    else if (this.#reachesMaxClaimed(claims.length)) meter.limits = ['maxClaimed']
   }
 
   onClaimEnded(): void {
     this.#claims -= 1
     this.#update()
+  }
+
+  /** If the lanes want just as many messages as the queue allows, the store never has to refuse one. */
+  #reachesMaxClaimed(granted: number): boolean {
+    const { queue, workload } = this.context
+    const room = (queue.settings?.limits.maxClaimed ?? Number.POSITIVE_INFINITY) - granted
+    return workload.size >= room && workload.claims.filter(({ isHeld }) => isHeld).length >= room
   }
 
   /** The store does not say which limit holds. But the settings rule out most, and a cooldown is the only one that needs none. */

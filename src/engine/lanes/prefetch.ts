@@ -4,9 +4,9 @@
  * After a crash, the store counts an attempt for each claim, because it cannot know which handlers have begun. So a message waits
  * only if it has lost no lease yet, and has attempts to spare. Any other message is claimed for a free lane, as without `prefetch`.
  */
-import type { PrefetchObstacle } from '../../contract/events.js'
 import { integer } from '../../contract/options.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import { obstacleOf } from '../consumer/prefetch-obstacle.js'
 import { LOST_LEASES } from '../consumer/quarantine.js'
 
 export const prefetchRule = integer(0, 10_000)
@@ -63,17 +63,4 @@ export class Prefetch {
  */
 export function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
   return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
-}
-
-/** Not even a new message of this queue can afford a crash. */
-export function hasFewAttempts({ queue: { settings } }: HeldClaim): boolean {
-  return settings !== undefined && settings.maxDeliveries <= LOST_LEASES
-}
-
-function obstacleOf(held: HeldClaim): PrefetchObstacle | undefined {
-  const { settings } = held.queue
-  if (held.options.autoAck) return 'autoAck'
-  if (settings?.rate) return 'rate'
-  if (settings?.limits.maxClaimed) return 'maxClaimed'
-  return hasFewAttempts(held) ? 'maxDeliveries' : undefined
 }

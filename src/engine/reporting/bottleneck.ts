@@ -6,6 +6,7 @@
  * the lanes wait for the store.
  */
 import {
+  type Finding,
   highest,
   isSource,
   loadOf,
@@ -16,15 +17,15 @@ import {
   type Readings,
   readerOf,
   SATURATED,
-  STARVED,
   waitsForLaterSteps,
 } from './readings.js'
-import type { Finding } from './remedies.js'
 
 /** Two loads that differ by no more than this count as equal. */
 const AS_BUSY = 0.02
 /** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
 const NEARLY_SATURATED = 0.8
+/** A source that finds nothing for less than this share of the time has a backlog. */
+const STARVED = 0.1
 /** Lanes that wait for this share of the time could do more. */
 const IDLE = 0.1
 
@@ -49,7 +50,7 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   if (pacing) return pacing
   if (isStarved) return starved(sources)
   const claiming = highest(sources, ({ step }) => step.working)
-  return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : SLOW_READER
+  return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : UNEXPLAINED
 }
 
 /** A quicker step works all the time too while it fills a prefetch. So of two steps that are as busy, the later one is the slower. */
@@ -166,8 +167,8 @@ const STOPPED: Finding = {
   remedy: 'The last messages are still at work, so change nothing.',
 }
 
-const SLOW_READER: Finding = {
+const UNEXPLAINED: Finding = {
   kind: 'step',
-  sentence: 'Code outside these steps holds the pipeline up, such as a loop or an operator of RxJS.',
-  remedy: 'Do that work in a stage or a handler, with more lanes.',
+  sentence:
+    'No step works to its capacity. They wait for each other, for batches to fill, or for other code, such as a loop or an RxJS operator.',
 }

@@ -6,7 +6,7 @@
  *   readings.ts      derives measures from the figures, such as the load
  *   bottleneck.ts    finds where the time goes
  *   troubles.ts      lets failures and refusals overrule that finding
- *   remedies.ts      turns a finding into advice, unless a figure speaks against it
+ *   remedies.ts      turns a finding into advice, unless doubts.ts finds a figure that speaks against it
  */
 import type { FlowReport, StepDetails } from '../../contract/report.js'
 import { findBottleneck } from './bottleneck.js'

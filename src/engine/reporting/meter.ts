@@ -30,7 +30,10 @@ export class Meter {
   /** Where its output goes. A limit has one entry for each flow through its operator. */
   readonly feeds = new Set<Meter | Fork | undefined>()
   readonly outcomes = new Outcomes()
+  /** The lanes that work, with the time at which they began. The oldest comes first. */
+  readonly workingSince = new Map<LaneTimer, number>()
   limits: readonly Limit[]
+  prefetchOff: StepDetails['prefetchOff']
   #hasEnded = false
   #stoppedAt = Number.POSITIVE_INFINITY
   /** How many lanes are in each state now. */
@@ -112,7 +115,7 @@ export class Meter {
     this.#blocking = blocking
   }
 
-  onBatch(fill: number, isCrowded = false): void {
+  onBatch(fill: number, isCrowded: boolean): void {
     if (isCrowded) this.#batches.crowded += 1
     this.#batches.count += 1
     this.#batches.fill += fill
@@ -129,24 +132,26 @@ export class Meter {
     const [working, heldUp, limited] = [shareOf('working'), shareOf('heldUp'), all > 0 ? shareOf('limited') : 1]
     const waiting = Math.max(0, 1 - working - heldUp - limited)
     const perSecond = (1_000 * this.#finished) / ms
-    const fill = this.#batches.count > 0 ? this.#batches.fill / this.#batches.count : 1
-    const keys = {
-      crowded: this.#batches.crowded / (this.#batches.count || 1),
+    const { count, fill, crowded } = this.#batches
+    const [oldest = this.#spentUntil] = this.workingSince.values()
+    const details = {
+      ...this.outcomes.read(this.#spentUntil - ms),
+      fill: count > 0 ? fill / count : 1,
+      crowded: count > 0 ? crowded / count : 0,
+      limits: this.limits,
+      runningMs: kind === 'source' ? 0 : this.#spentUntil - oldest,
+      settling: Math.min(waiting, shareOf('settling')),
+      ordering: Math.min(heldUp, shareOf('ordering')),
+      stopped: Math.min(1, Math.max(0, this.#spentUntil - this.#stoppedAt) / ms),
       ...(this.#blocking && { blocking: this.#blocking }),
+      ...(this.prefetchOff && { prefetchOff: this.prefetchOff }),
     }
-    const settling = Math.min(waiting, shareOf('settling'))
-    const ordering = Math.min(heldUp, shareOf('ordering'))
     this.#spent = noCounts()
     this.#finished = 0
     this.#batches = { count: 0, fill: 0, crowded: 0 }
     this.#blocking = undefined
-    const step = { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }
-    const stopped = Math.min(1, Math.max(0, this.#spentUntil - this.#stoppedAt) / ms)
-    const limits = kind === 'source' && limited === 0 ? [] : this.limits
-    return {
-      step,
-      details: { ...this.outcomes.read(this.#spentUntil - ms), ...keys, limits, fill, settling, ordering, stopped },
-    }
+    if (kind === 'source' && this.#lanes.limited === 0) this.limits = []
+    return { step: { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }, details }
   }
 
   #addUp(): void {
@@ -166,14 +171,14 @@ export class Meter {
 export class LaneTimer {
   #state: LaneState | undefined
   #hasEnded = false
-  #enteredAt = 0
   #workedMs = 0
 
   constructor(readonly meter: Meter) {}
 
   /** How long the lane has worked since `beginCall`. */
   get callMs(): number {
-    return this.#workedMs + (this.#state === 'working' ? this.meter.clock.now() - this.#enteredAt : 0)
+    const since = this.meter.workingSince.get(this)
+    return this.#workedMs + (since === undefined ? 0 : this.meter.clock.now() - since)
   }
 
   beginCall(): void {
@@ -186,8 +191,10 @@ export class LaneTimer {
   enter(state: LaneState | undefined): void {
     if (state === this.#state || this.#hasEnded) return
     const now = this.meter.move(this.#state, state)
-    if (this.#state === 'working') this.#workedMs += now - this.#enteredAt
-    this.#enteredAt = now
+    const { workingSince } = this.meter
+    this.#workedMs += now - (workingSince.get(this) ?? now)
+    if (state === 'working') workingSince.set(this, now)
+    else workingSince.delete(this)
     this.#state = state
   }
 

@@ -21,6 +21,7 @@ export class Outcomes {
   #failedInARow = 0
   #lastError: unknown
   #coolsUntil = Number.NEGATIVE_INFINITY
+  #slowestMs = 0
   /** Only the largest calls are timed, because a smaller batch is quicker. */
   #timed = { size: 0, count: 0, firstMs: 0, latestMs: [] as number[] }
 
@@ -49,6 +50,7 @@ export class Outcomes {
 
   /** A call with `size` members has succeeded after `ms`. */
   onTimed(size: number, ms: number): void {
+    this.#slowestMs = Math.max(this.#slowestMs, ms)
     if (size > this.#timed.size) this.#timed = { size, count: 0, firstMs: ms, latestMs: [] }
     const timed = this.#timed
     if (size < timed.size) return
@@ -84,6 +86,7 @@ export class Outcomes {
     return {
       first: firstMs,
       latest: Math.min(...latestMs),
+      slowest: this.#slowestMs,
       ...(Number.isFinite(timeoutMs) && { timeout: Number(timeoutMs) }),
     }
   }

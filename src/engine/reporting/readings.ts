@@ -1,15 +1,13 @@
 /**
  * The figures of a step, and the measures that the judgement derives from them.
  */
-import type { StepDetails, StepReport } from '../../contract/report.js'
+import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/report.js'
 import { describeName } from '../../contract/safe-text.js'
 
 /** With this load, a step cannot go much faster. */
 export const SATURATED = 0.9
 /** A share of the time, or of the calls, that a remedy should not ignore. */
 export const NOTABLE = 0.2
-/** A source that finds nothing for less than this share of the time has a backlog. */
-export const STARVED = 0.1
 
 export interface Reading extends StepDetails {
   readonly step: StepReport
@@ -18,6 +16,16 @@ export interface Reading extends StepDetails {
 }
 
 export type Readings = readonly Reading[]
+
+/** A bottleneck, with the change that it suggests. */
+export interface Finding extends Pick<Bottleneck, 'kind' | 'key' | 'sentence'> {
+  readonly at?: Reading | undefined
+  readonly change?: Change['kind'] | undefined
+  /** The steps to change. Default: `at`. */
+  readonly targets?: Readings
+  /** Default: the text for the `change`. */
+  readonly remedy?: string
+}
 
 /** The share of its time that a step needs for itself. */
 export function loadOf({ step, fill }: Reading): number {

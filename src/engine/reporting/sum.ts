@@ -37,27 +37,31 @@ function sumSteps(rows: readonly Row[]): StepReport {
 }
 
 function sumDetails(rows: readonly Row[]): StepDetails {
+  const { feeds, prefetchOff } = rows[0] as Row
   const lastError = rows.find((row) => row.lastError !== undefined)?.lastError
   const blocking = rows.find((row) => row.blocking)?.blocking
   const times = rows.flatMap(({ callMs }) => callMs ?? [])
   // A worker that has joined an overloaded service has never seen a quick call.
   const first = Math.min(...times.map((each) => each.first))
+  const slowest = Math.max(...times.map((each) => each.slowest))
   return {
     ...addUp<keyof StepCounts>(NO_COUNTS, rows),
-    feeds: (rows[0] as Row).feeds,
+    feeds,
     limits: [...new Set(rows.flatMap(({ limits }) => limits))],
     batchSize: meanOf(rows, 'batchSize', 'calls'),
     fill: meanOf(rows, 'fill', 'calls'),
     crowded: meanOf(rows, 'crowded', 'calls'),
     failedInARow: rows.some((row) => row.succeeded > 0 && row.failedInARow === 0) ? 0 : sumOf(rows, 'failedInARow'),
     isCoolingDown: rows.some((row) => row.isCoolingDown),
+    runningMs: Math.max(...rows.map(({ runningMs }) => runningMs)),
     settling: meanOf(rows, 'settling', 'lanes'),
     ordering: meanOf(rows, 'ordering', 'lanes'),
     // The pipeline goes on while any worker claims.
     stopped: Math.min(...rows.map(({ stopped }) => stopped)),
     ...(lastError !== undefined && { lastError }),
+    ...(prefetchOff && { prefetchOff }),
     ...(blocking && { blocking }),
-    ...(times[0] && { callMs: { ...times[0], first, latest: meanOf(times, 'latest') } }),
+    ...(times[0] && { callMs: { ...times[0], first, slowest, latest: meanOf(times, 'latest') } }),
   }
 }
 

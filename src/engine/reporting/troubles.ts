@@ -3,6 +3,7 @@
  * and one whose calls time out or repeat looks short of lanes.
  */
 import {
+  type Finding,
   highest,
   isSource,
   NOTABLE,
@@ -12,7 +13,6 @@ import {
   type Readings,
   repeatedShareOf,
 } from './readings.js'
-import type { Finding } from './remedies.js'
 
 /** Fewer failures may be chance. */
 const MANY_FAILURES = 3

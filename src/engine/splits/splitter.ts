@@ -74,11 +74,11 @@ export class Splitter {
       const reading = this.items.next()
       const { done, value } = isThenable(reading) ? await this.#timed(reading) : reading
       this.#isReading = false
-      if (done) return this.#closing === undefined
-      const item = !this.items.isAsync && isThenable(value) ? await this.#timed(value) : value
-      if (!this.#isWanted) break
+      const item = !done && !this.items.isAsync && isThenable(value) ? await this.#timed(value) : value
       // The steps downstream run from here on, also while the splitter yields to the event loop.
       this.outlet.timer?.enter('heldUp')
+      if (done) return this.#closing === undefined
+      if (!this.#isWanted) break
       const waiting = this.outlet.put(item)
       if (waiting !== undefined) await this.#idle(waiting)
       if (this.#clock.now() - this.#yieldedAt <= MAX_BUSY_MS || !this.#isWanted) continue

@@ -1,0 +1,112 @@
+/**
+ * The facts that speak against a remedy: the pipeline might go no faster after the change, or more load might harm it.
+ */
+import {
+  type Finding,
+  isSource,
+  loadOf,
+  NOTABLE,
+  nameOf,
+  percent,
+  type Reading,
+  type Readings,
+  repeatedShareOf,
+  waitsForLaterSteps,
+} from './readings.js'
+
+/** A smaller slowdown is within the noise of timers. */
+const MIN_SLOWDOWN_MS = 5
+const MIN_HANG_MS = 1_000
+/** A second step with this load leaves little to gain. */
+const TIED = 0.85
+/** A step with less load has caught up with its input at times. */
+const NEVER_IDLE = 0.99
+/** A source that finds nothing for this share of the time may have no more to give. */
+const RUNS_DRY = 0.03
+
+interface Proposal extends Finding {
+  readonly at: Reading
+  readonly targets: Readings
+  readonly readings: Readings
+}
+
+/** Returns a sentence if this step gives a reason for doubt. */
+type Doubt = (reading: Reading, proposal: Proposal) => string | undefined
+
+const DOUBTS: readonly Doubt[] = [lacksOption, hangs, isRefused, isStrained, isTied, runsDry]
+
+/** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
+const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
+  ['isolate-key', [hangs, resistsBulkhead]],
+  ['fewer-lanes', []],
+  ['fix-failures', []],
+  ['resume', []],
+])
+
+export function findDoubt(finding: Finding, targets: Readings, readings: Readings): string | undefined {
+  const { at, change } = finding
+  if (!at) return undefined
+  const proposal = { ...finding, at, targets, readings }
+  const doubts = DOUBTS_OF_REPAIRS.get(change) ?? DOUBTS
+  return doubts.flatMap((doubt) => readings.map((reading) => doubt(reading, proposal))).find(Boolean)
+}
+
+function lacksOption(reading: Reading, { change, targets }: Proposal): string | undefined {
+  const { step, prefetchOff } = reading
+  if (change === 'prefetch' && prefetchOff) return `The ${prefetchOff} of ${nameOf(reading)} rules out a prefetch.`
+  if (step.name !== 'toQueue' || !targets.includes(reading)) return undefined
+  return 'toQueue has one lane, which waits for its map and for its target.'
+}
+
+function hangs(reading: Reading, { at, change }: Proposal): string | undefined {
+  const { runningMs, callMs } = reading
+  if (change === 'isolate-key' && reading === at) return undefined
+  if (runningMs < Math.max(MIN_HANG_MS, 2 * (callMs?.slowest ?? 0))) return undefined
+  return `A call of ${nameOf(reading)} has not ended after ${Math.round(runningMs / 1_000)} s.`
+}
+
+/** A bulkhead would shrink the batches of all keys. And it frees no lane of a step that moves at the pace of a later one. */
+function resistsBulkhead(reading: Reading, { at }: Proposal): string | undefined {
+  const { step, batchSize, succeeded } = reading
+  if (reading !== at) return undefined
+  if (batchSize > 1) return 'That step works on batches.'
+  const isPaced = step.heldUp > 0.5 && succeeded > step.lanes
+  return isPaced ? `That step waits for the next one ${percent(step.heldUp)} of the time.` : undefined
+}
+
+function isRefused(reading: Reading, { change, targets }: Proposal): string | undefined {
+  if (!reading.isCoolingDown || (change === 'higher-quota' && targets.includes(reading))) return undefined
+  return `${nameOf(reading)} meets a RetryAfter at this rate already.`
+}
+
+/** Even the quickest calls become slower only if all calls queue up somewhere. */
+function isStrained(reading: Reading): string | undefined {
+  const { step, callMs, timedOut, batchSize } = reading
+  if (timedOut > 0) return `${nameOf(reading)} has timed out in ${timedOut} of its attempts.`
+  if (!callMs) return undefined
+  const { first, latest, timeout = Number.POSITIVE_INFINITY } = callMs
+  const fact = `The calls of ${nameOf(reading)} take at least ${Math.round(latest)} ms`
+  if (latest >= timeout / 2) return `${fact}, and time out after ${timeout} ms.`
+  const meanMs = (1_000 * step.working * step.lanes * batchSize) / step.perSecond
+  const hasSlowed = step.lanes > 1 && latest - first >= Math.max(NOTABLE * meanMs, MIN_SLOWDOWN_MS)
+  return hasSlowed ? `${fact}, up from ${Math.round(first)} ms, so its service may be at its capacity.` : undefined
+}
+
+function isTied(reading: Reading, { at, change, targets }: Proposal): string | undefined {
+  if (reading === at || targets.includes(reading)) return undefined
+  if (isSource(reading))
+    return reading.limits.includes('maxClaimed') ? `${nameOf(reading)} reaches its maxClaimed too.` : undefined
+  if (at.limits.includes('perKey') && waitsForLaterSteps(reading)) return `${nameOf(reading)} limits each key too.`
+  // Batches of one may stay that small, as with many keys.
+  const load = loadOf(reading.batchSize < 2 ? { ...reading, fill: 1 } : reading)
+  const freed = change === 'higher-quota' ? repeatedShareOf(reading) : 0
+  return load * (1 - freed) >= TIED ? `${nameOf(reading)} is at ${percent(load)} of its capacity too.` : undefined
+}
+
+/** A large message keeps a step busy while its queue is empty. So an empty queue matters only if the step runs out of work. */
+function runsDry(reading: Reading, { at, readings }: Proposal): string | undefined {
+  if (reading !== at || isSource(at) || loadOf(at) >= NEVER_IDLE) return undefined
+  const dry = readings.filter(isSource).map(({ step }) => step.waiting + step.limited)
+  if (dry.length === 0 || Math.min(...dry) < RUNS_DRY) return undefined
+  return `Its queue has no message for it ${percent(Math.min(...dry))} of the time.`
+}

@@ -4,7 +4,7 @@
 
 import { styleText } from 'node:util'
 import { stringify } from '../contract/codec.js'
-import { escaped, MASK, printable, shellWord, withoutSecrets, paddingOf, widthOf } from '../contract/safe-text.js'
+import { escaped, MASK, paddingOf, printable, shellWord, widthOf, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { readVariable } from './variables.js'
 

@@ -222,7 +222,7 @@ export type WarningCode =
    * Your code has got a message and does not settle it (event `stalled`). Or a message goes back without a counted attempt, so its
    * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`.
    *
-   * Intended: `ignoreWarnings`.
+   * Intended: `ignoreWarnings`, which can drop only the first meaning, or only the others.
    */
   | 'MILLRACE_STALLED'
   /**

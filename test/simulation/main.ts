@@ -12,6 +12,7 @@ const FAMILIES = {
   chains: 'as --pipelines, but only those whose rate and reports can be checked',
   isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
   flaws: 'as --isolation, but each pipeline departs from the recipe in one point',
+  advice: 'change a pipeline as its report advises, and compare the rates of its acks',
 }
 
 const command = new Command('npm run simulate --')
@@ -48,6 +49,12 @@ if (seed === undefined) {
     console.log(
       `${shape}: ${delayed} of ${count} failed to isolate. The longest delay was ${ms} ms, with --seed ${seed}`,
     )
+  for (const [remedy, { raised, kept, lowered }] of Object.entries(total.trials).sort()) {
+    const useless = kept.length > 0 ? `. No effect with --seed ${kept.slice(0, 5).join(', ')}` : ''
+    console.log(
+      `${remedy}: ${raised.length} raised the rate, ${kept.length} kept it, ${lowered.length} lowered it${useless}`,
+    )
+  }
   const broken = Object.entries(total.broken)
   const again = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
   const examples = (all: number[]) => `${all.length} of the seeds, such as ${again} ${all.slice(0, 5).join(', ')}`

@@ -22,12 +22,19 @@ const MAX_STEPS = 300_000
 /** Longer than any call tries, and than any lease. */
 const LAST_CALL_MS = 45_000
 
+/** What the remedy of a report has done to the useful rate. */
+export interface Trial {
+  readonly remedy: string
+  readonly effect: 'raised' | 'kept' | 'lowered'
+}
+
 export interface Played {
   readonly violations: readonly Violation[]
   /** How much has happened, such as the number of faults. */
   readonly counts: Readonly<Record<string, number>>
   readonly pace?: Pace | undefined
   readonly delay?: Delay
+  readonly trial?: Trial
   /** The scenario and its record, for a reader. */
   lines(): string[]
 }

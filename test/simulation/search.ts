@@ -2,6 +2,8 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
+import { playAdvice } from './advice/play.js'
+import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
 import { FLAWED_SCENARIOS, ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
 import { playPair } from './isolation/play.js'
 import type { IsolationScenario } from './isolation/recipe.js'
@@ -10,7 +12,7 @@ import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS } from './pipelines/draw-scenario.j
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
 import type { PipelineScenario } from './pipelines/scenario.js'
-import { Play, type Played } from './play.js'
+import { Play, type Played, type Trial } from './play.js'
 import { ProgramPlay } from './programs/play.js'
 import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
@@ -25,11 +27,12 @@ const FAMILIES = {
   chains: CHAIN_SCENARIOS,
   isolation: ISOLATION_SCENARIOS,
   flaws: FLAWED_SCENARIOS,
+  advice: ADVICE_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario
+type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario | AdviceScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -46,6 +49,8 @@ export interface Searched {
   readonly slowest: Record<string, { count: number; ratio: number; seed: number }>
   /** For each kind of trouble or flaw: how many pairs were played, how many delayed another key, and the longest delay. */
   readonly delays: Record<string, { count: number; delayed: number; ms: number; seed: number }>
+  /** For each kind of remedy: the seeds with each effect. */
+  readonly trials: Record<string, Record<Trial['effect'], number[]>>
 }
 
 export interface Replayed {
@@ -63,16 +68,17 @@ function scenarioOf(seed: number): AnyScenario {
 }
 
 function play(scenario: AnyScenario): Promise<Played> {
+  if ('handlers' in scenario) return playAdvice(scenario)
   if ('trouble' in scenario) return playPair(scenario)
   if ('pipeline' in scenario) return new PipelinePlay(scenario).run()
   return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {}, delays: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {}, delays: {}, trials: {} }
   for (let seed = from; seed < from + seeds; seed++) {
     const scenario = scenarioOf(seed)
-    const { violations, counts, pace, delay } = await play(scenario)
+    const { violations, counts, pace, delay, trial } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
@@ -80,6 +86,7 @@ async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'sear
       total.broken[rule] = [...(total.broken[rule] ?? []), seed]
     if (pace) addPace(total, pace, seed)
     if (delay) addDelay(total, delay, seed)
+    addTrial(total, trial, seed)
     if (untilBroken && untilBroken in total.broken) break
   }
   return total
@@ -94,6 +101,13 @@ function addDelay({ delays }: Searched, { shape, ms }: Delay, seed: number): voi
   const before = delays[shape] ?? { count: 0, delayed: 0, ms, seed }
   const delayed = before.delayed + Number(ms > MAX_DELAY_MS)
   delays[shape] = { ...(ms > before.ms ? { ms, seed } : before), count: before.count + 1, delayed }
+}
+
+function addTrial({ trials }: Searched, trial: Trial | undefined, seed: number): void {
+  if (!trial) return
+  const { remedy, effect } = trial
+  trials[remedy] ??= { raised: [], kept: [], lowered: [] }
+  trials[remedy][effect].push(seed)
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */

@@ -10,6 +10,7 @@
  *   pipelines/         draws and plays a tree of operators instead, and checks its effects
  *   isolation/         plays such a tree with and without one troubled key, and compares the other keys
  *   shrinking.ts       makes the scenarios of these three smaller
+ *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time
  *   planted-faults.ts  changes to the library that the simulator must find

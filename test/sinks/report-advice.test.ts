@@ -137,12 +137,12 @@ it('advises no lanes for toQueue, which has no such option', () =>
     const [from, to] = [await numbers(helpers, 80), await numbers(helpers, 0)]
     const found: unknown[] = []
     const onReport = ({ bottleneck }) => found.push(bottleneck)
-    await toQueue(from.queue.source(), to.queue, { map: () => wait(50).then(() => 1), signal: stopAt(1_001), onReport })
+    await toQueue(from.queue.source(), to.queue, () => wait(50).then(() => 1), { signal: stopAt(1_001), onReport })
     expect(found).toMatchObject([{ step: { name: 'toQueue' }, remedy: '' }])
   }))
 
 it('does not take the time of the steps downstream for the work of a split', async () => {
-  let now = performance.now()
+  let now = 1e9
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
   onTestFinished(() => clock.mockRestore())
   await using queue = new Queue<number>('q', { backend: memoryBackend() })

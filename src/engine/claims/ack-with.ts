@@ -15,8 +15,8 @@ import { encodeResult, encodeResultBy, encodeResultError, wrapEncoded } from '..
 import type { Command } from './commands.js'
 import { endedWithClaim } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
-import { keyOf } from './place.js'
 import { PartClaim } from './part-claim.js'
+import { keyOf } from './place.js'
 
 /** Throws or rejects if the result cannot be stored. The claim is then still held. */
 export function ackWith(held: HeldClaim, result: unknown): Promise<Settlement> {

@@ -48,7 +48,7 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
   const pacing = findPacing(suspects, readings, isStarved)
   if (pacing) return pacing
-  if (isStarved) return starved(sources)
+  if (isStarved) return starved(sources, readings)
   const claiming = highest(sources, ({ step }) => step.working)
   return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : UNEXPLAINED
 }
@@ -71,7 +71,8 @@ function findPacing(suspects: Readings, readings: Readings, isStarved: boolean):
   if (loadOf(slowest) + storeShare < (isStarved ? NEARLY_SATURATED : 0.5)) return undefined
   if (loadOf(slowest) < storeShare) return { ...slowStore(slowest, storeShare), change: 'prefetch' }
   const finding = slowStep(slowest)
-  return isStarved || finding.kind === 'limit' ? finding : { ...finding, ...remedyForTurns(slowest, readings) }
+  if (isStarved || finding.kind === 'limit' || slowest.step.working >= NEARLY_SATURATED) return finding
+  return { ...finding, ...remedyForTurns(slowest, readings) }
 }
 
 /** The share of its time in which a step waits for the claims of its own source. */
@@ -129,11 +130,13 @@ function slowStore(at: Reading, share: number): Finding {
   return { kind: 'round-trip', at, sentence }
 }
 
-function starved(sources: Readings): Finding {
+function starved(sources: Readings, readings: Readings): Finding {
   const at = highest(sources, ({ step }) => step.limited - step.waiting) as Reading
   const { limited, waiting } = at.step
   if (limited > waiting) {
-    const causes = at.limits.map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
+    const limits = new Set(at.limits)
+    if (!limits.has('pause') && readings.some(({ isCoolingDown }) => isCoolingDown)) limits.add('retryAfter')
+    const causes = [...limits].map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
     const sentence = `The queue ${nameOf(at)} holds its messages back ${percent(limited)} of the time, because of ${causes}.`
     return { kind: 'limit', at, sentence, change: changeOfLimit(at) }
   }

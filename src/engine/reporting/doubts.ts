@@ -5,6 +5,7 @@ import {
   type Finding,
   isSource,
   loadOf,
+  MANY_FAILURES,
   NOTABLE,
   nameOf,
   percent,
@@ -18,7 +19,7 @@ import {
 const MIN_SLOWDOWN_MS = 5
 const MIN_HANG_MS = 1_000
 /** A second step with this load leaves little to gain. */
-const TIED = 0.85
+const TIED = 0.8
 /** A step with less load has caught up with its input at times. */
 const NEVER_IDLE = 0.99
 /** A source that finds nothing for this share of the time may have no more to give. */
@@ -33,11 +34,11 @@ interface Proposal extends Finding {
 /** Returns a sentence if this step gives a reason for doubt. */
 type Doubt = (reading: Reading, proposal: Proposal) => string | undefined
 
-const DOUBTS: readonly Doubt[] = [lacksOption, hangs, isRefused, isStrained, isTied, runsDry]
+const DOUBTS: readonly Doubt[] = [lacksOption, hangs, fails, isRefused, isStrained, isTied, runsDry]
 
 /** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
 const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
-  ['isolate-key', [hangs, resistsBulkhead]],
+  ['isolate-key', [hangs, fails, resistsBulkhead]],
   ['fewer-lanes', []],
   ['fix-failures', []],
   ['resume', []],
@@ -74,6 +75,11 @@ function resistsBulkhead(reading: Reading, { at }: Proposal): string | undefined
   return isPaced ? `That step waits for the next one ${percent(step.heldUp)} of the time.` : undefined
 }
 
+function fails(reading: Reading, { at }: Proposal): string | undefined {
+  if (reading === at || isSource(reading) || reading.failedInARow < MANY_FAILURES) return undefined
+  return `${nameOf(reading)} has failed in its last ${reading.failedInARow} attempts.`
+}
+
 function isRefused(reading: Reading, { change, targets }: Proposal): string | undefined {
   if (!reading.isCoolingDown || (change === 'higher-quota' && targets.includes(reading))) return undefined
   return `${nameOf(reading)} meets a RetryAfter at this rate already.`
@@ -103,10 +109,12 @@ function isTied(reading: Reading, { at, change, targets }: Proposal): string | u
   return load * (1 - freed) >= TIED ? `${nameOf(reading)} is at ${percent(load)} of its capacity too.` : undefined
 }
 
-/** A large message keeps a step busy while its queue is empty. So an empty queue matters only if the step runs out of work. */
+/** A large message or a full buffer keeps a step busy while its queue is empty. The step then finishes more than the queue gives. */
 function runsDry(reading: Reading, { at, readings }: Proposal): string | undefined {
-  if (reading !== at || isSource(at) || loadOf(at) >= NEVER_IDLE) return undefined
-  const dry = readings.filter(isSource).map(({ step }) => step.waiting + step.limited)
-  if (dry.length === 0 || Math.min(...dry) < RUNS_DRY) return undefined
-  return `Its queue has no message for it ${percent(Math.min(...dry))} of the time.`
+  const sources = readings.filter(isSource).map(({ step }) => step)
+  if (reading !== at || isSource(at) || sources.length === 0) return undefined
+  const supply = sources.reduce((sum, { perSecond }) => sum + perSecond, 0)
+  const hasStock = loadOf(at) >= NEVER_IDLE && at.step.perSecond > (1 + NOTABLE) * supply
+  const dry = Math.min(...sources.map(({ waiting, limited }) => waiting + limited))
+  return hasStock || dry < RUNS_DRY ? undefined : `Its queue has no message to give ${percent(dry)} of the time.`
 }

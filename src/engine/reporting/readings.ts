@@ -8,6 +8,8 @@ import { describeName } from '../../contract/safe-text.js'
 export const SATURATED = 0.9
 /** A share of the time, or of the calls, that a remedy should not ignore. */
 export const NOTABLE = 0.2
+/** Fewer failures may be chance. */
+export const MANY_FAILURES = 3
 
 export interface Reading extends StepDetails {
   readonly step: StepReport

@@ -6,6 +6,7 @@ import {
   type Finding,
   highest,
   isSource,
+  MANY_FAILURES,
   NOTABLE,
   nameOf,
   percent,
@@ -14,8 +15,6 @@ import {
   repeatedShareOf,
 } from './readings.js'
 
-/** Fewer failures may be chance. */
-const MANY_FAILURES = 3
 /** With this share of timeouts, fewer lanes have next to nothing to lose. */
 const COLLAPSED = 0.9
 

@@ -6,8 +6,8 @@
  */
 import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import type { SplitTurns } from '../../engine/consumer/split-turns.js'
 import { hasFewAttempts } from '../../engine/consumer/prefetch-obstacle.js'
+import type { SplitTurns } from '../../engine/consumer/split-turns.js'
 
 /** The parts that wait in one `bulkhead`. With more, it requests nothing until some have passed. @limit A worker */
 const MAX_WAITING_PARTS = 10_000

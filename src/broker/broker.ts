@@ -33,7 +33,7 @@ export interface ReceiveTerms {
   readonly signal: AbortSignal
   /** How many lanes the consumer has, with the `prefetch` of its handler, if that number is fixed. `max` is less while lanes are busy, and in a `merge`. */
   readonly lanes?: number | undefined
-  /** How many messages the flow wants to hold now: those in its lanes, stages and batches, and those that it asks for. */
+  /** How many messages the flow wants to hold now: those in its lanes, stages, batches and cooldowns, and those that it asks for. */
   readonly demand?: number | undefined
   /** Call it if the broker withholds messages, because too many are unsettled. The source warns, and does not take the queue for empty. */
   readonly onBlocked?: (reason: string) => void

@@ -47,6 +47,11 @@ export class Shelf {
     return this.#load.obstacle ?? this.cooldowns.obstacle
   }
 
+  /** How many messages wait only for the cooldowns of their keys. 0 while any message may be ready. */
+  get cooling(): number {
+    return this.#mayHaveReady ? 0 : this.#due.length
+  }
+
   get mayHaveReady(): boolean {
     return this.#mayHaveReady
   }

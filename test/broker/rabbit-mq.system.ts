@@ -199,6 +199,16 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       expect(seen).toEqual(numbers(600).map((payload) => `${payload}/1`))
     })
 
+    it('grows past the backlog of a key that cools down', async () => {
+      const { sourceOf, fetches } = await declare(numbers(301), QUORUM)
+      const source = sourceOf({ key: ({ payload }) => (payload < 300 ? 'limited' : 'other') })
+      await consume(source, ({ key }) => {
+        if (key === 'limited') throw new RetryAfter(600_000)
+        void source.stop({ drainMs: BUSY_MS })
+      })
+      expect(fetches.mock.calls.length).toBeLessThan(100)
+    })
+
     it('shrinks when pushed messages have waited for a minute, and costs none of them a delivery', async () => {
       const { sourceOf, pushes } = await declare(numbers(100), QUORUM)
       const { now } = REAL_CLOCK

@@ -70,11 +70,16 @@ function describeLostWork(held: Returning, command: Command): string | undefined
   const returns = claim.deliveryCount - claim.attempt
   if (held.isResumable)
     return returns >= QUIET_RETURNS && !lease.newCursor ? 'It has finished no part in this delivery.' : undefined
+  return describeLostCalls(held, command, returns)
+}
+
+function describeLostCalls(held: HeldClaim, command: Command, returns: number): string | undefined {
   // User code that requeues a whole message wants it to begin anew, as in polling.
   if (command.kind === 'requeue' && !command.isWait) return undefined
   const isCooldown = command.kind !== 'release' || command.restMs !== undefined
   if (isCooldown && held.stagesPassed > 0)
     return `Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`
-  if ((held.callsPassed === 0 && !retried.has(claim)) || held.mayGoBack || returns < QUIET_RETURNS) return undefined
+  if ((held.callsPassed === 0 && !retried.has(held.claim)) || held.mayGoBack || returns < QUIET_RETURNS)
+    return undefined
   return `Its earlier calls have run ${returns + 1} times. ${WAIT_IN_PLACE}`
 }

@@ -19,10 +19,12 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
   const { promise, resolve, reject } = deferred<Finding[]>()
   const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   loadDiagnosis()
-    .then(async ({ diagnoseQueue, withStoreFindings }) => {
+    .then(async ({ diagnoseQueue, readPipelines, withStoreFindings }) => {
       const { findings } = await diagnoseQueue(queue.name, (read) => queue.call(read, signal), {
         clock: queue.clock,
         signal,
+        // Only the findings about a backlog use the reports.
+        readReports: ({ ready }) => (ready > 0 ? readPipelines(queue.backend, queue.name) : undefined),
       })
       return withStoreFindings(queue.backend, findings)
     })

@@ -99,9 +99,15 @@ export interface SinkOptions {
   readonly onFailure?: (failure: Failure) => void
   /**
    * Gets a report on the steps of the flow every `reportEveryMs`, and a last one when the flow ends or its `signal` aborts. `drawReport`
-   * makes a picture of it. Without this option, the flow measures nothing.
+   * makes a picture of it. Without this option or `publishReports`, the flow measures nothing.
    */
   readonly onReport?: (report: FlowReport) => void
+  /**
+   * Stores each report beside the queues that the flow reads. The dashboard and `millrace status` then draw the pipeline of all workers, and
+   * the findings name its bottleneck. Each report costs two requests for each queue, and the flow never waits for them. A broker's source,
+   * a workflow and schedules refuse this option with `InvalidOptionError`. Default `false`.
+   */
+  readonly publishReports?: boolean
   /** How many milliseconds one report covers. Choose several times as long as the slowest call takes. Default 5,000. */
   readonly reportEveryMs?: number
 }

@@ -5,7 +5,7 @@ import { checkRetention } from './checks.js'
 import { describeValue, InvalidOptionError } from './errors.js'
 import type { SinkOptions } from './flow.js'
 import type { AfterAbortOption, Backoff, HandlerOptions } from './handler.js'
-import { FOLLOW_UP, holdsRecords, REQUEST, SCHEDULES, STEP, TURNS, WORKFLOW } from './names.js'
+import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, WORKFLOW } from './names.js'
 import {
   abortSignal,
   boolean,
@@ -114,12 +114,12 @@ const id: Rule = (value, field) => {
 }
 
 /**
- * A purge, a consumer or another setting would destroy the records of schedules and workflows. Version 0.4.0 let a queue have the
- * name of a workflow's tickets, so such a queue still opens.
+ * A purge, a consumer or another setting would destroy the records of schedules and workflows. Earlier versions let a queue have the
+ * name of a workflow's tickets or of published reports, so such a queue still opens.
  */
 export const queueName: Rule = (value, field) => {
   name(value, field)
-  if (holdsRecords(value as string) && !(value as string).startsWith(TURNS))
+  if ([SCHEDULES, WORKFLOW].some((prefix) => (value as string).startsWith(prefix)))
     throw new InvalidOptionError(field, value, `a name that begins with neither ${SCHEDULES} nor ${WORKFLOW}`)
 }
 
@@ -304,6 +304,7 @@ export const sinkOptions = {
   whenStopped: oneOf('complete', 'cut'),
   onFailure: callable,
   onReport: callable,
+  publishReports: boolean,
   reportEveryMs: duration(1),
 } satisfies Rules<SinkOptions>
 

@@ -14,7 +14,7 @@
  */
 import { COPY_MARK } from '../contract/copy-mark.js'
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { topicOf } from '../contract/names.js'
+import { REPORTS, topicOf } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
 import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.js'
 import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.js'
@@ -90,7 +90,9 @@ export async function copyStore(
 
 async function readQueues(backend: Backend): Promise<Queues> {
   const stored = (await backend.exportNames?.()) ?? (await backend.queues())
-  const names = stored.filter((name) => name !== COPY_MARK).flatMap((name) => [topicOf(name) ?? name, name])
+  const names = stored
+    .filter((name) => name !== COPY_MARK && !name.startsWith(REPORTS))
+    .flatMap((name) => [topicOf(name) ?? name, name])
   const queues = new Map<string, ExportedQueue>()
   for (const name of new Set(names)) queues.set(name, await onSide(backend, name, (side) => side.read()))
   return queues

@@ -7,6 +7,7 @@ import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../c
 import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
 import { waitEndOf } from '../engine/store/stored-wait.js'
 import { firstLine, groupOf } from './errors.js'
+import type { Pipeline } from './pipelines.js'
 
 /** A dead letter counts as a present trouble for so long. */
 export const LATELY_MS = 3_600_000
@@ -31,6 +32,7 @@ export interface Details {
   readonly hold: Hold | undefined
   readonly deaths: Failures | undefined
   readonly retries: Failures | undefined
+  readonly pipelines: readonly Pipeline[]
 }
 
 export interface SeenClaim extends Pick<StoredMessage, 'id' | 'key' | 'attempt' | 'progress' | 'cursor'> {
@@ -62,9 +64,13 @@ export interface Failures {
   readonly group: string
   readonly error: string
   readonly id: string
+  /** The most frequent key, and how many of the messages have it. */
+  readonly key: string | undefined
+  readonly countOfKey: number
 }
 
 interface Failed {
+  readonly key: string | undefined
   readonly id: string
   readonly error: string
   readonly at: number
@@ -72,18 +78,24 @@ interface Failed {
 }
 
 /** `before` is the last answer for this queue. It shows whether the progress of a claim has changed. */
-export async function readDetails(driver: WholeDriver, { at, stats }: Sample, before?: Details): Promise<Details> {
-  const [settings, claimed, hold, deaths, retries] = await Promise.all([
+export async function readDetails(
+  driver: WholeDriver,
+  { at, stats }: Sample,
+  before?: Details,
+  published?: Promise<readonly Pipeline[]>,
+): Promise<Details> {
+  const [settings, claimed, hold, deaths, retries, pipelines = []] = await Promise.all([
     driver.settings({}),
     stats.claimed > 0 ? readClaims(driver) : [],
     stats.limited > 0 && !stats.paused ? readHold(driver) : undefined,
     stats.dead > 0 ? readDeaths(driver, at) : undefined,
     stats.delayed > 0 ? readRetries(driver) : undefined,
+    published,
   ])
   const usedBytes = settings.limits.maxBytes === null ? undefined : await driver.usedBytes()
   const claims = claimed.slice(0, MAX_CLAIMS_KEPT).map((claim) => withQuietTime(claim, at, before))
   const medianClaimedAt = claimed[Math.max(1, Math.floor(claimed.length / 2))]?.claimedAt
-  return { settings, usedBytes, claims, medianClaimedAt, hold, deaths, retries }
+  return { settings, usedBytes, claims, medianClaimedAt, hold, deaths, retries, pipelines }
 }
 
 /** The store lists the oldest claim first. */
@@ -123,21 +135,23 @@ async function readDeaths(driver: WholeDriver, now: number): Promise<Failures | 
     ? (await driver.deadLetters({ limit: PROBE })).items.toReversed()
     : await driver.lastDeadLetters(PROBE)
   const recent = newest.filter(({ deadAt }) => deadAt > now - LATELY_MS)
-  return summarize(recent.map(({ id, reason, deadAt, attempts }) => ({ id, error: reason, at: deadAt, attempts })))
+  return summarize(
+    recent.map(({ id, key, reason, deadAt, attempts }) => ({ id, key, error: reason, at: deadAt, attempts })),
+  )
 }
 
 async function readRetries(driver: WholeDriver): Promise<Failures | undefined> {
   const { items } = await driver.list('delayed', { limit: PROBE })
-  const all = items.map(({ id, lastError = '', dueAt = 0, attempt }) => {
-    return { id, error: lastError, at: dueAt, attempts: attempt - 1 }
+  const all = items.map(({ id, key, lastError = '', dueAt = 0, attempt }) => {
+    return { id, key, error: lastError, at: dueAt, attempts: attempt - 1 }
   })
   return summarize(all.filter(({ attempts }) => attempts > 0))
 }
 
 function summarize(failed: readonly Failed[]): Failures | undefined {
   const groups = failed.map(({ error }) => groupOf(error))
-  const sizes = groups.map((group) => groups.filter((each) => each === group).length)
-  const largest = sizes.indexOf(Math.max(...sizes))
+  const largest = mostFrequent(groups).index
+  const ofKey = mostFrequent(failed.map(({ key }) => key))
   const [first, example, group = ''] = [failed[0], failed[largest], groups[largest]]
   if (!first || !example) return undefined
   return {
@@ -148,5 +162,13 @@ function summarize(failed: readonly Failed[]): Failures | undefined {
     group,
     error: firstLine(example.error),
     id: example.id,
+    key: failed[ofKey.index]?.key,
+    countOfKey: ofKey.count,
   }
+}
+
+function mostFrequent(values: readonly unknown[]): { index: number; count: number } {
+  const counts = values.map((value) => values.filter((each) => each === value).length)
+  const count = Math.max(...counts)
+  return { index: counts.indexOf(count), count }
 }

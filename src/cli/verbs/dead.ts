@@ -11,6 +11,8 @@ import { linesOfLog } from '../history.js'
 import { commandLine, jsonOf, maskNotes, type OutputOptions, print, table } from '../output.js'
 import { type OpenedQueue, onQueue } from '../store.js'
 
+const FILTERS = ['error', 'key'] as const
+
 interface DeadOptions extends OutputOptions, Choice {
   readonly url: string
   readonly requeue?: true
@@ -36,6 +38,7 @@ interface Found {
 export function addDead(program: Command): void {
   queueVerb(program, 'dead', 'show the dead letters of a queue by error, requeue or delete them')
     .option('--error <text>', 'only this group, or those whose error contains this text')
+    .option('--key <key>', 'only those with this key')
     .option('--id <id>', 'only this one, with its payload, key, headers, errors and stack')
     .addOption(new Option('--requeue', 'bring them back').conflicts('purge'))
     .option('--purge', 'delete them for good')
@@ -100,7 +103,8 @@ function textOf(found: Found, options: DeadOptions): string {
   const { count, groups, ungrouped, others, letter } = found
   const { id, requeue, purge } = options
   if (count === 0) {
-    if (id === undefined) return options.error === undefined ? 'No dead letters.' : 'No dead letters with this error.'
+    const filters = FILTERS.filter((name) => options[name] !== undefined).join(' and this ')
+    if (id === undefined) return filters ? `No dead letters with this ${filters}.` : 'No dead letters.'
     return [`${shellWord(id)} is not among the dead letters.`, ...maskNotes(id)].join('\n')
   }
   const rows = groups.map((group) => [group.count, ago(group.deadAt), shellWord(group.id), group.error])
@@ -132,10 +136,11 @@ function letterOf({ key, headers, payload, errors, stack, log, parts }: NonNulla
   return lines.filter(Boolean).join('\n')
 }
 
-function nextOf({ queue, groups: [largest] }: Found, { url, error }: DeadOptions): string {
-  const line = (...words: string[]) => commandLine('dead', url, [queue], words)
+function nextOf({ queue, groups: [largest] }: Found, options: DeadOptions): string {
+  const filters = FILTERS.flatMap((name) => (options[name] === undefined ? [] : [`--${name}`, options[name]]))
+  const line = (...words: string[]) => commandLine('dead', options.url, [queue], words)
   return [
     `Next: look at one: ${line('--id', largest?.id ?? '')}`,
-    `Or bring them back: ${line(...(error === undefined ? [] : ['--error', error]), '--requeue')}`,
+    `Or bring them back: ${line(...filters, '--requeue')}`,
   ].join('\n')
 }

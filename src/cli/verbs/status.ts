@@ -1,5 +1,5 @@
 /**
- * Prints the counters of all queues, and below them the troubles of queues and workflows.
+ * Prints the counters of all queues, and below them their pipelines and the troubles of queues and workflows.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
@@ -8,14 +8,16 @@ import { SCHEDULES, WORKFLOW } from '../../contract/names.js'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { type Details, readDetails, type Sample } from '../../diagnosis/evidence.js'
 import { bySeverity, findingsOf } from '../../diagnosis/findings.js'
+import { type Pipeline, readListedPipelines } from '../../diagnosis/pipelines.js'
 import { diagnoseQueue } from '../../diagnosis/sampling.js'
 import { besides, diagnoseStore } from '../../diagnosis/store/findings.js'
 import { onDriver, StoreReader } from '../../diagnosis/store/reader.js'
-import { count, duration } from '../../diagnosis/words.js'
+import { ago, count, duration } from '../../diagnosis/words.js'
 import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
 import {
   type Backend,
   BackendUnavailableError,
+  drawReport,
   type Finding,
   type QueueStats,
   type SharedSettings,
@@ -46,6 +48,8 @@ interface Status extends QueueStats {
   readonly queue: string
   readonly settings: SharedSettings
   readonly findings: readonly Finding[]
+  /** Absent if no worker publishes reports. */
+  readonly pipelines?: readonly Pipeline[]
 }
 
 interface Report {
@@ -119,10 +123,15 @@ function jsonOf({ findings, queues, workflows }: Report, options: StatusOptions)
 function diagnose(store: StoreReader<History>, queue: string): Promise<Status> {
   const { backend, withPermit } = store
   return onDriver(backend, queue, async (driver) => {
-    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => withPermit(() => read(driver)), {
-      readStats: (driver, before) => store.readStats(driver, before),
-    })
-    return { queue, ...stats, settings, findings }
+    const { stats, settings, findings, pipelines } = await diagnoseQueue(
+      queue,
+      (read) => withPermit(() => read(driver)),
+      {
+        readStats: (driver, before) => store.readStats(driver, before),
+        readReports: () => readListedPipelines(store, queue),
+      },
+    )
+    return { queue, ...stats, settings, findings, ...(pipelines.length > 0 && { pipelines }) }
   })
 }
 
@@ -132,9 +141,11 @@ function sampleAgain(store: StoreReader<History>, history: History): Promise<Sta
     const stats = await store.readStats(driver, history.samples.at(-1)?.stats)
     const sample = { at: Date.now(), stats }
     const samples = [...history.samples.slice(1 - SAMPLES_KEPT), sample]
-    const details = await readDetails(driver, sample, history.details)
+    const details = await readDetails(driver, sample, history.details, readListedPipelines(store, queue))
     Object.assign(history, { samples, details })
-    return { queue, ...stats, settings: details.settings, findings: findingsOf(queue, samples, details) }
+    const { settings, pipelines } = details
+    const findings = findingsOf(queue, samples, details)
+    return { queue, ...stats, settings, findings, ...(pipelines.length > 0 && { pipelines }) }
   })
 }
 
@@ -142,7 +153,15 @@ function textOf(report: Report, { workflows, url }: StatusOptions): string {
   const troubles = troublesOf(report, url)
   if (workflows) return troubles || 'No workflow is in trouble.'
   const counters = report.queues.length === 0 ? 'The store has no queues.' : tableOf(report.queues)
-  return [counters, backlogsIn(report.queues), troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
+  return [
+    counters,
+    ...report.queues.flatMap(picturesOf),
+    backlogsIn(report.queues),
+    troubles,
+    ...othersIn(report.names),
+  ]
+    .filter(Boolean)
+    .join('\n\n')
 }
 
 /** The gravest comes first. No line begins with the name of a queue, because scripts find a row of the table by it. */
@@ -179,6 +198,21 @@ function tableOf(found: readonly Status[]): string {
     },
   )
   return table(head, rows)
+}
+
+/** The steps are indented, because the first has the name of the queue. */
+function picturesOf({ queue, pipelines = [] }: Status): string[] {
+  return pipelines.map((pipeline) => {
+    const { workers, startedAt, steps, details, bottleneck } = pipeline
+    const title = `Pipeline of ${shellWord(queue)}, ${count(workers, 'worker')}, started ${ago(startedAt)}:`
+    const nameAt = (index: number) => shellWord(steps[index]?.name ?? '')
+    const branches = details.flatMap(({ feeds }, index) =>
+      feeds.length > 1 ? `${nameAt(index)} branches into ${feeds.map(nameAt).join(', ')}.` : [],
+    )
+    const words = { sentence: printable(bottleneck.sentence), remedy: printable(bottleneck.remedy) }
+    const picture = drawReport({ ...pipeline, bottleneck: { ...bottleneck, ...words } })
+    return [styled('bold', title), ...branches, ...picture.split('\n')].join('\n  ')
+  })
 }
 
 /** No line begins with the name of a queue, as in `troublesOf`. */

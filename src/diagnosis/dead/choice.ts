@@ -18,6 +18,7 @@ const MAX_GROUPS = 1_000
 export interface Choice {
   readonly error?: string
   readonly id?: string
+  readonly key?: string
 }
 
 export class Chosen {
@@ -28,7 +29,7 @@ export class Chosen {
 
   constructor(
     readonly filter: ErrorFilter,
-    readonly id: string | undefined,
+    readonly choice: Choice,
     willChange: boolean,
   ) {
     this.#selection = willChange ? new Selection() : undefined
@@ -58,19 +59,28 @@ export class Chosen {
     )
   }
 
-  #fits({ id, reason }: { readonly id: string; readonly reason: string }): boolean {
-    return id === (this.id ?? id) && fitsError(reason, this.filter)
+  #fits({
+    id,
+    key,
+    reason,
+  }: {
+    readonly id: string
+    readonly key?: string | undefined
+    readonly reason: string
+  }): boolean {
+    return id === (this.choice.id ?? id) && key === (this.choice.key ?? key) && fitsError(reason, this.filter)
   }
 }
 
 /** `others` counts the letters that contain the text of the chosen group, but belong to another. */
 export async function choose(
   queue: Queue,
-  { error, id }: Choice,
+  choice: Choice,
   willChange: boolean,
 ): Promise<{ chosen: Chosen; others: number }> {
-  const byGroup = new Chosen({ error }, id, willChange)
-  const byPart = new Chosen({ text: error }, id, willChange)
+  const { error, id } = choice
+  const byGroup = new Chosen({ error }, choice, willChange)
+  const byPart = new Chosen({ text: error }, choice, willChange)
   for await (const letter of queue.deadLetters) {
     if (!byGroup.offer(letter)) byPart.offer(letter)
     if (letter.id === id) break

@@ -6,9 +6,12 @@ import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
 import { type Facts, FEW, raise, WAIT_MS, waiting } from './facts.js'
+import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
 
 /** A shorter wait may be a burst, or a deploy. */
 const LONG_WAIT_MS = 10_000
+/** The store cannot see the limits inside a worker. */
+const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quota, which publishReports shows.'
 
 export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend } = facts
@@ -47,21 +50,27 @@ function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): 
   return stats.limited === stats.ready && (hold.limit === 'pause' || hold.limit === 'retryAfter')
 }
 
-function noConsumer({ stats }: Facts): Finding {
+function noConsumer(facts: Facts): Finding {
+  const { stats } = facts
   return {
     code: 'no-consumer',
     severity: stats.oldestReadyAgeMs < MINUTE_MS ? 'warning' : 'alarm',
     sentence: `No worker takes messages from this queue. ${waiting(stats)}`,
-    remedy: { text: 'Start a worker for this queue, or check that yours uses this store and this name.' },
+    remedy: {
+      text:
+        reportedObstacle(facts) ?? 'Start a worker for this queue, or check that yours uses this store and this name.',
+    },
   }
 }
 
-function fallingBehind({ stats, hold }: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
+function fallingBehind(facts: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
+  const { stats, hold } = facts
+  const obstacle = findObstacle(facts)
   const busy = Math.max(1, Math.round(lanes))
   const needed = Math.max(busy + 1, Math.ceil((Math.max(1, lanes) * arrived) / finished))
   const outlook =
     finished > 0
-      ? `and ${amount(finished / seconds)} finish. ${countIs(busy, 'lane')} at work, and ${amount(needed)} would keep up`
+      ? `and ${amount(finished / seconds)} finish. ${countIs(busy, 'lane')} at work${obstacle ? '' : `, and ${amount(needed)} would keep up`}`
       : `and none has finished for ${duration(1_000 * seconds)}. ${countIs(busy, 'lane')} at work`
   const waitMs = stats.oldestReadyAgeMs
   const isCapped = hold?.limit === 'maxClaimed'
@@ -72,17 +81,23 @@ function fallingBehind({ stats, hold }: Facts, { arrived, finished, seconds, lan
     remedy: {
       text: isCapped
         ? `First ${raise('maxClaimed')}, and then add lanes.`
-        : 'Start more workers, or raise their concurrency.',
+        : (obstacle ??
+          `Start more workers, or raise their concurrency. ${bottlenecksOf(facts)[0]?.sentence ?? UNLESS_LIMITED}`),
     },
   }
 }
 
-function catchingUp({ stats, hold }: Facts, { arrived, finished, seconds }: Trend): Finding {
+function catchingUp(facts: Facts, { arrived, finished, seconds }: Trend): Finding {
+  const { stats, hold } = facts
+  const isCapped = hold?.limit === 'maxClaimed'
+  const obstacle = isCapped ? undefined : findObstacle(facts)
   const leftMs = 1_000 * Math.max(1, (stats.ready * seconds) / (finished - arrived))
   return {
     code: 'catching-up',
     severity: 'note',
     sentence: `The backlog of ${count(stats.ready, 'message')} shrinks, and will be gone in about ${duration(leftMs)}.`,
-    remedy: { text: `Wait, or ${hold?.limit === 'maxClaimed' ? raise('maxClaimed') : 'start more workers'}.` },
+    remedy: {
+      text: obstacle ? `Wait. ${obstacle}` : `Wait, or ${isCapped ? raise('maxClaimed') : 'start more workers'}.`,
+    },
   }
 }

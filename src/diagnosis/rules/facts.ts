@@ -12,6 +12,8 @@ import { amount, duration } from '../words.js'
 export const WAIT_MS = 1_000
 /** Fewer events than this may be chance. */
 export const FEW = 3
+/** With this share of the messages, one cause explains a trouble. */
+export const MOST = 0.8
 
 export interface Facts extends Details {
   readonly queue: string

@@ -2,9 +2,10 @@
  * Messages have died lately, or wait for a retry: `failing`.
  */
 import type { Finding } from '../../contract/finding.js'
+import { describeName } from '../../contract/safe-text.js'
 import { type Failures, LATELY_MS } from '../evidence.js'
 import { age, amount, count, countIs, MINUTE_MS } from '../words.js'
-import { type Facts, FEW } from './facts.js'
+import { type Facts, FEW, MOST } from './facts.js'
 
 export function failing(facts: Facts): Finding | undefined {
   return dying(facts) ?? dyingUnkept(facts) ?? retrying(facts)
@@ -20,7 +21,7 @@ function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined
   return {
     code: 'failing',
     severity: doMostFailForGood ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
-    sentence: `${died}. ${errorOf(deaths)}`,
+    sentence: `${died}. ${keyOf(deaths, 'latest')}${errorOf(deaths)}`,
     remedy: {
       text: 'Mend the cause, and then requeue the dead letters.',
       action: { verb: 'dead', queue, error: deaths.group },
@@ -48,9 +49,15 @@ function retrying({ queue, stats, trend, retries }: Facts): Finding | undefined 
   return {
     code: 'failing',
     severity: retries.maxAttempts < FEW && (trend?.finished ?? 0) > retries.count ? 'note' : 'warning',
-    sentence: `${failed} failed, and will be tried again. ${errorOf(retries)}`,
+    sentence: `${failed} failed, and will be tried again. ${keyOf(retries, 'next')}${errorOf(retries)}`,
     remedy: { text: 'Mend the cause before the attempts run out.', action: { verb: 'why', queue, id: retries.id } },
   }
+}
+
+function keyOf({ key, countOfKey, count: total, isPartial }: Failures, which: 'latest' | 'next'): string {
+  if (key === undefined || countOfKey < Math.max(FEW, MOST * total)) return ''
+  const whole = isPartial ? `the ${which} ${total}` : 'them'
+  return `${countOfKey === total ? 'All' : countOfKey} of ${whole} have the key ${describeName(key)}. `
 }
 
 function errorOf(failures: Failures): string {

@@ -5,6 +5,7 @@ import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, count, countIs } from '../words.js'
 import { type Facts, partsOf, raise, WAIT_MS, waiting } from './facts.js'
+import { findObstacle } from './obstacle.js'
 
 const NEARLY_FULL = 0.9
 
@@ -74,20 +75,25 @@ function heldByStore({ queue, now, stats, hold, settings }: Facts): Finding | un
   }
 }
 
-export function nearlyFull({ stats, settings: { limits }, usedBytes = 0 }: Facts): Finding | undefined {
+export function nearlyFull(facts: Facts): Finding | undefined {
+  const { stats, usedBytes = 0 } = facts
+  const { limits } = facts.settings
   const byLength = (stats.ready + stats.delayed + stats.claimed) / (limits.maxLength ?? Infinity)
   const byBytes = usedBytes / (limits.maxBytes ?? Infinity)
   const [name, noun, share] =
     byBytes > byLength ? (['maxBytes', 'byte', byBytes] as const) : (['maxLength', 'message', byLength] as const)
   if (!(share >= NEARLY_FULL)) return undefined
   const use = `${Math.floor(100 * share)} % of limits.${name}, which is ${count(limits[name] ?? 0, noun)}`
+  const obstacle = stats.ready > stats.delayed && findObstacle(facts)
   const effect = limits.whenFull === 'reject' ? 'refuses new messages' : 'drops its oldest messages'
   return {
     code: 'nearly-full',
     severity: share >= 1 ? 'alarm' : 'warning',
     sentence: `The queue uses ${use}. When it is full, it ${effect}.`,
     remedy: {
-      text: `${stats.ready > stats.delayed ? 'Start more workers' : 'Purge delayed messages that you do not need'}, or ${raise(name)}.`,
+      text: obstacle
+        ? `${obstacle} For more room, ${raise(name)}.`
+        : `${stats.ready > stats.delayed ? 'Start more workers' : 'Purge delayed messages that you do not need'}, or ${raise(name)}.`,
     },
   }
 }

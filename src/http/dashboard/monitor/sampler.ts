@@ -114,7 +114,8 @@ export class Sampler {
     others.sort((one, other) => (one.checked?.at ?? 0) - (other.checked?.at ?? 0))
     const endsAt = isThorough ? Infinity : this.#clock.now() + DETAILS_BUDGET_MS
     await this.#forEach([...urgent, ...others], async (queue, watchdog, index) => {
-      if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt) await queue.check(watchdog)
+      if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt)
+        await queue.check(watchdog, this.store)
     })
   }
 

@@ -11,6 +11,7 @@ import type { Finding, FindingCode } from '../../../contract/finding.js'
 import { openDriver, type WholeDriver } from '../../../contract/whole-driver.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
+import { readListedPipelines } from '../../../diagnosis/pipelines.js'
 import { withoutParts } from '../../../diagnosis/rules/facts.js'
 import type { StoreReader } from '../../../diagnosis/store/reader.js'
 import { deathsBetween, trendOf } from '../../../diagnosis/trend.js'
@@ -78,11 +79,13 @@ export class WatchedQueue {
   }
 
   /** Reads the details for the last sample. Never rejects. */
-  async check(watchdog: Watchdog): Promise<void> {
+  async check(watchdog: Watchdog, store: StoreReader<WatchedQueue>): Promise<void> {
     if (this.error || !this.reading) return
     const sample = { at: this.reading.at, stats: this.reading.stats }
     try {
-      const details = await watchdog.guard(() => readDetails(this.#driver, sample, this.checked?.details))
+      const details = await watchdog.guard(() =>
+        readDetails(this.#driver, sample, this.checked?.details, readListedPipelines(store, this.name)),
+      )
       const findings = findingsOf(this.name, this.history.samples, details).map(withoutParts)
       this.checked = { ...sample, details, codes: codesOf(findings) }
       this.reading = { ...sample, findings, isDiagnosed: this.#hasTrend(sample) }

@@ -27,6 +27,7 @@ export function Claims({ queue, claims, total }: { queue: string; claims: QueueH
           keyOf={({ id }) => id}
           columns={[
             { title: 'Message', cell: ({ id }) => <MessageLink queue={queue} id={id} /> },
+            rows.some(({ key }) => key !== undefined) && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
             { title: 'Consumer', cell: ({ consumer }) => <Snippet text={consumer} /> },
             !hidesPayloads && { title: 'Progress', cell: (claim) => <Progress {...claim} /> },
             { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },

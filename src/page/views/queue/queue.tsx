@@ -1,4 +1,4 @@
-/** One queue: its findings, counters, charts, claims, settings and messages. */
+/** One queue: its findings, counters, pipelines, charts, claims, settings and messages. */
 
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
@@ -16,6 +16,7 @@ import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
 import { LargestKeys } from './keys.js'
+import { Pipelines } from './pipeline.js'
 import { Settings } from './settings.js'
 
 export function QueueView({ queue, query }: { queue: string; query: Query }) {
@@ -50,6 +51,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
           <>
             {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
             <Counters queue={queue} stats={history.stats} />
+            <Pipelines {...history} />
             <Charts series={history.series} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />

@@ -1,0 +1,102 @@
+/**
+ * Reads the reports that the workers of a queue have published, and adds up those with the same steps.
+ *
+ * A record may be damaged, or come from another release. So the reader checks each field that it shows, and ignores unknown fields.
+ */
+import type { Backend, QueueDriver } from '../contract/driver.js'
+import { REPORTS } from '../contract/names.js'
+import type { FlowReport, StepDetails, StepReport } from '../contract/report.js'
+import { type Figures, judge } from '../engine/reporting/judgement.js'
+import { sumFigures } from '../engine/reporting/sum.js'
+import { onDriver, type StoreReader } from './store/reader.js'
+
+const PAGE_SIZE = 100
+const MAX_PAGES = 10
+const KINDS: readonly StepReport['kind'][] = ['source', 'stage', 'handler', 'limit']
+
+/** The sum of the last reports of all workers that run the same steps. */
+export interface Pipeline extends Required<FlowReport> {
+  readonly workers: number
+  /** When the oldest of these workers began. */
+  readonly startedAt: number
+  /** The index of the bottleneck's step, or -1. */
+  readonly bottleneckIndex: number
+}
+
+interface Published extends Figures {
+  readonly startedAt: number
+}
+
+/** The oldest version comes first. Stores nothing. Never rejects, because the reads of the queue itself show an outage. */
+export async function readPipelines(backend: Backend, queue: string): Promise<Pipeline[]> {
+  const versions = new Map<string, Published[]>()
+  for (const record of await onDriver(backend, REPORTS + queue, readRecords).catch(() => [])) {
+    const shape = JSON.stringify(record.steps.map(({ name, kind }, at) => [name, kind, record.details[at]?.feeds]))
+    versions.set(shape, [...(versions.get(shape) ?? []), record])
+  }
+  return [...versions.values()].map(pipelineOf).sort((one, other) => one.startedAt - other.startedAt)
+}
+
+/** As `readPipelines`, but a queue without reports costs no request. */
+export async function readListedPipelines<State>(store: StoreReader<State>, queue: string): Promise<Pipeline[]> {
+  return store.names.includes(REPORTS + queue) ? readPipelines(store.backend, queue) : []
+}
+
+async function readRecords(driver: QueueDriver): Promise<Published[]> {
+  // A record that is replaced between two pages is listed twice.
+  const records = new Map<string, Uint8Array>()
+  let after: string | undefined
+  for (let page = 0; page < MAX_PAGES; page += 1) {
+    const { items, next } = await driver.list('delayed', { limit: PAGE_SIZE, ...(after !== undefined && { after }) })
+    for (const { id, bytes } of items) records.set(id, bytes)
+    if (next === undefined) break
+    after = next
+  }
+  return [...records.values()].flatMap((bytes) => parseRecord(bytes) ?? [])
+}
+
+function pipelineOf(records: readonly Published[]): Pipeline {
+  const report = judge(sumFigures(records))
+  return {
+    workers: records.length,
+    startedAt: Math.min(...records.map(({ startedAt }) => startedAt)),
+    ...report,
+    bottleneckIndex: report.steps.indexOf(report.bottleneck.step as StepReport),
+  }
+}
+
+function parseRecord(bytes: Uint8Array): Published | undefined {
+  try {
+    const record: Published = JSON.parse(Buffer.from(bytes).toString())
+    const { startedAt, ms, eventLoop, steps, details } = record
+    const isWhole =
+      [startedAt, ms, eventLoop].every(isFigure) &&
+      steps.length > 0 &&
+      steps.every((step, at) => isStep(step) && areDetails(details[at] as StepDetails, steps.length))
+    // A record that cannot be judged alone must not spoil the sum.
+    return isWhole && pipelineOf([record]) ? record : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function isStep({ name, kind, lanes, perSecond, working, waiting, heldUp, limited }: StepReport): boolean {
+  const figures = [lanes, perSecond, working, waiting, heldUp, limited]
+  return typeof name === 'string' && KINDS.includes(kind) && figures.every(isFigure)
+}
+
+function areDetails(details: StepDetails, stepCount: number): boolean {
+  const { calls, succeeded, failed, timedOut, refused, repeated, batchSize } = details
+  const { feeds, limits, lastError = '', blocking } = details
+  const texts = [lastError, ...limits, ...(blocking ? [blocking.key, blocking.sentence, blocking.remedy] : [])]
+  return (
+    [calls, succeeded, failed, timedOut, refused, repeated, batchSize].every(isFigure) &&
+    texts.every((text) => typeof text === 'string') &&
+    feeds.every((index) => Number.isInteger(index) && index >= 0 && index < stepCount)
+  )
+}
+
+/** Rounding can leave a share a little below 0. The upper bound keeps sums finite. */
+function isFigure(value: unknown): boolean {
+  return typeof value === 'number' && value > -1e-3 && value <= Number.MAX_SAFE_INTEGER
+}

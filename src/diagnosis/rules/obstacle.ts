@@ -1,0 +1,61 @@
+/**
+ * Finds the reason why more workers would not shrink a backlog. Each rule asks for it before it advises them.
+ */
+import type { Bottleneck } from '../../contract/report.js'
+import { describeName } from '../../contract/safe-text.js'
+import { percent } from '../../engine/reporting/readings.js'
+import { type Facts, MOST } from './facts.js'
+
+/** With this share of its rate, a queue has little to gain. */
+const AT_RATE = 0.9
+
+/** Returns the cause, followed by its remedy if one is sure. */
+export function findObstacle(facts: Facts): string | undefined {
+  return busyKeys(facts) ?? reportedObstacle(facts) ?? usedRate(facts) ?? cooldown(facts)
+}
+
+/** The bottleneck in the workers' reports, unless it is a lack of lanes or processes. */
+export function reportedObstacle(facts: Facts): string | undefined {
+  const found = bottlenecksOf(facts).find(
+    ({ change }) => change?.kind !== 'more-lanes' && change?.kind !== 'more-processes',
+  )
+  return found && `${found.sentence} ${found.remedy}`.trim()
+}
+
+/** Newest version first. A report of an empty queue is older than the backlog, and says nothing about it. */
+export function bottlenecksOf({ pipelines }: Facts): Bottleneck[] {
+  return pipelines.flatMap(({ bottleneck }) => (bottleneck.kind === 'no-messages' ? [] : bottleneck)).reverse()
+}
+
+function busyKeys(facts: Facts): string | undefined {
+  const { stats, settings, hold } = facts
+  const concurrency = settings.perKey?.concurrency
+  if (!concurrency || (hold && hold.limit !== 'perKey') || !wasMostlyHeld(facts)) return undefined
+  const [largest] = stats.largestKeys ?? []
+  const keys =
+    largest && 2 * largest.ready > stats.ready
+      ? `Key ${describeName(largest.key)} has ${percent(largest.ready / stats.ready)}`
+      : 'Keys that are busy have most'
+  return `${keys} of the backlog, and perKey.concurrency is ${concurrency}, so more workers will not help. Make the handler quicker, or choose finer keys.`
+}
+
+function usedRate({ settings: { rate }, trend }: Facts): string | undefined {
+  if (!rate || rate.perKey || !trend) return undefined
+  const allowed = (1_000 * trend.seconds * rate.limit) / rate.perMs
+  if (trend.finished < AT_RATE * allowed) return undefined
+  return 'The queue runs at its rate, so more workers will not help. Raise the rate with configure, if the work allows it.'
+}
+
+/** Cooldowns come and go, so the details may miss them. But without these settings, nothing else holds messages back. */
+function cooldown(facts: Facts): string | undefined {
+  const { perKey, rate, limits } = facts.settings
+  const isCause = facts.hold ? facts.hold.limit === 'retryAfter' : !perKey && !rate && !limits.maxClaimed
+  if (!isCause || !wasMostlyHeld(facts)) return undefined
+  return 'Handlers meet a RetryAfter, so more workers will not help. Get a higher quota from the service.'
+}
+
+/** One sample is enough, because a limit lets go for an instant between two messages. */
+function wasMostlyHeld({ stats, trend }: Facts): boolean {
+  const seen = trend?.samples.map((sample) => sample.stats) ?? [stats]
+  return seen.some(({ ready, limited, paused }) => !paused && 2 * ready > stats.ready && limited >= MOST * ready)
+}

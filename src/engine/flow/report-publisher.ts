@@ -1,0 +1,140 @@
+/**
+ * Stores the reports of a flow beside each queue that it reads, for `publishReports`. `diagnosis/pipelines.ts` reads them.
+ *
+ * A record is a delayed message that expires when it is due, so that of a killed worker goes by itself. The flow never waits for a write,
+ * and a failed one is not repeated, because the next report replaces it anyway.
+ */
+import { randomUUID } from 'node:crypto'
+import { inDriverContext } from '../../contract/background.js'
+import { waitAtMost } from '../../contract/clock.js'
+import { EPHEMERAL_SETTINGS, type QueueDriver, type RequestToken } from '../../contract/driver.js'
+import { InvalidOptionError } from '../../contract/errors.js'
+import { holdsRecords, REPORTS } from '../../contract/names.js'
+import type { FlowReport } from '../../contract/report.js'
+import { describeName } from '../../contract/safe-text.js'
+import type { SourceQueue } from '../consumer/scope.js'
+import { describeReason } from '../reporting/describe.js'
+import { Session } from '../store/session.js'
+
+/** A record lasts for so many intervals, so one lost write leaves no gap. */
+const INTERVALS_KEPT = 3
+const MIN_KEEP_MS = 5_000
+const CLOSE_BOUND_MS = 1_000
+
+export class ReportPublisher {
+  readonly #id = randomUUID()
+  readonly #keepMs: number
+  readonly #records = new Map<SourceQueue, StoredReport>()
+  #isStopped = false
+
+  constructor(everyMs: number) {
+    this.#keepMs = Math.max(MIN_KEEP_MS, Math.ceil(INTERVALS_KEPT * everyMs))
+  }
+
+  readonly addSource = (queue: SourceQueue): void => {
+    if (holdsRecords(queue.name)) throw refusal('the dashboard draws no pipeline for a workflow or for schedules')
+    if (queue.backend.name === 'broker') throw refusal(`the broker of ${describeName(queue.name)} cannot store reports`)
+    if (!this.#isStopped && !this.#records.has(queue))
+      this.#records.set(queue, new StoredReport(queue, this.#id, this.#keepMs))
+  }
+
+  publish({ bottleneck: _, ...figures }: FlowReport): void {
+    const sources = new Set(figures.steps.filter(({ kind }) => kind === 'source').map(({ name }) => name))
+    for (const [queue, record] of this.#records) {
+      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures)
+      else this.#withdraw(queue)
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    for (const queue of this.#records.keys()) this.#withdraw(queue)
+  }
+
+  #withdraw(queue: SourceQueue): void {
+    void inDriverContext(() => this.#records.get(queue)?.remove())
+    this.#records.delete(queue)
+  }
+}
+
+function refusal(reason: string): InvalidOptionError {
+  const message = `publishReports must be left out, because ${reason}. Use onReport instead`
+  return new InvalidOptionError('publishReports', true, 'left out', message)
+}
+
+/** The record of one flow for one queue. */
+class StoredReport {
+  readonly #session = new Session()
+  readonly #startedAt: number
+  /** Opens at the first report, so a short flow costs the store nothing. */
+  #driver: QueueDriver | undefined
+  #writing: Promise<void> | undefined
+  #hasEnded = false
+
+  constructor(
+    readonly queue: SourceQueue,
+    readonly id: string,
+    readonly keepMs: number,
+  ) {
+    this.#startedAt = Math.round(queue.clock.now())
+  }
+
+  /** Skips the report while an earlier one is in flight. */
+  replace(figures: object): void {
+    if (this.#hasEnded) return
+    this.#writing ??= inDriverContext(() => this.#write(figures))
+      .catch((error) => this.#warn(error))
+      .finally(() => {
+        this.#writing = undefined
+      })
+  }
+
+  /** Never rejects. If the store does not answer, the record expires. */
+  async remove(): Promise<void> {
+    const driver = this.#driver
+    if (!driver || this.#hasEnded) return
+    this.#hasEnded = true
+    const timer = this.queue.clock.after(CLOSE_BOUND_MS, () => void this.#close(), { unref: true })
+    await this.#writing
+    await this.#send((token) => driver.cancel(this.id, token)).catch(() => {})
+    // Only the last worker finds the queue empty.
+    if (!this.queue.backend.features.ephemeral) await driver.remove?.().catch(() => {})
+    timer.stop()
+    await this.#close()
+  }
+
+  async #write(figures: object): Promise<void> {
+    const { queue, id, keepMs } = this
+    this.#driver ??= queue.backend.open(REPORTS + queue.name, {
+      close: () => waitAtMost(queue.clock, CLOSE_BOUND_MS, this.#close()),
+    })
+    const driver = this.#driver
+    const { retention, ephemeral } = EPHEMERAL_SETTINGS
+    const expiry = queue.backend.features.ephemeral && { ephemeral: { idleMs: Math.max(ephemeral.idleMs, keepMs) } }
+    // Each time, because the queue may have been deleted since the last report.
+    await driver.settings({ codec: 'json', retention, ...expiry })
+    const bytes = Buffer.from(JSON.stringify({ startedAt: this.#startedAt, ...figures }))
+    const message = { id, bytes, priority: 0, delayMs: keepMs, ttlMs: 1, ifExists: 'replace' } as const
+    await this.#send((token) => driver.enqueue([message], token))
+  }
+
+  async #send(request: (token: RequestToken) => Promise<unknown>): Promise<void> {
+    const token = this.#session.begin()
+    try {
+      await request(token)
+    } finally {
+      this.#session.end(token)
+    }
+  }
+
+  #warn(error: unknown): void {
+    if (this.#hasEnded) return
+    const message = `a report could not be published, and the pipeline goes on: ${describeReason(error)}`
+    this.queue.warnings.warn({ type: 'backend-warning', code: 'MILLRACE_ERROR', message }, REPORTS)
+  }
+
+  async #close(): Promise<void> {
+    this.#hasEnded = true
+    await this.#driver?.close().catch(() => {})
+  }
+}

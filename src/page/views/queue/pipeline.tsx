@@ -1,0 +1,202 @@
+/** The pipelines that work on a queue, each as a diagram of the steps of all its workers. */
+import type { KeyBacklog } from '../../../contract/driver.js'
+import type { StepDetails, StepReport } from '../../../contract/report.js'
+import { escaped } from '../../../contract/safe-text.js'
+import { amount, count as amountOf } from '../../../diagnosis/words.js'
+import type { QueueHistory } from '../../../http/dashboard/answers.js'
+import { Icon, type IconName } from '../../parts/icon.js'
+import { Card } from '../../parts/layout.js'
+import { Snippet, Text, When } from '../../parts/text.js'
+import { count, counted, duration } from '../../text/format.js'
+import { queueTitle } from '../../text/names.js'
+import { type Place, pathBetween, placeSteps } from './diagram.js'
+
+type Pipeline = NonNullable<QueueHistory['pipelines']>[number]
+type Step = StepReport & StepDetails & Place & { readonly index: number }
+
+const KEYS_SHOWN = 5
+const ICONS: Record<Step['kind'], IconName> = { source: 'queue', stage: 'busy', handler: 'flag', limit: 'idle' }
+const SHARES = [
+  ['working', 'working'],
+  ['limited', 'limited'],
+  ['heldUp', 'held up'],
+  ['waiting', 'waiting'],
+] as const
+
+export function Pipelines({ pipelines = [], stats }: QueueHistory) {
+  return (
+    <>
+      {pipelines.map((pipeline, index) => (
+        <Version
+          key={index}
+          title={pipelines.length > 1 ? `Pipeline ${index + 1} of ${pipelines.length}` : 'Pipeline'}
+          pipeline={pipeline}
+          keys={stats.largestKeys}
+        />
+      ))}
+    </>
+  )
+}
+
+interface VersionProps {
+  title: string
+  pipeline: Pipeline
+  keys: readonly KeyBacklog[] | undefined
+}
+
+function Version({ title, pipeline, keys }: VersionProps) {
+  const { workers, startedAt, ms, details, bottleneck, bottleneckIndex } = pipeline
+  const places = placeSteps(details.map(({ feeds }) => feeds))
+  const steps = pipeline.steps.map((step, index) => ({ ...step, ...details[index], ...places[index], index }) as Step)
+  const isIdle = bottleneck.kind === 'no-messages'
+  const tone = isIdle ? 'idle' : 'warning'
+  const hint = (
+    <>
+      {counted(workers, 'worker')} · started <When at={startedAt} /> · counts cover {duration(ms)}
+    </>
+  )
+  return (
+    <Card title={title} hint={hint} tools={<Legend />} class="pipeline">
+      <Diagram title={title} steps={steps} bottleneck={isIdle ? undefined : steps[bottleneckIndex]} />
+      <p class={`card-note verdict ${tone}`}>
+        <Icon name={tone} />
+        <span>
+          <b>
+            <Text>{bottleneck.sentence}</Text>
+          </b>{' '}
+          <Text>{bottleneck.remedy}</Text>
+        </span>
+      </p>
+      {steps
+        .filter(({ kind, failed, lastError }) => kind !== 'source' && failed > 0 && lastError)
+        .map(({ index, name, lastError }) => (
+          <p key={index} class="card-note verdict alarm">
+            <Icon name="alarm" />
+            <span>
+              Last error of <Text>{name}</Text>: <Snippet text={lastError} />
+            </span>
+          </p>
+        ))}
+      {keys && <WaitingKeys keys={keys} />}
+    </Card>
+  )
+}
+
+function Legend() {
+  return (
+    <ul class="legend">
+      {SHARES.map(([share, words]) => (
+        <li key={share}>
+          <i data-share={share} />
+          {words}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function Diagram({ title, steps, bottleneck }: { title: string; steps: Step[]; bottleneck: Step | undefined }) {
+  const depths = 1 + Math.max(...steps.map(({ depth }) => depth))
+  const tracks = 1 + Math.max(...steps.map(({ track }) => track))
+  const downstreamOf = ({ feeds }: Step) => steps.filter(({ index }) => feeds.includes(index))
+  const links = () =>
+    steps.flatMap((from) =>
+      downstreamOf(from)
+        .filter((to) => to.index > from.index)
+        .map((to) => (
+          <path
+            key={`${from.index} ${to.index}`}
+            class={from.perSecond > 0 || to.perSecond > 0 ? 'flowing' : undefined}
+            d={pathBetween(from, to)}
+          />
+        )),
+    )
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long pipeline
+    <figure class="diagram" tabIndex={0} aria-label={`Steps of ${title}`}>
+      <div style={{ '--depths': depths, '--tracks': tracks }}>
+        <svg class="across" viewBox={`0 0 ${depths} ${tracks}`} preserveAspectRatio="none" aria-hidden="true">
+          {links()}
+        </svg>
+        <svg class="down" viewBox={`0 0 ${tracks} ${depths}`} preserveAspectRatio="none" aria-hidden="true">
+          <g transform="matrix(0 1 1 0 0 0)">{links()}</g>
+        </svg>
+        <ol>
+          {steps.map((step) => (
+            <Box key={step.index} step={step} downstream={downstreamOf(step)} isBottleneck={step === bottleneck} />
+          ))}
+        </ol>
+      </div>
+    </figure>
+  )
+}
+
+function Box({ step, downstream, isBottleneck }: { step: Step; downstream: Step[]; isBottleneck: boolean }) {
+  const { kind, depth, track, perSecond } = step
+  const name = kind === 'source' ? queueTitle(step.name) : step.name
+  const shares = SHARES.map(([share, words]) => `${Math.round(100 * step[share])} % ${words}`).join(', ')
+  return (
+    <li
+      class={`box ${depth > 0 ? 'fed' : ''} ${isBottleneck ? 'warning' : ''}`}
+      style={{ '--depth': depth + 1, '--track': track + 1 }}
+    >
+      <h3 class="name" title={escaped(name)}>
+        <Icon name={ICONS[kind]} />
+        <Text>{name}</Text>
+      </h3>
+      {isBottleneck && <strong class="box-mark">Bottleneck</strong>}
+      <Capacity {...step} />
+      <p class="box-rate">
+        <b>{amount(perSecond)}</b>/s
+      </p>
+      <div class="box-time" role="img" aria-label={shares} title={shares}>
+        {SHARES.map(([share]) => (
+          <i key={share} data-share={share} style={{ width: `${100 * step[share]}%` }} />
+        ))}
+      </div>
+      <Troubles {...step} />
+      {downstream.length > 0 && (
+        <span class="unseen">Feeds {downstream.map((each) => escaped(each.name)).join(', ')}</span>
+      )}
+    </li>
+  )
+}
+
+function Capacity({ kind, lanes, batchSize }: Step) {
+  if (kind === 'source' || kind === 'limit') return <p>{kind === 'source' ? 'queue' : 'limit'}</p>
+  return (
+    <p>
+      {amountOf(lanes, 'lane')}
+      {batchSize > 1 && <span title={`Batches of ${amount(batchSize)}`}> × {amount(batchSize)}</span>}
+    </p>
+  )
+}
+
+function Troubles({ failed, refused, repeated, isCoolingDown, blocking }: Step) {
+  return (
+    <p class="box-troubles">
+      {failed > 0 && <span class="alarm">{count(failed)} failed</span>}
+      {refused > 0 && <span class="warning">{count(refused)} refused</span>}
+      {refused === 0 && isCoolingDown && <span class="warning">cools down</span>}
+      {repeated > 0 && <span class="idle">{count(repeated)} repeated</span>}
+      {blocking && (
+        <span class="warning" title={escaped(blocking.sentence)}>
+          taken by <Text>{blocking.key}</Text>
+        </span>
+      )}
+    </p>
+  )
+}
+
+function WaitingKeys({ keys }: { keys: readonly KeyBacklog[] }) {
+  return (
+    <p class="card-note waiting-keys">
+      Keys that wait
+      {keys.slice(0, KEYS_SHOWN).map(({ key, ready }) => (
+        <span key={key}>
+          <Snippet text={key} /> <b>{count(ready)}</b>
+        </span>
+      ))}
+    </p>
+  )
+}

@@ -1,0 +1,192 @@
+/** Workers publish their reports, and the diagnosis reads them, in virtual time. */
+import { consume, merge, pipe, Queue, RetryAfter, rateLimit } from 'millrace'
+import { brokerSource } from 'millrace/broker'
+import { memoryBackend } from 'millrace/memory'
+import { faultyBackend, marbles } from 'millrace/testing'
+import { Workflow } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { readPipelines } from '../../src/diagnosis/pipelines.js'
+import { onDriver } from '../../src/diagnosis/store/reader.js'
+import { range } from '../../src/testing/conformance/wait.js'
+import { frames } from '../marbles/handlers.js'
+
+const REPORTS = '@flow-reports/jobs'
+const SILENT = { publishReports: false }
+
+function scene(options, play) {
+  return marbles(
+    async () => {
+      const backend = faultyBackend(memoryBackend())
+      const warnings: string[] = []
+      const queue = new Queue('jobs', { backend, onWarning: ({ message }) => warnings.push(message), ...options })
+      const stop = new AbortController()
+      const { signal } = stop
+      const work = ({ source = queue.source(), handler = () => frames(500), ...more } = {}) =>
+        consume(source, handler, { name: 'save', concurrency: 2, publishReports: true, signal, graceMs: 0, ...more })
+      const send = (count, key) => queue.enqueueAll(range(count).map((payload) => ({ payload, key })))
+      const flood = async (key) => {
+        while (!signal.aborted) await send(5, key).then(() => frames(250))
+      }
+      const read = () => readPipelines(backend, 'jobs')
+      const find = async (code) => (await queue.diagnose()).find((each) => each.code === code)
+      await play({ backend, queue, warnings, stop, work, send, flood, read, find }).finally(() => stop.abort())
+    },
+    { maxFrames: 3_600_000 },
+  )
+}
+
+describe('publishReports', () => {
+  it('adds up the workers of each version, and still calls onReport', () =>
+    scene({}, async ({ work, send, read }) => {
+      const reports = []
+      await send(500)
+      work({ onReport: (report) => reports.push(report) })
+      work({ concurrency: 3 })
+      await frames(100)
+      work({ name: 'store' })
+      await frames(21_000)
+      expect(await read()).toMatchObject([
+        { workers: 2, bottleneckIndex: 1, steps: [{ name: 'jobs' }, { name: 'save', lanes: 5, perSecond: 10 }] },
+        { workers: 1, steps: [{ name: 'jobs' }, { name: 'store', lanes: 2 }] },
+      ])
+      expect(reports).toHaveLength(4)
+    }))
+
+  it('stores nothing without the option, and neither does a reader', () =>
+    scene({}, async ({ backend, queue, work, send, read }) => {
+      await send(100)
+      work({ publishReports: undefined, onReport: () => {} })
+      await frames(6_000)
+      await queue.diagnose()
+      expect([await read(), await backend.queues()]).toEqual([[], ['jobs']])
+    }))
+
+  it('reaches each queue of a merge, and leaves nothing after a stop', () =>
+    scene({}, async ({ backend, queue, stop, work, read }) => {
+      work({ source: merge([queue.source(), new Queue('other', { backend }).source()]) })
+      await frames(6_000)
+      expect([...(await read()), ...(await readPipelines(backend, 'other'))]).toHaveLength(2)
+      stop.abort()
+      await frames(1)
+      expect(await read()).toEqual([])
+      await frames(700_000)
+      expect(await backend.queues()).toEqual(['jobs', 'other'])
+    }))
+
+  it('warns of failed writes, lets the record expire, and recovers', () =>
+    scene({}, async ({ backend, warnings, work, read }) => {
+      work()
+      await frames(6_000)
+      const fault = backend.inject({ verb: 'enqueue', kind: 'fail-request', times: 100 })
+      await frames(10_000)
+      expect(await read()).toHaveLength(1)
+      await frames(5_000)
+      expect([await read(), warnings]).toEqual([[], [expect.stringContaining('could not be published')]])
+      fault.remove()
+      await frames(5_000)
+      expect(await read()).toHaveLength(1)
+    }))
+
+  it('delays neither the work nor the stop while a write hangs', () =>
+    scene({}, async ({ backend, stop, work, send }) => {
+      await send(80)
+      backend.inject({ verb: 'enqueue', kind: 'drop-request', times: 100 })
+      const working = work()
+      await frames(20_001)
+      stop.abort()
+      expect(await Promise.race([working, frames(1)])).toMatchObject({ acked: 80 })
+      expect(backend.calls.filter((verb) => verb === 'enqueue')).toHaveLength(2)
+    }))
+
+  it('skips damaged records', () =>
+    scene({}, async ({ backend, work, read }) => {
+      work()
+      await frames(6_000)
+      const before = await read()
+      const { items } = await onDriver(backend, REPORTS, (driver) => driver.list('delayed', { limit: 1 }))
+      const good = JSON.parse(Buffer.from(items[0].bytes).toString())
+      const spoil = (part) => (change) => ({ ...good, [part]: good[part].map((each) => ({ ...each, ...change })) })
+      const damaged = [
+        ...[null, 'text', {}, { ...good, steps: [] }, { ...good, details: [] }, { ...good, ms: '1' }],
+        ...[{ name: 1 }, { kind: 'new' }, { lanes: null }, { perSecond: 1e308 }].map(spoil('steps')),
+        ...[{ feeds: [9] }, { lastError: {} }, { blocking: { key: 1 } }, { limits: 1 }].map(spoil('details')),
+      ]
+      await new Queue(REPORTS, { backend }).enqueueAll(damaged.map((payload) => ({ payload, delayMs: 1_000 })))
+      expect(await read()).toEqual(before)
+    }))
+
+  it('is refused where no page would show it', () =>
+    scene({}, async ({ backend, work }) => {
+      const source = brokerSource('mail', { receive: () => [], ack() {}, release() {}, extend() {} })
+      await expect(work({ source })).rejects.toThrow('the broker of "mail" cannot store reports')
+      const workflow = new Workflow('order', { backend })
+      await expect(workflow.work(async () => {}, { publishReports: true })).rejects.toThrow('for a workflow')
+      await expect(work({ publishReports: 'yes' })).rejects.toThrow('publishReports')
+    }))
+})
+
+describe('the remedy of a backlog', () => {
+  it('is more workers if a step lacks lanes', () =>
+    scene({}, async ({ work, flood, find }) => {
+      work()
+      void flood()
+      await frames(20_000)
+      expect((await find('falling-behind')).remedy.text).toMatch(/^Start more workers.*"save" is the slowest/)
+    }))
+
+  it.each(['falling-behind', 'catching-up', 'nearly-full'])('names the rateLimit in %s', (code) =>
+    scene(code === 'nearly-full' ? { limits: { maxLength: 500 } } : {}, async ({ queue, work, send, flood, find }) => {
+      await send(500)
+      work({ source: pipe(queue.source(), rateLimit({ name: 'quota', limit: 2, perMs: 1_000 })), concurrency: 8 })
+      if (code === 'falling-behind') void flood()
+      await frames(15_000)
+      const { sentence, remedy } = await find(code)
+      expect(remedy.text).toContain('"quota" holds messages back')
+      expect(sentence + remedy.text).not.toMatch(/start more|would keep up/i)
+    }),
+  )
+
+  it('names the ordered key that has the backlog, without reports', () =>
+    scene({ perKey: { concurrency: 1 } }, async ({ work, send, flood, find }) => {
+      work({ ...SILENT, concurrency: 8 })
+      void flood('acme')
+      await frames(20_000)
+      await send(20, 'ben')
+      expect((await find('falling-behind')).remedy.text).toMatch(/^Key "acme" has 96 % .* will not help/)
+    }))
+
+  it('names cooldowns that come and go, without reports', () =>
+    scene({}, async ({ work, flood, find }) => {
+      let calls = 0
+      work({
+        ...SILENT,
+        concurrency: 1,
+        handler: () => (++calls % 5 ? frames(100) : Promise.reject(new RetryAfter(600))),
+      })
+      void flood()
+      await frames(20_200)
+      expect((await find('falling-behind')).remedy.text).toContain('Get a higher quota')
+    }))
+
+  it('names the rate of the queue, without reports', () =>
+    scene({ rate: { limit: 2, perMs: 1_000 }, limits: { maxLength: 500 } }, async ({ work, send, find }) => {
+      await send(500)
+      work(SILENT)
+      await frames(5_100)
+      expect((await find('nearly-full')).remedy.text).toMatch(/^The queue runs at its rate/)
+    }))
+})
+
+it.each([
+  [4, 0, 'ago. All of them have the key "acme". Most'],
+  [40, 2, 'ago. 23 of the latest 25 have the key "acme". Most'],
+  [5, 5, 'ago. Most'],
+])('says whose letters are dead, with %i of one key and %i of another', (ofAcme, ofBen, words) =>
+  scene({ maxDeliveries: 1 }, async ({ work, send, find }) => {
+    await send(ofAcme, 'acme')
+    await send(ofBen, 'ben')
+    work({ ...SILENT, handler: () => Promise.reject(new Error('HTTP 500')) })
+    await frames(5_000)
+    expect((await find('failing')).sentence).toContain(words)
+  }),
+)

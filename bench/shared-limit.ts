@@ -18,6 +18,8 @@ const RATE = { limit: Number(process.argv[2] ?? 20), perMs: 1_000 }
 const STORES = { SQLite: sqlite, Redis: redis, PostgreSQL: postgres }
 const FLEETS = isTrial ? [3] : [1, 3, 10]
 const PHASE_MS = scaled(7_000)
+/** The first calls of each process compile its code. They count for the fullest window, but not for the share. */
+const WARM_UP_MS = scaled(1_000)
 const ANSWER_MS = 10
 const GOAL = 0.9
 const WORKER = new URL('support/shared-limit/worker-process.ts', import.meta.url)
@@ -46,6 +48,7 @@ async function measure(store: StoreName, url: string, count: number): Promise<st
   await Promise.race([failure, Promise.all(workers.map((worker) => once(worker, 'message')))])
   for (const worker of workers.slice(0, count)) worker.send(RATE)
   await Promise.race([failure, once(api.server, 'call')])
+  await setTimeout(WARM_UP_MS)
 
   const playPhase = async (): Promise<number> => {
     const from = performance.now()

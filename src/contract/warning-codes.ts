@@ -80,7 +80,7 @@ export type WarningCode =
   | 'MILLRACE_DELIVERY_LIMIT'
   /**
    * A call in the background has failed, such as an ack that the store has refused (event `error`). Or `oneAtATime` or `bulkhead` finds no
-   * key in its deliveries.
+   * key in its deliveries. Or a `rateLimit` meets a cost far above its limit, or its store refuses it.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -270,7 +270,7 @@ export type WarningCode =
    */
   | 'MILLRACE_UNFINISHED_COPY'
   /**
-   * The store cannot be reached, and the consumer waits for it. Event: `reconnecting`.
+   * The store cannot be reached, and the consumer waits for it. Event: `reconnecting`. Or calls wait for the store of a shared `rateLimit`.
    *
    * Intended: `ignoreWarnings`.
    */

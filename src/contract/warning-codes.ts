@@ -220,9 +220,10 @@ export type WarningCode =
   | 'MILLRACE_SQLITE_VERSION'
   /**
    * Your code has got a message and does not settle it (event `stalled`). Or a message goes back without a counted attempt, so its
-   * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`.
+   * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`. You can ignore
+   * the first meaning apart from the others.
    *
-   * Intended: `ignoreWarnings`, which can drop only the first meaning, or only the others.
+   * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_STALLED'
   /**

@@ -11,12 +11,12 @@ import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { RetryAfter } from '../../contract/errors.js'
+import { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
 import { keepsRetrying, noteRetry } from '../claims/repeats.js'
-import { isAborted } from './after-abort.js'
 import { coolLimits } from './limit-cooldowns.js'
 import type { Step } from './step.js'
 import type { Tolls } from './tolls.js'
@@ -70,7 +70,7 @@ export class Recovery {
     if (cooldown?.isForKeys) await this.#waitForKeys(unsettled, cooldown.rest, callNumber)
     else if (this.worker.step.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
     // The stop, the cancel or the lost lease of one member can end the call. That is not the fault of the other members.
-    else if (blamed.length === 0 && unsettled.length > 0 && others.some(isAborted))
+    else if (blamed.length === 0 && unsettled.length > 0 && others.some(mayHaveEndedCall))
       await this.#runAgain(unsettled, callNumber)
     // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
     else if (callNumber === 'group' && unsettled.length > 1 && blamed.length === 0 && isFailure)
@@ -223,6 +223,11 @@ export function without(deliveries: Deliveries, some: Deliveries): Deliveries {
 
 function withoutCircuits(delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> {
   return delivery.with(delivery.payload, { policies: { ...delivery.policies, circuits: [] } })
+}
+
+/** A stop may also close the clients of the call. Any other abort reaches the call only through its signal. */
+function mayHaveEndedCall({ held: { abortReason, handlers } }: DeliveryHandle<unknown>): boolean {
+  return abortReason instanceof CancelledError || (abortReason !== undefined && handlers.hasSignal)
 }
 
 function runOf(callNumber: CallNumber): number {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { millrace, openStore, paste } from './in-process.js'
 
 it('status draws the pipeline of all workers, and has no row for their reports', async () => {
-  const { url, backend, queue } = await openStore()
+  const { url, queue } = await openStore()
   const stop = new AbortController()
   const flow = pipe(queue.source(), broadcast(['save', 'mail\x1b[2J'].map((name) => mergeMap(() => {}, 3, { name }))))
   const workers = [1, 2].map(() => run(flow, { signal: stop.signal, publishReports: true, reportEveryMs: 50 }))
@@ -16,7 +16,6 @@ it('status draws the pipeline of all workers, and has no row for their reports',
   for (const hidden of ['flow-reports', '\x1b']) expect(text).not.toContain(hidden)
   stop.abort()
   await Promise.all(workers)
-  await expect.poll(() => backend.queues()).toEqual(['q'])
 })
 
 it('dead --key shows and requeues only the letters of that key', async () => {

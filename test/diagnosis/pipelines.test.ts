@@ -38,7 +38,7 @@ function scene(options, play) {
 describe('publishReports', () => {
   it('adds up the workers of each version, and still calls onReport', () =>
     scene({}, async ({ work, send, read }) => {
-      const reports = []
+      const reports: unknown[] = []
       await send(500)
       work({ onReport: (report) => reports.push(report) })
       work({ concurrency: 3 })
@@ -71,6 +71,20 @@ describe('publishReports', () => {
       expect(await read()).toEqual([])
       await frames(700_000)
       expect(await backend.queues()).toEqual(['jobs', 'other'])
+    }))
+
+  it('lets the last worker remove the records, if the store has no ephemeral queues', () =>
+    scene({}, async ({ backend, stop, work, read }) => {
+      const plain = { ...backend, features: { ...backend.features, ephemeral: false } }
+      const [queue, first] = [new Queue('jobs', { backend: plain }), new AbortController()]
+      for (const { signal } of [first, stop]) work({ source: queue.source(), signal })
+      await frames(6_000)
+      first.abort()
+      await frames(1)
+      expect(await read()).toMatchObject([{ workers: 1 }])
+      stop.abort()
+      await frames(1)
+      expect(await backend.queues()).toEqual(['jobs'])
     }))
 
   it('warns of failed writes, lets the record expire, and recovers', () =>
@@ -116,9 +130,13 @@ describe('publishReports', () => {
     }))
 
   it('is refused where no page would show it', () =>
-    scene({}, async ({ backend, work }) => {
+    scene({}, async ({ backend, queue, work, send }) => {
       const source = brokerSource('mail', { receive: () => [], ack() {}, release() {}, extend() {} })
       await expect(work({ source })).rejects.toThrow('the broker of "mail" cannot store reports')
+      await send(3)
+      await expect(work({ source: merge([queue.source(), source]) })).rejects.toThrow('cannot store reports')
+      await frames(1_000)
+      expect(await queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
       const workflow = new Workflow('order', { backend })
       await expect(workflow.work(async () => {}, { publishReports: true })).rejects.toThrow('for a workflow')
       await expect(work({ publishReports: 'yes' })).rejects.toThrow('publishReports')

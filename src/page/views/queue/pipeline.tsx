@@ -68,7 +68,8 @@ function Version({ title, pipeline, keys }: VersionProps) {
         </span>
       </p>
       {steps
-        .filter(({ kind, failed, lastError }) => kind !== 'source' && failed > 0 && lastError)
+        .filter(({ kind, failed }) => kind !== 'source' && failed > 0)
+        .filter(({ lastError }) => lastError && !bottleneck.sentence.includes(lastError))
         .map(({ index, name, lastError }) => (
           <p key={index} class="card-note verdict alarm">
             <Icon name="alarm" />

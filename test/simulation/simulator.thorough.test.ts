@@ -28,6 +28,20 @@ it('the first 300 generated pipelines break no rule', async () => {
   expect(broken).toEqual({})
   expect(Math.min(counts.calls, 2 * counts.faults)).toBeGreaterThan(300)
   expect(counts['pipelines whose reports had to name a clear bottleneck']).toBeGreaterThan(15)
+  expect(Math.min(counts['parts that a later delivery had to skip'], counts['rows set aside'])).toBeGreaterThan(20)
+})
+
+it('in the first 100 pipelines for many tenants, a troubled key harms no other', async () => {
+  const { broken, counts } = await search({ from: 1, seeds: scaled(100), family: 'isolation' })
+  // `npm run simulate -- --isolation --seed N` shows both plays of a seed.
+  expect(broken).toEqual({})
+  expect(counts.faults).toBeGreaterThan(100)
+})
+
+it('without a bulkhead, a troubled key delays others, and a warning names it', async () => {
+  const { broken, delays } = await search({ from: 1, seeds: scaled(20), family: 'flaws' })
+  expect(broken).toEqual({})
+  expect(delays['no bulkhead'].ms).toBeGreaterThan(30_000)
 })
 
 it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {

@@ -11,10 +11,7 @@ export const PIPELINE_FAULTS = {
   'released-part-is-done': {
     family,
     file: 'src/engine/splits/parts.ts',
-    changes: {
-      'if (verdict) this.#onVerdict(part, verdict)':
-        "if (verdict && verdict.as !== 'released') this.#onVerdict(part, verdict)",
-    },
+    changes: { 'else this.#onVerdict(part, verdict)': "else if (verdict.as !== 'released') this.#onVerdict(part, verdict)" },
     rule: 'no ack before the last stage has finished',
     from: 11,
   },
@@ -70,14 +67,14 @@ export const PIPELINE_FAULTS = {
   'pause-costs-a-delivery': {
     family,
     file: 'src/broker/driver.ts',
-    changes: { 'command.isRequested ?': 'command.delivered ?' },
+    changes: { '(isRequested ?': '(delivered ?' },
     rule: 'on a broker, only a fault or a stop costs a delivery',
     from: 135,
   },
   'results-out-of-order': {
     family,
     file: 'src/engine/splits/rejoin.ts',
-    changes: { 'results.sort(byIndexes)': '' },
+    changes: { '.sort(byIndexes)': '' },
     rule: 'a message goes on after its parts, with their results',
   },
   'calls-pay-no-toll': {
@@ -109,5 +106,53 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/reporting/readings.ts',
     changes: { 'step.working * fill + step.limited': 'step.working * fill + step.limited + step.heldUp' },
     rule: 'a report names the slowest step',
+  },
+  'cursor-keeps-no-part': {
+    family,
+    file: 'src/engine/splits/parts.ts',
+    changes: { 'this.#finished.onDone(part.index, false)': '{}' },
+    rule: 'a resumable step repeats no finished part, except those of the last second before a fault',
+  },
+  'changed-items-are-skipped': {
+    family,
+    file: 'src/engine/splits/finished-parts.ts',
+    changes: { 'if (this.#unmatchedSum === 0) return false': 'return false' },
+    rule: 'no ack before the last stage has finished',
+  },
+  'outage-sets-rows-aside': {
+    family,
+    file: 'src/engine/splits/suspects.ts',
+    changes: { '(this.#succeeded.get(step) ?? 0) > number': 'true' },
+    rule: 'only a bad row is set aside, also in an outage',
+  },
+  'row-set-aside-twice': {
+    family,
+    file: 'src/engine/splits/set-aside.ts',
+    changes: { 'fingerprintOf(0,': 'fingerprintOf(part.claim.deliveryCount,' },
+    rule: 'a row is set aside once, with its message, its position and its reason',
+  },
+  'bulkhead-too-wide': {
+    family,
+    file: 'src/operators/keys/key-queues.ts',
+    changes: { 'inFlight.size < concurrency': 'inFlight.size <= concurrency' },
+    rule: 'a bulkhead bounds the deliveries of each key in flight',
+  },
+  'bulkhead-without-look-ahead': {
+    family: 'isolation',
+    file: 'src/operators/keys/look-ahead.ts',
+    changes: { 'this.#messages - lookAhead': 'this.#messages' },
+    rule: 'a troubled key delays no other',
+  },
+  'paused-key-shrinks-batches': {
+    family: 'isolation',
+    file: 'src/operators/batch/early-flush.ts',
+    changes: { 'FIRST_PAUSE_MS = 20': 'FIRST_PAUSE_MS = 0' },
+    rule: 'a troubled key does not shrink the batches of others',
+  },
+  'blocking-key-has-no-name': {
+    family: 'flaws',
+    file: 'src/engine/lanes/key-watch.ts',
+    changes: { '() => this.#warn(first)': '() => {}' },
+    rule: 'without a bulkhead, a warning names the key that blocks the others',
   },
 } as const

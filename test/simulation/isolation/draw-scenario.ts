@@ -77,9 +77,7 @@ function drawTroubledPipeline(random: Random, trouble: Trouble): Pipeline {
   for (;;) {
     const drawn = drawPipeline(random, MOOD)
     if (needsSplit && !allStepsOf(drawn).some(({ kind }) => kind === 'split')) continue
-    // A lane that is reserved for another queue is no spare lane.
-    const inputs = drawn.inputs.map((input) => ({ ...input, options: { ...input.options, reserve: undefined } }))
-    const pipeline = changeSteps({ ...drawn, inputs, ...RUN }, (step) => shared(step, random))
+    const pipeline = changeSteps({ ...drawn, ...RUN }, (step) => shared(step, random))
     const steps = allStepsOf(pipeline)
     const victim = random.pick(
       steps.filter((step) => (trouble === 'a huge file' ? step.kind === 'split' : lanesOf(step))),

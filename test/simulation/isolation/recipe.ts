@@ -12,6 +12,7 @@ export const FLAWS = [
   'a rateLimit without spare capacity',
   'an ordered step',
   'batches of mixed tenants',
+  'priorities or a reserve in a merge',
   'a circuitBreaker',
   'a oneAtATime across tenants',
   'a backlog beyond lookAhead',
@@ -34,8 +35,9 @@ const MAX_PARTS = 8
 export function withRecipe(scenario: IsolationScenario): IsolationScenario {
   const { share, flaw, keepsOrder, isBroker } = scenario
   if (!share) return scenario
-  const pipeline = changeSteps({ ...scenario.pipeline, targets: targetsOf(scenario) }, (step) =>
-    isolated(step, scenario).flatMap((each) => withBoundedParts(each, scenario)),
+  const pipeline = changeSteps(
+    { ...scenario.pipeline, inputs: inputsOf(scenario), targets: targetsOf(scenario) },
+    (step) => isolated(step, scenario).flatMap((each) => withBoundedParts(each, scenario)),
   )
   // A broker has no turns. So the backlog of a key must wait upstream of the first step.
   const first = keepsOrder ? [operator('oneAtATime({ lookAhead: 1000 })')] : bulkheadOf(scenario)
@@ -68,6 +70,12 @@ function withBoundedParts(step: Step, scenario: IsolationScenario): Steps {
   if (step.kind !== 'split' || scenario.flaw === 'no bulkhead downstream of a split') return [step]
   const bulkhead = bulkheadOf({ ...scenario, share: MAX_PARTS })
   return step.through ? [{ ...step, through: [...bulkhead, ...step.through] }] : [step, ...bulkhead]
+}
+
+/** A busy queue starves those with a lower priority, and a lane that is reserved for another queue is not a spare one. */
+function inputsOf({ pipeline: { inputs }, flaw }: IsolationScenario): Pipeline['inputs'] {
+  if (flaw === 'priorities or a reserve in a merge') return inputs
+  return inputs.map((input) => ({ ...input, options: input.options && { weight: input.options.weight } }))
 }
 
 /** Workers poll for room, and take no turns. So a target that they share must not stay full. */

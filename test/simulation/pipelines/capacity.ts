@@ -70,10 +70,16 @@ function roomIn(step: Step, sources: number): number {
   if (step.kind === 'keyed') return step.lookAhead
   if (!('work' in step)) return 0
   const waiting = step.kind === 'handler' && step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
-  const own = (heldByLanes(step) + waiting) * (batchOf(step)?.size ?? 1) + (batchOf(step)?.lookAhead ?? 0)
+  const own = (heldByLanes(step) + waiting) * (batchOf(step)?.size ?? 1) + lookAheadOf(step)
   if (step.kind !== 'split' || !step.through) return own
   // The end of `mapParts` takes one part at a time. As many messages as were open may wait behind it.
   return 2 * (own + roomOf(step.through, 1) + rejoined(step.through, 1) + 1)
+}
+
+/** With `lookAhead`, a `batch` gathers that many messages beside those in flight, and at least one batch for each lane. */
+function lookAheadOf(step: Step): number {
+  const { size = 0, lookAhead } = batchOf(step) ?? {}
+  return lookAhead ? Math.max(lookAhead, size * (lanesOf(step) as number)) : 0
 }
 
 /** A lane of `mapBatch` makes its next call while its last results leave. */

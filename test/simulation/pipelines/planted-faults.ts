@@ -11,7 +11,9 @@ export const PIPELINE_FAULTS = {
   'released-part-is-done': {
     family,
     file: 'src/engine/splits/parts.ts',
-    changes: { 'else this.#onVerdict(part, verdict)': "else if (verdict.as !== 'released') this.#onVerdict(part, verdict)" },
+    changes: {
+      'else this.#onVerdict(part, verdict)': "else if (verdict.as !== 'released') this.#onVerdict(part, verdict)",
+    },
     rule: 'no ack before the last stage has finished',
     from: 11,
   },

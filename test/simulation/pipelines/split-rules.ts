@@ -1,6 +1,7 @@
 /** The promises of `resumable`, `setAside` and `toQueue`. That no row is lost is the first rule of `flow-rules.ts`. */
 import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
 import type { Claim, Facts, Life, Rule } from './facts.js'
+import type { Entry } from './journal.js'
 
 /** A kill or a broken link may lose the parts that have finished this long before. */
 const UNSAVED_MS = 1_100
@@ -15,10 +16,13 @@ export const SPLIT_RULES: Readonly<Record<string, Rule>> = {
     }
   },
 
-  *'only a bad row is set aside, also in an outage'({ journal, scenario }) {
-    for (const { payload, at } of journal.all('set aside'))
-      if (!new Fate(scenario.pipeline, idOf(payload)).bad.some((bad) => isOfRow(bad, payload)))
-        yield `${payload} was set aside at ${at}`
+  *'only a bad row is set aside, also in an outage'(facts) {
+    for (const row of facts.journal.all('set aside')) {
+      const { bad, splits } = new Fate(facts.scenario.pipeline, idOf(row.payload))
+      const guesses = splits.some(({ step, rows }) => rows.includes(row.payload) && !step.setAside?.hasWhen)
+      if (!bad.some((payload) => isOfRow(payload, row.payload)) && !(guesses && looksBad(row, facts)))
+        yield `${row.payload} was set aside at ${row.at}`
+    }
   },
 
   *'a row is set aside once, with its message, its position and its reason'({ journal, scenario }) {
@@ -58,6 +62,16 @@ export const SPLIT_RULES: Readonly<Record<string, Rule>> = {
 
 function isOfBody(call: string): boolean {
   return call.startsWith('body ')
+}
+
+/** Without `when`, a good row looks bad if it has failed five times, unless one outage explains all these failures. */
+function looksBad(row: Entry<'set aside'>, { journal }: Facts): boolean {
+  const failures = [...journal.all('failed'), ...journal.all('hung')].filter(
+    ({ index, items }) => index < row.index && items.some(({ payload }) => isOfRow(payload, row.payload)),
+  )
+  const explainsAll = ({ kind, at, ms }: Entry<'fault'>): boolean =>
+    kind === 'outage' && failures.every((failure) => failure.isOutage && failure.at >= at && failure.at <= at + ms)
+  return failures.length >= 5 && !journal.all('fault').some(explainsAll)
 }
 
 function survives({ splits, bad }: Fate): boolean {

@@ -32,7 +32,7 @@ type CallEvent = 'began' | 'finished' | 'failed' | 'hung' | 'aborted' | 'over qu
 
 /** `call` counts the calls of one process. A failure and a hang name only the deliveries that are at fault. */
 export type AppNote =
-  | { type: CallEvent; call: number; step: string; items: Seen[] }
+  | { type: CallEvent; call: number; step: string; items: Seen[]; isOutage?: true }
   | { type: 'saved'; step: string; payloads: string[] }
   /** A delivery has reached a `oneAtATime`. */
   | { type: 'lined up'; step: string; items: Seen[] }
@@ -243,7 +243,7 @@ export class App {
       throw error
     }
     if (work.canBeDown && this.#isDown?.()) {
-      note('failed')
+      this.#note({ type: 'failed', call, step, items: deliveries.map(this.#seenOf), isOutage: true })
       throw new Error('an outage')
     }
     const poisoned = deliveries.filter(({ payload }) => isPoisonFor(step, payload, usual))

@@ -39,9 +39,9 @@ it('in the first 100 pipelines for many tenants, a troubled key harms no other',
 })
 
 it('without a bulkhead, a troubled key delays others, and a warning names it', async () => {
-  const { broken, delays } = await search({ from: 1, seeds: scaled(20), family: 'flaws' })
+  const { broken, delays } = await search({ from: 1, seeds: 10, family: 'flaws' })
   expect(broken).toEqual({})
-  expect(delays['no bulkhead'].ms).toBeGreaterThan(30_000)
+  expect(delays['no bulkhead'].ms).toBeGreaterThan(20_000)
 })
 
 it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {

@@ -79,6 +79,9 @@ export const ISOLATION_RULES: Rules = {
 export const FLAW_RULES: Rules = {
   *'without a bulkhead, a warning names the key that blocks the others'({ latest: { id, ms }, journal, scenario }) {
     if (scenario.flaw !== 'no bulkhead' || ms <= MAX_SILENT_MS) return
+    // A broker cannot list its messages, so a worker knows only of those that have reached a step.
+    const hasArrived = journal.all('began').some(({ items }) => items.some(({ payload }) => payload === id))
+    if (scenario.isBroker && !hasArrived) return
     if (!journal.all('warned').some(({ message }) => message.includes(TROUBLED_KEY) && message.includes('bulkhead')))
       yield `${id} has ended ${ms} ms later, in silence`
   },

@@ -24,6 +24,8 @@ export interface Claim {
   readonly finishedAt: Map<string, number>
   /** The payloads whose calls have thrown or hung. */
   readonly failed: string[]
+  /** When a call has first failed, met a 429, or asked for a requeue. */
+  haltedAt?: number
   /** The last note of a call before the settlement. */
   lastCall?: Entry & { step: string }
   /** A call for this claim has thrown or hung. */
@@ -158,6 +160,7 @@ function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payl
   if (type === 'finished') claim.finished.push(`${step} ${payload}`)
   if (type === 'finished') claim.finishedAt.set(`${step} ${payload}`, entry.at)
   if (type === 'failed' || type === 'hung') claim.failed.push(payload)
+  if (type === 'failed' || type === 'over quota' || type === 'sent back') claim.haltedAt ??= entry.at
   claim.isAtFault ||= type === 'failed' || type === 'hung'
   claim.isSentBack ||= type === 'sent back'
   if (type === 'over quota') claim.overQuota.add(step)

@@ -120,24 +120,28 @@ export const PIPELINE_FAULTS = {
     file: 'src/engine/splits/finished-parts.ts',
     changes: { 'if (this.#unmatchedSum === 0) return false': 'return false' },
     rule: 'no ack before the last stage has finished',
+    from: 112,
   },
   'outage-sets-rows-aside': {
     family,
     file: 'src/engine/splits/suspects.ts',
     changes: { '(this.#succeeded.get(step) ?? 0) > number': 'true' },
     rule: 'only a bad row is set aside, also in an outage',
+    from: 37,
   },
   'row-set-aside-twice': {
     family,
     file: 'src/engine/splits/set-aside.ts',
     changes: { 'fingerprintOf(0,': 'fingerprintOf(part.claim.deliveryCount,' },
     rule: 'a row is set aside once, with its message, its position and its reason',
+    from: 80,
   },
   'bulkhead-too-wide': {
     family,
     file: 'src/operators/keys/key-queues.ts',
     changes: { 'inFlight.size < concurrency': 'inFlight.size <= concurrency' },
     rule: 'a bulkhead bounds the deliveries of each key in flight',
+    from: 49,
   },
   'bulkhead-without-look-ahead': {
     family: 'isolation',

@@ -98,7 +98,7 @@ export function keptPartsOf(facts: Facts): KeptPart[] {
       const { fate, granted } = claim
       if (fate.resumableCalls.size === 0) return []
       const later = facts.claims.filter((other) => other.fate === fate && other.granted.index > granted.index)
-      const isCut = (call: string): boolean => (claim.finishedAt.get(call) ?? 0) >= cutAt(call, worker, facts)
+      const isCut = (call: string): boolean => (claim.finishedAt.get(call) ?? 0) >= cutAt(call, claim, worker, facts)
       const isKept = (calls: string[]): boolean =>
         finishedAt(calls, claim, facts) <= savedUntil(claim, worker) && !calls.some(isCut)
       return later.length === 0
@@ -127,10 +127,11 @@ function finishedAt(calls: readonly string[], claim: Claim, { journal, scenario 
   return due.length > 0 ? lastAt + REPLY_MS : lastAt
 }
 
-/** When a stop gives up on a call. Only a handler has a grace after the drain. */
-function cutAt(call: string, { stopping }: Life, { scenario: { source } }: Facts): number {
-  if (!stopping) return Number.POSITIVE_INFINITY
-  return stopping.at + source.drainMs + (call.startsWith('handler') ? source.graceMs : 0)
+/** When the worker may give up on a call. A failure drops the parts that are in a filter. Only a handler has a grace after the drain. */
+function cutAt(call: string, { haltedAt }: Claim, { stopping }: Life, { scenario: { source } }: Facts): number {
+  const drainedAt = (stopping?.at ?? Number.POSITIVE_INFINITY) + source.drainMs
+  if (call.startsWith('filter')) return Math.min(drainedAt, haltedAt ?? drainedAt)
+  return call.startsWith('handler') ? drainedAt + source.graceMs : drainedAt
 }
 
 /** The cursor must have all parts that have finished by this instant. A hang may end a lease, and no note says when. */

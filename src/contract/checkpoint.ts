@@ -7,8 +7,11 @@
 /** A process may load both the ES module and the CommonJS copy. Each must recognise the other's checkpoints, or they would become parts. */
 const IS_CHECKPOINT = Symbol.for('millrace.checkpoint')
 
-/** The result of `checkpoint()`. */
-export class Checkpoint {
+/**
+ * The result of `checkpoint()`. Leave out the type argument. It only guides inference: without it, a split that returns the result of a
+ * generic function, such as `query<Row = any>(sql)`, would make the compiler infer that `Row` is a checkpoint.
+ */
+export class Checkpoint<_Item = never> {
   readonly #cursor: unknown
 
   constructor(cursor: unknown) {

@@ -68,7 +68,7 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * ```
  */
 export function mapParts<T, P, V>(
-  split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint> | PromiseLike<Items<P | Checkpoint>>,
+  split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>,
   through: Operator<Delivery<P>, V>,
   options: MapPartsOptions & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {

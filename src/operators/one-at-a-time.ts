@@ -8,11 +8,12 @@ import type { Delivery } from '../contract/delivery.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, type Rules } from '../contract/options.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
-import { KeyFinder, type KeyOptions } from './keys/key.js'
+import { type Key, KeyFinder, type KeyOptions } from './keys/key.js'
 import { KeySequencer } from './keys/key-sequencer.js'
 import { keyedOperator } from './keys/keyed-waits.js'
 
-export interface OneAtATimeOptions<T = unknown> extends KeyOptions<T> {
+/** `K` is the result of `by`. */
+export interface OneAtATimeOptions<T = unknown, K = string | number | undefined> extends KeyOptions<T, K> {
   /**
    * How many more messages or parts it takes than the lanes behind it request, to find other keys after a busy one. When they all wait,
    * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.
@@ -57,9 +58,11 @@ export function oneAtATime(
  * pipe(files.source(), flatMapPayload(rowsOf), oneAtATime({ by: (d) => d.payload.account }), mergeMap(book, 16))
  * ```
  */
-export function oneAtATime<T>(options: OneAtATimeOptions<T>): (source: Observable<Delivery<T>>) => Flow<Delivery<T>>
 export function oneAtATime<T>(
-  options: OneAtATimeOptions<T> = {},
+  options: OneAtATimeOptions<T, Key>,
+): (source: Observable<Delivery<T>>) => Flow<Delivery<T>>
+export function oneAtATime<T>(
+  options: OneAtATimeOptions<T, Key> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
   checkArguments('oneAtATime({ by })', {}, options)
   const { by, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)

@@ -1,5 +1,6 @@
 /** Types as a user of the release 45f73e93 wrote them, where later options, parameters and kinds of items could get in their way. */
 import {
+  type BatchOptions,
   batch,
   broadcast,
   type Delivery,
@@ -14,6 +15,7 @@ import {
   mapParts,
   mapPayload,
   mergeMap,
+  type OneAtATimeOptions,
   oneAtATime,
   pipe,
   type Queue,
@@ -24,6 +26,8 @@ import {
 import { expectTypeOf, it } from 'vitest'
 
 declare const words: Queue<string>
+declare const word: Delivery<string>
+declare function query<Row = { id: number }>(sql: string): Promise<Row[]>
 
 it('a split keeps the type of its items, also of generic ones and of those with a cursor', () => {
   const flatten = <T>(lists: Flow<Delivery<T[]>>): Flow<Delivery<T>> => flatMapPayload((list: T[]) => list)(lists)
@@ -66,4 +70,21 @@ it('a program may wrap enqueue, and name the types of the arguments of toQueue',
   const options: ToQueueOptions = { afterAbort: 'keep', whenStopped: 'cut' }
   expectTypeOf(toQueue(words.source(), [target, words], options)).resolves.toHaveProperty('stopped')
   expectTypeOf(enqueue).toExtend<Queue<string>['enqueue']>()
+})
+
+it('a split may return the rows of a generic function, whose type argument has a default', () => {
+  const rows = flatMapPayload((sql: string) => query(sql))
+  expectTypeOf(pipe(words.source(), rows)).toEqualTypeOf<Flow<Delivery<{ id: number }>>>()
+  const tables = mapParts(
+    (sql: string) => query(sql),
+    (parts) => parts,
+  )
+  expectTypeOf(pipe(words.source(), tables)).toEqualTypeOf<Flow<Delivery<MappedParts<string, { id: number }>>>>()
+})
+
+it('a program may call the function by of its options', () => {
+  const orderKey = ({ by }: OneAtATimeOptions<string>) => by?.(word)
+  const batchKey = async ({ by }: BatchOptions<string>) => by?.(word)
+  expectTypeOf(orderKey).returns.toEqualTypeOf<string | number | undefined>()
+  expectTypeOf(batchKey).returns.resolves.toEqualTypeOf<string | number | undefined>()
 })

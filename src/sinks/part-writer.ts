@@ -22,6 +22,8 @@ const MAX_BYTES = 256 * 1024
 const MAX_MESSAGES = 10
 /** Calls with many parts may fill this share of a queue's bound. They outrun any worker, so the other parts go one by one. */
 const BURST_SHARE = 0.1
+/** They may fill more of a large bound, while they leave room for so many parts. That absorbs the pauses of a worker that keeps up. */
+const HEADROOM_PARTS = 10_000
 
 type Part = DeliveryHandle<unknown>
 
@@ -197,9 +199,14 @@ async function takesBurst(target: AnyQueue, parts: readonly Waiting[]): Promise<
   const { maxLength = null, maxBytes = null } = target.settings?.limits ?? {}
   if (maxLength !== null) {
     const { ready, delayed, claimed } = await target.call((driver) => driver.stats())
-    if (ready + delayed + claimed + parts.length > maxLength * BURST_SHARE) return false
+    if (ready + delayed + claimed + parts.length > burstBoundOf(maxLength, 1)) return false
   }
   if (maxBytes === null) return true
   const usedBytes = await target.call((driver) => driver.usedBytes())
-  return parts.reduce((sum, { message }) => sum + sizeOf(message), usedBytes) <= maxBytes * BURST_SHARE
+  const bytes = parts.reduce((sum, { message }) => sum + sizeOf(message), 0)
+  return usedBytes + bytes <= burstBoundOf(maxBytes, bytes / parts.length)
+}
+
+function burstBoundOf(bound: number, perPart: number): number {
+  return Math.max(bound * BURST_SHARE, bound - HEADROOM_PARTS * perPart)
 }

@@ -5,7 +5,8 @@
  * that cannot afford a crash, the bound drops to the lanes of its branch, and the messages beyond it go back. The bound then grows by
  * one for each message that had no such trouble.
  *
- * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead.
+ * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead,
+ * unless the branch keeps its order: there a retry may depend on an earlier message.
  * If a retry waits for each lane already, the next one is released, and the backlog stops growing.
  *
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
@@ -13,7 +14,7 @@
  */
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import { lanesOf, type StepLanes } from '../consumer/demand.js'
+import { type Demand, lanesOf, type StepLanes } from '../consumer/demand.js'
 import { hasFewAttempts } from '../consumer/prefetch-obstacle.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import { canAffordCrash } from '../lanes/prefetch.js'
@@ -32,10 +33,12 @@ export class Backlog implements ClaimThrottle {
   /** The consumers that ask this throttle. One before a `share` does not, and would claim a released message again at once. */
   readonly #consumers = new WeakSet<Reporter>()
   readonly #steps: StepLanes[] = []
+  readonly #unordered = new Set<Handover>()
 
   /** `step` is the first stage or handler of the branch. */
-  addBranch(step: StepLanes | undefined): void {
+  addBranch(branch: Handover, { step, lanes = 1 }: Demand): void {
     if (step) this.#steps.push(step)
+    if (lanes > 1) this.#unordered.add(branch)
   }
 
   admit(claimant: Claimant, wanted: number): number {
@@ -56,10 +59,9 @@ export class Backlog implements ClaimThrottle {
     const isAtRisk = mustWait && !canAffordCrash(held)
     const isRetry = isAtRisk && !held.claim.lostLeases && !hasFewAttempts(held)
     if (isRetry && this.#atRisk >= branch.lanes) this.#max = this.#size
-    if (isAtRisk && !isRetry)
-      this.#max = Math.max(branch.lanes, ...(hasFewAttempts(held) ? this.#steps.map(lanesOf) : []))
+    if (isAtRisk && !isRetry) this.#dropBound(branch, held)
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
-    const waiting = branch.put(delivery, isRetry)
+    const waiting = branch.put(delivery, isRetry && this.#unordered.has(branch))
     if (waiting === undefined) return this.#onLeft(isAtRisk)
     this.#size += 1
     if (isAtRisk) this.#atRisk += 1
@@ -72,6 +74,10 @@ export class Backlog implements ClaimThrottle {
 
   get #room(): number {
     return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
+  }
+
+  #dropBound(branch: Handover, held: HeldClaim): void {
+    this.#max = Math.max(branch.lanes, ...(hasFewAttempts(held) ? this.#steps.map(lanesOf) : []))
   }
 
   #release(branch: Handover, held: HeldClaim): void {

@@ -234,8 +234,9 @@ describe('the process warns at a stop', () => {
 it('the process warns of a file that keeps returning without a finished part', () =>
   marbles(async (helpers) => {
     const { work, warnings } = await fileOf(helpers, 1)
-    await work([rows, mergeMap(({ release }) => wait(10).then(release), 1)], 200)
-    expect(warnings).toEqual([expect.stringContaining('It has finished no part in this delivery')])
+    const split = flatMapPayload(() => [checkpoint(0), 'row'], { resumable })
+    await work([split, mergeMap(({ release }) => wait(10).then(release), 1)], 200)
+    expect(warnings).toEqual([expect.stringContaining('Its split has not advanced in this delivery')])
   }))
 
 it('the fingerprints in stored cursors keep their formula', () => {

@@ -39,9 +39,13 @@ export class Cursor {
     return this.#hasSentAdvance || (now !== undefined && (!before || Buffer.compare(now, before) !== 0))
   }
 
+  get hasSplitAdvanced(): boolean {
+    return this.#splits.some(({ hasAdvanced }) => hasAdvanced)
+  }
+
   get resetsAttempts(): boolean {
     const option = this.#advanceResetsAttempts
-    return option !== false && ((option && this.hasAdvanced) || this.#splits.some(({ hasAdvanced }) => hasAdvanced))
+    return option !== false && ((option && this.hasAdvanced) || this.hasSplitAdvanced)
   }
 
   /** `undefined` until the cursor changes. */

@@ -69,7 +69,9 @@ function describeLostWork(held: Returning, command: Command): string | undefined
   if ((held.stagesPassed > 0 || held.isSplit) && lease.hasWaitedOut(held.queue.clock.now())) return WAITED_OUT
   const returns = claim.deliveryCount - claim.attempt
   if (held.isResumable)
-    return returns >= QUIET_RETURNS && !lease.newCursor ? 'It has finished no part in this delivery.' : undefined
+    return returns >= QUIET_RETURNS && !lease.cursor.hasSplitAdvanced
+      ? 'Its split has not advanced in this delivery.'
+      : undefined
   return describeLostCalls(held, command, returns)
 }
 

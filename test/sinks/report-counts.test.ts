@@ -176,3 +176,20 @@ it('is plain JSON, and the sum of several workers can be judged', () =>
     expect(steps).toMatchObject([{ lanes: 1 }, { lanes: 4, perSecond: 40, working: 1 }])
     expect(bottleneck.sentence).toBe('"mergeMap" has failed in 10 of 40 attempts, last with Error: 401.')
   }))
+
+it('idle workers do not hide that one worker uses up a rateLimit', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const rows = flatMapPayload(() => new Array(100).keys(), { concurrency: 2 })
+    const work = () =>
+      firstSecondOf(
+        pipe(
+          queue.source(),
+          rows,
+          rateLimit({ limit: 10, perMs: 1_000 }),
+          mergeMap(() => {}, 4),
+        ),
+      )
+    const { bottleneck } = judge(sumFigures(await Promise.all([work(), work(), work()])))
+    expect(bottleneck.step?.name).toBe('rateLimit')
+  }))

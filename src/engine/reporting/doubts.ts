@@ -34,7 +34,7 @@ interface Proposal extends Finding {
 /** Returns a sentence if this step gives a reason for doubt. */
 type Doubt = (reading: Reading, proposal: Proposal) => string | undefined
 
-const DOUBTS: readonly Doubt[] = [lacksOption, hangs, fails, isRefused, isStrained, isTied, runsDry]
+const DOUBTS: readonly Doubt[] = [lacksOption, hangs, fails, isRefused, isStrained, isTied, waitsForLimit, runsDry]
 
 /** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
 const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
@@ -107,6 +107,13 @@ function isTied(reading: Reading, { at, change, targets }: Proposal): string | u
   const load = loadOf(reading.batchSize < 2 ? { ...reading, fill: 1 } : reading)
   const freed = change === 'higher-quota' ? repeatedShareOf(reading) : 0
   return load * (1 - freed) >= TIED ? `${nameOf(reading)} is at ${percent(load)} of its capacity too.` : undefined
+}
+
+/** The lanes are idle at times, and a limit is the cause. More lanes would only reach that limit sooner. */
+function waitsForLimit(reading: Reading, { at, change }: Proposal): string | undefined {
+  const { kind, limited } = reading.step
+  if (change !== 'more-lanes' || kind !== 'limit' || limited < NOTABLE || loadOf(at) >= TIED) return undefined
+  return `${nameOf(reading)} holds messages back ${percent(limited)} of the time too.`
 }
 
 /** A large message or a full buffer keeps a step busy while its queue is empty. The step then finishes more than the queue gives. */

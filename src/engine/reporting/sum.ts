@@ -24,15 +24,19 @@ export function sumFigures(workers: readonly Figures[]): Figures {
 
 function sumSteps(rows: readonly Row[]): StepReport {
   const first = rows[0] as Row
+  // One worker with a large file can use up a rateLimit. An average with the idle workers would hide that.
+  const timed = first.limits.includes('rateLimit')
+    ? rows.toSorted((one, other) => other.limited - one.limited).slice(0, 1)
+    : rows
   return {
     name: first.name,
     kind: first.kind,
     lanes: hasLanes(first) ? sumOf(rows, 'lanes') : 1,
     perSecond: sumOf(rows, 'perSecond'),
-    working: meanOf(rows, 'working', 'lanes'),
-    waiting: meanOf(rows, 'waiting', 'lanes'),
-    heldUp: meanOf(rows, 'heldUp', 'lanes'),
-    limited: meanOf(rows, 'limited', 'lanes'),
+    working: meanOf(timed, 'working', 'lanes'),
+    waiting: meanOf(timed, 'waiting', 'lanes'),
+    heldUp: meanOf(timed, 'heldUp', 'lanes'),
+    limited: meanOf(timed, 'limited', 'lanes'),
   }
 }
 

@@ -1,0 +1,69 @@
+/** Plays the bad day: three files with troubles, then a small file each second for a minute, and a deploy each 20 s. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { startApi } from './api.js'
+import { Fleet } from './fleet.js'
+import type { TenantFile } from './pipeline.js'
+
+export interface DayOptions {
+  readonly store: string
+  send(file: TenantFile): Promise<unknown>
+  /** The program of the workers. Default: worker.ts. */
+  readonly worker?: URL | string
+  /** Shrinks the day: its durations, its large file and the number of small files. */
+  readonly scaled?: (amount: number) => number
+  /** Ends the day early. Otherwise it ends when each file but the hanging one is saved. */
+  readonly signal?: AbortSignal
+}
+
+export interface Day {
+  /** All but the hanging one, each with the time from its enqueue to its last row. That is infinite if it has not ended. */
+  readonly files: readonly (TenantFile & { readonly ms: number })[]
+  /** The payments for the hanging file count too, but its rows do not count as needed. */
+  readonly paidPerNeededRow: number
+  readonly refusedCalls: number
+  readonly deploys: number
+}
+
+const WORKER = new URL('worker.ts', import.meta.url)
+
+export async function playDay({ store, send, worker = WORKER, scaled = (all) => all, signal }: DayOptions): Promise<Day> {
+  const api = await startApi(scaled(30_000))
+  const fleet = new Fleet(worker, [store, api.url])
+  const allSaved = new AbortController()
+  const end = AbortSignal.any(signal ? [signal, allSaved.signal] : [allSaved.signal])
+  const goesOnAfter = (ms: number) => sleep(Math.max(0, ms), true, { signal: end }).catch(() => false)
+  const files: (TenantFile & { ms: number })[] = []
+  const saves: Promise<unknown>[] = []
+  let deploys = 0
+
+  async function upload(tenant: string, rows: number): Promise<void> {
+    const file = { tenant, name: `${tenant}/${files.length}.csv`, rows }
+    const [timed, sentAt] = [{ ...file, ms: Number.POSITIVE_INFINITY }, performance.now()]
+    files.push(timed)
+    saves.push(api.whenSaved(file).then(() => (timed.ms = performance.now() - sentAt)))
+    await send(file)
+  }
+
+  async function uploadAll(): Promise<void> {
+    await send({ tenant: 'hanging', name: 'hanging/0.csv', rows: 150 })
+    await upload('limited', 150)
+    await upload('large', scaled(6_000))
+    for (let n = 0; n < scaled(60) && (await goesOnAfter(1_000)); n += 1) await upload(`small-${n % 12}`, 5 + ((n * 7) % 30))
+    void Promise.all(saves).then(() => allSaved.abort())
+  }
+
+  async function keepDeploying(): Promise<void> {
+    const beganAt = performance.now()
+    while (await goesOnAfter(beganAt + (deploys + 1) * scaled(20_000) - performance.now())) {
+      await fleet.deploy()
+      deploys += 1
+    }
+  }
+
+  await fleet.deploy()
+  await Promise.all([uploadAll(), keepDeploying()])
+  await fleet.stop()
+  api.close()
+  const needed = files.reduce((sum, { rows }) => sum + rows, 0)
+  return { files, paidPerNeededRow: api.usage.paid / needed, refusedCalls: api.usage.refused, deploys }
+}

@@ -1,0 +1,32 @@
+/** Splits the files of many tenants into rows, buys a vector for each row, and saves it. No tenant can stop the others. */
+import { type Backend, batch, batchSignal, bulkhead, type Flow, flatMapPayload, mapBatch, mergeMap, pipe, Queue, rateLimit } from 'millrace'
+import { BadRow, type Client, type Row } from './client.js'
+
+/** Stands in for the path of an upload. Its message has the tenant as `key`. */
+export interface TenantFile {
+  readonly tenant: string
+  readonly name: string
+  readonly rows: number
+}
+
+export function openFiles(backend: Backend): Queue<TenantFile> {
+  return new Queue<TenantFile>('files', { backend, perKey: { concurrency: 2 } })
+}
+
+export function importFiles(backend: Backend, api: Client): Flow<unknown> {
+  const setAside = { to: new Queue<Row>('bad-rows', { backend }), when: (error: unknown) => error instanceof BadRow }
+  return pipe(
+    openFiles(backend).source(),
+    flatMapPayload(rowsOf, { concurrency: 8, resumable: true, setAside, name: 'split' }),
+    bulkhead({ concurrency: 32 }), // a tenant in trouble wastes at most 32 paid rows in each attempt
+    batch({ size: 16, withinMs: 100 }),
+    rateLimit({ name: 'embeddings', backend, limit: 10, perMs: 1_000 }), // for all workers together
+    mapBatch((rows, members) => api.embed(rows, batchSignal(members)), { concurrency: 4, name: 'embed' }),
+    bulkhead({ concurrency: 4 }), // a tenant takes at most 4 of the 16 lanes
+    mergeMap(({ payload, signal }) => api.save(payload, signal), 16, { timeoutMs: 10_000, name: 'save' }),
+  )
+}
+
+function* rowsOf({ tenant, name, rows }: TenantFile): Generator<Row> {
+  for (let number = 0; number < rows; number += 1) yield { tenant, file: name, number }
+}

@@ -1,6 +1,6 @@
 /**
- * Takes screenshots of the dashboard on the demo's shop: each view, light and dark, wide and narrow. Also of an empty store, and of
- * a Redis that has stopped. Checks each with axe-core, and ends with code 1 after a violation or an error in the page.
+ * Takes screenshots of the dashboard on the demo's shop: each view, light and dark, wide and narrow. Also of the bad day, of an
+ * empty store, and of a Redis that has stopped. Checks each with axe-core, and ends with code 1 after a violation or an error in the page.
  *
  *   npm run screenshots              all, into screenshots/, and the pictures of the docs
  *   npm run screenshots -- dead run  only those whose name has one of these words
@@ -21,12 +21,14 @@ import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { chromium, type Page } from 'playwright-core'
+import { playBadDays } from '../demo/operate/bad-days.js'
 import { Shop } from '../demo/operate/shop.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
 
 const FOLDER = fileURLToPath(new URL('../screenshots/', import.meta.url))
 const README_PICTURE = fileURLToPath(new URL('../docs/images/dashboard.png', import.meta.url))
 const RUN_PICTURE = fileURLToPath(new URL('../docs/images/run.png', import.meta.url))
+const PIPELINE_PICTURE = fileURLToPath(new URL('../docs/images/bad-day.png', import.meta.url))
 const KEY = crypto.randomUUID()
 const WIDTHS = { wide: 1280, narrow: 390 }
 /** The charts and the findings need some history. */
@@ -67,6 +69,7 @@ const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', 
 mkdirSync(FOLDER, { recursive: true })
 try {
   await shootShop()
+  if (isWanted('bad-day')) await shootBadDay()
   await shootEmptyStore()
   if (Object.keys(LISTS).some((name) => isWanted(`down-${name}`))) await shootOutage()
 } finally {
@@ -103,6 +106,25 @@ async function shootForReadme(page: Page): Promise<void> {
   const others = await page.getByRole('region', { name: 'Other queues' }).boundingBox()
   const clip = { x: 0, y: 0, width: WIDTHS.wide, height: Math.floor(others?.y ?? 900) - 1 }
   await page.screenshot({ path: README_PICTURE, clip, fullPage: true })
+}
+
+/** The picture shows the pipeline when the calls of the hanging tenant have timed out. */
+async function shootBadDay(): Promise<void> {
+  const redis = await startRedis()
+  const backend = redisBackend(redis.url)
+  const stop = new AbortController()
+  const days = playBadDays(redis.url, stop.signal)
+  await onDashboard(backend, async (open) => {
+    const page = await open('queues/files', { deviceScaleFactor: 1.5 })
+    const pipeline = page.locator('.pipeline', { hasText: '3 workers' })
+    await pipeline.getByText(/Last error of.*(timeout|timed out| ms)/i).waitFor({ timeout: 90_000 })
+    await pipeline.screenshot({ path: PIPELINE_PICTURE })
+    await shoot('bad-day', page)
+  })
+  stop.abort()
+  await days
+  await backend.close()
+  await redis.stop()
 }
 
 async function shootEmptyStore(): Promise<void> {

@@ -1,9 +1,9 @@
 /**
- * The demo of the dashboard: a small shop in trouble, on SQLite.
+ * The demo of the dashboard: a small shop in trouble and a pipeline on a bad day, on SQLite.
  *
  *     npm run demo:operate
  *
- * Find its five troubles on the dashboard or with the command, and mend them. Each run begins with a new store.
+ * Find the shop's five troubles on the dashboard or with the command, and mend them. Each run begins with a new store.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,6 +11,7 @@ import { join } from 'node:path'
 import { sqliteBackend } from 'millrace/sqlite'
 import { serveStore } from '../../src/cli/serve.js'
 import { shellWord } from '../../src/contract/safe-text.js'
+import { playBadDays } from './bad-days.js'
 import { Shop } from './shop.js'
 
 const stop = new AbortController()
@@ -29,13 +30,16 @@ Two things to know of this shop:
 - It starts workers by its schedules. Where a queue needs one, run the schedule now.
 - It has deployed the fix for its last bug already.
 
+Beside the shop, three workers have the bad day of examples/bad-day, on the queues "files" and "bad-rows".
+Open "files" to watch their pipeline.
+
 Ctrl-C ends the demo, and counts the messages. In another terminal, in this folder:
 
   npx millrace status ${shellWord(url)}
 
 Or open the dashboard:
 `)
-  await serveStore(backend, { host: '127.0.0.1', port: 0 }, stop.signal)
+  await Promise.all([serveStore(backend, { host: '127.0.0.1', port: 0 }, stop.signal), playBadDays(url, stop.signal)])
   await shop.close()
   const { handled, waiting, lost } = await shop.ledger.balance()
   console.log(`\n${handled} messages were handled, ${waiting} are still in their queues, and ${lost.length} were lost.`)

@@ -1,4 +1,5 @@
 /** Plays the bad day: three files with troubles, then a small file each second for a minute, and a deploy each 20 s. */
+import { addAbortListener } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startApi } from './api.js'
 import { Fleet } from './fleet.js'
@@ -26,12 +27,18 @@ export interface Day {
 
 const WORKER = new URL('worker.ts', import.meta.url)
 
-export async function playDay({ store, send, worker = WORKER, scaled = (all) => all, signal }: DayOptions): Promise<Day> {
+export async function playDay({
+  store,
+  send,
+  worker = WORKER,
+  scaled = (all) => all,
+  signal,
+}: DayOptions): Promise<Day> {
   const api = await startApi(scaled(30_000))
   const fleet = new Fleet(worker, [store, api.url])
-  const allSaved = new AbortController()
-  const end = AbortSignal.any(signal ? [signal, allSaved.signal] : [allSaved.signal])
-  const goesOnAfter = (ms: number) => sleep(Math.max(0, ms), true, { signal: end }).catch(() => false)
+  const end = new AbortController()
+  using _listener = signal && addAbortListener(signal, () => end.abort())
+  const goesOnAfter = (ms: number) => sleep(Math.max(0, ms), true, { signal: end.signal }).catch(() => false)
   const files: (TenantFile & { ms: number })[] = []
   const saves: Promise<unknown>[] = []
   let deploys = 0
@@ -48,8 +55,9 @@ export async function playDay({ store, send, worker = WORKER, scaled = (all) => 
     await send({ tenant: 'hanging', name: 'hanging/0.csv', rows: 150 })
     await upload('limited', 150)
     await upload('large', scaled(6_000))
-    for (let n = 0; n < scaled(60) && (await goesOnAfter(1_000)); n += 1) await upload(`small-${n % 12}`, 5 + ((n * 7) % 30))
-    void Promise.all(saves).then(() => allSaved.abort())
+    for (let n = 0; n < scaled(60) && (await goesOnAfter(1_000)); n += 1)
+      await upload(`small-${n % 12}`, 5 + ((n * 7) % 30))
+    void Promise.all(saves).then(() => end.abort())
   }
 
   async function keepDeploying(): Promise<void> {

@@ -1,5 +1,17 @@
 /** Splits the files of many tenants into rows, buys a vector for each row, and saves it. No tenant can stop the others. */
-import { type Backend, batch, batchSignal, bulkhead, type Flow, flatMapPayload, mapBatch, mergeMap, pipe, Queue, rateLimit } from 'millrace'
+import {
+  type Backend,
+  batch,
+  batchSignal,
+  bulkhead,
+  type Flow,
+  flatMapPayload,
+  mapBatch,
+  mergeMap,
+  pipe,
+  Queue,
+  rateLimit,
+} from 'millrace'
 import { BadRow, type Client, type Row } from './client.js'
 
 /** Stands in for the path of an upload. Its message has the tenant as `key`. */

@@ -7,8 +7,9 @@ import { expect, it, onTestFinished } from 'vitest'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const WAITING = { interval: 1_000 }
+const BAD_DAY = ['files', 'bad-rows']
 
-it('shows five troubles, and loses no message when they are mended', async () => {
+it('shows five troubles and a pipeline, and loses no message when they are mended', async () => {
   const child = spawn(process.execPath, ['--import', 'tsx', 'demo/operate/main.ts'], { cwd: ROOT })
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''
@@ -24,7 +25,9 @@ it('shows five troubles, and loses no message when they are mended', async () =>
   const actions = {}
   const troubles = async () => {
     const { queues, workflows } = await call('queues')
-    const troubled = [...queues, ...workflows].filter(({ findings }) => findings.length > 0)
+    const troubled = [...queues, ...workflows].filter(
+      ({ name, findings }) => findings.length > 0 && !BAD_DAY.includes(name),
+    )
     for (const { name, findings } of troubled) actions[name] = findings[0].remedy.action
     return Object.fromEntries(troubled.map(({ name, findings }) => [name, findings[0].code]))
   }
@@ -49,6 +52,8 @@ it('shows five troubles, and loses no message when they are mended', async () =>
     .toMatchObject({ status: { state: 'done' } })
   expect(await call(`queues/invoices/explain?id=${invoices.id}`)).toMatchObject({ state: 'done' })
   expect(await call('queues/payouts/explain?id=payout-1001')).toMatchObject({ state: 'done' })
+  const steps = async () => (await call('queues/files/history')).pipelines?.[0]?.steps.map(({ name }) => name)
+  await expect.poll(steps, WAITING).toEqual(expect.arrayContaining(['split', 'embed', 'save']))
 
   child.kill('SIGINT')
   expect(await once(child, 'close')).toEqual([0, null])

@@ -79,7 +79,11 @@ async function importFile(job: Job, token: string): Promise<void> {
     const embedded = row.vector ? row : await new Promise<Row>((resolve) => batcher.add({ row, resolve }))
     open.set(row.number, embedded)
     await tenants.key(tenant).schedule(async () => {
-      if (errors.length === 0) await save(embedded, job).then(() => open.delete(row.number), (error) => errors.push(error))
+      if (errors.length === 0)
+        await save(embedded, job).then(
+          () => open.delete(row.number),
+          (error) => errors.push(error),
+        )
     })
   }
 

@@ -1,0 +1,10 @@
+import { openBackend } from '../../examples/bad-day/backend.js'
+import { playDay } from '../../examples/bad-day/day.js'
+import { openFiles } from '../../examples/bad-day/pipeline.js'
+
+/** Plays the bad day of the examples again and again, until `signal` aborts. */
+export async function playBadDays(store: string, signal: AbortSignal): Promise<void> {
+  await using backend = await openBackend(store)
+  const files = openFiles(backend)
+  while (!signal.aborted) await playDay({ store, signal, send: (file) => files.enqueue(file, { key: file.tenant }) })
+}

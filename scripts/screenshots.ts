@@ -117,7 +117,7 @@ async function shootBadDay(): Promise<void> {
   await onDashboard(backend, async (open) => {
     const page = await open('queues/files', { deviceScaleFactor: 1.5 })
     const pipeline = page.locator('.pipeline', { hasText: '3 workers' })
-    await pipeline.getByText(/Last error of.*(timeout|timed out| ms)/i).waitFor({ timeout: 90_000 })
+    await pipeline.getByText('ran longer than').waitFor({ timeout: 90_000 })
     await pipeline.screenshot({ path: PIPELINE_PICTURE })
     await shoot('bad-day', page)
   })

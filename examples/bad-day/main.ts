@@ -4,10 +4,11 @@ import { playDay } from './day.js'
 import { openFiles } from './pipeline.js'
 
 const [store = 'sqlite:bad-day.db'] = process.argv.slice(2)
-await using backend = await openBackend(store)
+const backend = await openBackend(store)
 const files = openFiles(backend)
 
 console.log('The day takes about a minute.')
 const day = await playDay({ store, send: (file) => files.enqueue(file, { key: file.tenant }) })
 console.table(day.files.map(({ name, rows, ms }) => ({ name, rows, seconds: Math.round(ms / 100) / 10 })))
 console.log(`Through ${day.deploys} deploys, each needed row was paid ${day.paidPerNeededRow.toFixed(2)} times.`)
+await backend.close()

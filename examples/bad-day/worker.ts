@@ -9,10 +9,12 @@ for (const name of ['SIGTERM', 'disconnect']) process.on(name, () => stop.abort(
 process.channel?.unref()
 
 const [store = '', apiUrl = ''] = process.argv.slice(2)
-await using backend = await openBackend(store)
+const backend = await openBackend(store)
 process.send?.('ready')
 await run(importFiles(backend, new Client(apiUrl)), {
   signal: stop.signal,
   drainMs: 2_000, // the rows in flight may finish, so that they are not paid twice
+  publishReports: true,
   onFailure() {}, // the dashboard shows them
 })
+await backend.close()

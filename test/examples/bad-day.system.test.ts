@@ -13,8 +13,8 @@ const worker = await bundled(new URL('children/bad-day-worker.ts', import.meta.u
 
 it('ends each file but the hanging one through deploys, sets the bad row aside, and leaves no claim', async () => {
   const redis = await startRedis()
-  onTestFinished(() => redis.stop())
-  await using backend = await openBackend(redis.url)
+  const backend = await openBackend(redis.url)
+  onTestFinished(() => backend.close().finally(() => redis.stop()))
   const files = openFiles(backend)
   const outcomes: Promise<Outcome>[] = []
   async function send(file: TenantFile): Promise<void> {

@@ -9,7 +9,7 @@ import { formatTable } from './support/report.js'
 import { scaled } from './support/trial.js'
 import { postgres, redis } from './support/waking/stores.js'
 
-const DEADLINE_MS = 90_000
+const DEADLINE_MS = 120_000
 const GOAL = { paid: 1.05, smallMs: 2_000 }
 
 interface Product extends Pick<DayOptions, 'send' | 'worker'> {

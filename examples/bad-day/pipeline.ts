@@ -32,7 +32,7 @@ export function importFiles(backend: Backend, api: Client): Flow<unknown> {
     flatMapPayload(rowsOf, { concurrency: 8, resumable: true, setAside, name: 'split' }),
     bulkhead({ concurrency: 32 }), // a tenant in trouble wastes at most 32 paid rows in each attempt
     batch({ size: 16, withinMs: 100 }),
-    rateLimit({ name: 'embeddings', backend, limit: 10, perMs: 1_000 }), // for all workers together
+    rateLimit({ name: 'api', backend, limit: 10, perMs: 1_000 }), // for all workers together
     mapBatch((rows, members) => api.embed(rows, batchSignal(members)), { concurrency: 4, name: 'embed' }),
     bulkhead({ concurrency: 4 }), // a tenant takes at most 4 of the 16 lanes
     mergeMap(({ payload, signal }) => api.save(payload, signal), 16, { timeoutMs: 10_000, name: 'save' }),

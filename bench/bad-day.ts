@@ -18,7 +18,7 @@ interface Product extends Pick<DayOptions, 'send' | 'worker'> {
 }
 
 async function millrace(store: string): Promise<Product> {
-  const backend = await openBackend(store)
+  const backend = openBackend(store)
   const files = openFiles(backend)
   return {
     send: (file) => files.enqueue(file, { key: file.tenant }),

@@ -4,7 +4,7 @@ import { openFiles } from '../../examples/bad-day/pipeline.js'
 
 /** Plays the bad day of the examples again and again, until `signal` aborts. */
 export async function playBadDays(store: string, signal: AbortSignal): Promise<void> {
-  const backend = await openBackend(store)
+  const backend = openBackend(store)
   const files = openFiles(backend)
   while (!signal.aborted) await playDay({ store, signal, send: (file) => files.enqueue(file, { key: file.tenant }) })
   await backend.close()

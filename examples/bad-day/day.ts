@@ -38,7 +38,7 @@ export async function playDay({
   const fleet = new Fleet(worker, [store, api.url])
   const end = new AbortController()
   using _listener = signal && addAbortListener(signal, () => end.abort())
-  const goesOnAfter = (ms: number) => sleep(Math.max(0, ms), true, { signal: end.signal }).catch(() => false)
+  const goesOnAfter = (ms: number) => sleep(ms, true, { signal: end.signal }).catch(() => false)
   const files: (TenantFile & { ms: number })[] = []
   const saves: Promise<unknown>[] = []
   let deploys = 0
@@ -61,8 +61,8 @@ export async function playDay({
   }
 
   async function keepDeploying(): Promise<void> {
-    const beganAt = performance.now()
-    while (await goesOnAfter(beganAt + (deploys + 1) * scaled(20_000) - performance.now())) {
+    const [beganAt, everyMs] = [performance.now(), scaled(20_000)]
+    while (await goesOnAfter(everyMs - ((performance.now() - beganAt) % everyMs))) {
       await fleet.deploy()
       deploys += 1
     }

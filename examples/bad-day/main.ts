@@ -4,7 +4,7 @@ import { playDay } from './day.js'
 import { openFiles } from './pipeline.js'
 
 const [store = 'sqlite:bad-day.db'] = process.argv.slice(2)
-const backend = await openBackend(store)
+const backend = openBackend(store)
 const files = openFiles(backend)
 
 console.log('The day takes about a minute.')

@@ -9,7 +9,7 @@ for (const name of ['SIGTERM', 'disconnect']) process.on(name, () => stop.abort(
 process.channel?.unref()
 
 const [store = '', apiUrl = ''] = process.argv.slice(2)
-const backend = await openBackend(store)
+const backend = openBackend(store)
 process.send?.('ready')
 await run(importFiles(backend, new Client(apiUrl)), {
   signal: stop.signal,

@@ -1,19 +1,22 @@
 /** Plays a short day of `examples/bad-day`, with real workers. Only the bench judges its times and payments. */
 import { type Outcome, Queue } from 'millrace'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { openBackend } from '../../examples/bad-day/backend.js'
 import { playDay } from '../../examples/bad-day/day.js'
 import { openFiles, type TenantFile } from '../../examples/bad-day/pipeline.js'
 import { bundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 
 ignoreStalls()
-const worker = await bundled(new URL('children/bad-day-worker.ts', import.meta.url))
+const worker = await bundled(new URL('../../examples/bad-day/worker.ts', import.meta.url))
 
 it('ends each file but the hanging one through deploys, sets the bad row aside, and leaves no claim', async () => {
+  vi.stubEnv('NODE_OPTIONS', STEADY)
+  onTestFinished(() => void vi.unstubAllEnvs())
   const redis = await startRedis()
-  const backend = await openBackend(redis.url)
+  const backend = openBackend(redis.url)
   onTestFinished(() => backend.close().finally(() => redis.stop()))
   const files = openFiles(backend)
   const outcomes: Promise<Outcome>[] = []

@@ -79,6 +79,7 @@ describe('a key is named', () => {
       /only lane of .?flatMapPayload/,
     ],
     ['if the others queue behind its backlog', {}, 100, [mergeMap(slow(300), 4)], /4 lanes/],
+    ['if its calls hang, and the others queue behind its backlog', {}, 300, [mergeMap(hang, 4)], /4 lanes/],
     ['on a broker', { broker: { key: ({ key }) => key } }, 4, [mergeMap(slow(7_000), 4)], /4 lanes.*step\.$/],
     [
       'if it fills a bulkhead',
@@ -106,6 +107,8 @@ describe('no key is named', () => {
     ['for a lone tenant', TURNS, 50, [mergeMap(hang, 4)], nobody],
     ['for a lone tenant with one ready message', TURNS, 5, [mergeMap(hang, 4)], nobody],
     ['for a lone tenant whose parts wait', {}, 50, [rows(2), mergeMap(hang, 4)], nobody],
+    ['for a lone tenant without turns', {}, 300, [mergeMap(hang, 4)], nobody],
+    ['beyond the first thousand messages of a backlog', {}, 1_004, [mergeMap(hang, 4)], undefined],
     ['if the other key is paused', TURNS, 50, [mergeMap(hang, 4)], pausedBen],
     [
       'if the other message was delayed',

@@ -11,6 +11,8 @@ const HARMFUL_MS = 3_000
 /** How often a lone tenant with slow calls causes a look into its store. */
 const LOOK_EVERY_MS = 5_000
 const PAGE = 20
+/** A listing has the payloads, so the search through a backlog needs an end. */
+const MAX_PAGES = 50
 /** A `merge` may have hundreds of queues. */
 const MAX_QUEUES = 8
 
@@ -22,10 +24,14 @@ export class BlockedKeys {
   #sampled: ReadonlySet<HeldClaim> = new Set()
   /** A call of the key has lasted from one sample to the next. */
   #isSlow = false
+  /** The last sample has shown no free place and no new call. */
+  #standsStill = false
   /** When a sample last showed a free place or a new call. */
   #movedAt: number
   #looksAt: number
   #foundAt: number | undefined
+  /** How far the backlog is known to have only this key. The next look goes on there. */
+  #searched: { readonly after: string; readonly pages: number } | undefined
 
   /** `first` is a claim of the key that fills the step. */
   constructor(
@@ -41,7 +47,8 @@ export class BlockedKeys {
 
   onSample(claims: readonly HeldClaim[], isFull: boolean): void {
     this.#isSlow = claims.some((held) => this.#sampled.has(held))
-    if (!isFull || claims.some((held) => !this.#sampled.has(held))) this.#movedAt = this.#now
+    this.#standsStill = isFull && claims.every((held) => this.#sampled.has(held))
+    if (!this.#standsStill) this.#movedAt = this.#now
     this.#sampled = new Set(claims)
     if (!isFull || !this.#isSlow || this.first.isStopping) this.#foundAt = undefined
     else if (this.#now >= this.#looksAt) void this.#look()
@@ -93,9 +100,24 @@ export class BlockedKeys {
     if (paused || ready <= limited) return false
     const own = largestKeys?.find(({ key }) => key === this.key)?.ready
     if (own !== undefined) return ready - own > limited - (this.#isAtItsLimit(queue) ? own : 0)
-    const { items } = await queue.request((driver) => driver.list('ready', { limit: PAGE }), { signal })
+    const { items, next } = await queue.request((driver) => driver.list('ready', { limit: PAGE }), { signal })
     const others = items.filter(({ key }) => key !== this.key).length
-    return others > limited - (this.#isAtItsLimit(queue) ? items.length - others : 0)
+    if (others > limited - (this.#isAtItsLimit(queue) ? items.length - others : 0)) return true
+    return next !== undefined && limited === 0 && queue === this.first.queue && this.#searchBacklog(next)
+  }
+
+  /** Without turns, other keys wait after the whole backlog. The search begins only at a standstill, because then they cannot arrive. */
+  async #searchBacklog(secondPage: string): Promise<boolean> {
+    const { signal } = this.#ending
+    if (this.#standsStill) this.#searched ??= { after: secondPage, pages: 1 }
+    while (this.#searched && this.#searched.pages < MAX_PAGES) {
+      const page = { after: this.#searched.after, limit: PAGE }
+      const { items, next } = await this.first.queue.request((driver) => driver.list('ready', page), { signal })
+      if (items.some(({ key }) => key !== this.key)) return true
+      if (next === undefined) break
+      this.#searched = { after: next, pages: this.#searched.pages + 1 }
+    }
+    return false
   }
 
   /** If so, the store counts the key's own ready messages as limited. */

@@ -108,7 +108,8 @@ async function importFile(job: Job, token: string): Promise<void> {
 
 await limiter.ready()
 const worker = new Worker('files', importFile, { connection, concurrency: 8 })
-const stopped = Promise.race([once(process, 'SIGTERM'), once(process, 'disconnect')])
+process.once('disconnect', () => process.exit(1))
+const stopped = once(process, 'SIGTERM')
 process.send?.('ready')
 await stopped
 isStopping = true

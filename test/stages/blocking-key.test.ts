@@ -17,6 +17,7 @@ async function play(
   count: number,
   steps,
   later = (queue) => queue.enqueue(0, { key: 'ben' }),
+  ms = 9_000,
 ) {
   const warnings: string[] = []
   const bottlenecks: object[] = []
@@ -30,7 +31,7 @@ async function play(
   void wait(500).then(() => later(queue))
   const onReport = ({ bottleneck }) => bottlenecks.push(bottleneck)
   await run(queue.source().pipe(...steps), {
-    signal: stopAt(9_000),
+    signal: stopAt(ms),
     graceMs: 0,
     onReport,
     reportEveryMs: 8_900,
@@ -97,6 +98,15 @@ describe('a key is named', () => {
     }),
   )
 })
+
+it.each([
+  ['with', { key: ({ key }) => key }, [expect.stringMatching(/anna.*other keys may wait/)]],
+  ['without', {}, []],
+])('a standstill on a broker names its key only with a function for the key: %s', (_, broker, expected) =>
+  marbles(async (helpers) => {
+    expect((await play(helpers, { broker }, 9, [mergeMap(hang, 4)], undefined, 18_000)).warnings).toEqual(expected)
+  }),
+)
 
 describe('no key is named', () => {
   const inPairs = (queue) =>

@@ -8,6 +8,8 @@ import type { Scope } from '../consumer/scope.js'
 
 /** A shorter delay of the other keys is not worth a warning. */
 const HARMFUL_MS = 3_000
+/** While a step stands still, no message of a broker arrives. After so long, a source with a function for the key warns without one. */
+const BLIND_MS = 15_000
 /** How often a lone tenant with slow calls causes a look into its store. */
 const LOOK_EVERY_MS = 5_000
 const PAGE = 20
@@ -37,7 +39,7 @@ export class BlockedKeys {
   constructor(
     readonly first: HeldClaim,
     readonly scope: Scope,
-    readonly onBlocked: () => void,
+    readonly onBlocked: (verb?: 'may wait') => void,
   ) {
     this.key = first.claim.key
     this.#since = this.#now
@@ -52,6 +54,9 @@ export class BlockedKeys {
     this.#sampled = new Set(claims)
     if (!isFull || !this.#isSlow || this.first.isStopping) this.#foundAt = undefined
     else if (this.#now >= this.#looksAt) void this.#look()
+    const { queue, isStopping } = this.first
+    const isBlind = queue.backend.features.longPolls && queue.settings?.perKey && this.#foundAt === undefined
+    if (isBlind && !isStopping && this.#now - this.#movedAt >= BLIND_MS) this.onBlocked('may wait')
   }
 
   /** Compares two times of the store, because its clock may differ from ours. So the message has waited for at least `waitedMs`. */

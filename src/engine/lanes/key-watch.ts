@@ -68,14 +68,14 @@ export class KeyWatch {
     if (!sample) return this.#rest()
     if (first?.claim.key !== this.#blocked?.key) this.#forgetKey()
     if (!first) return
-    this.#blocked ??= new BlockedKeys(first, this.watched.scope, () => this.#warn(first))
+    this.#blocked ??= new BlockedKeys(first, this.watched.scope, (verb) => this.#warn(first, verb))
     this.#blocked.onSample(claims, sample.busy.length >= sample.places)
   }
 
-  #warn(held: HeldClaim): void {
+  #warn(held: HeldClaim, verb = 'wait'): void {
     const key = held.claim.key as string
     const [fact, remedy] = this.watched.describe(held)
-    const sentence = `The key ${describeName(key)} ${fact}, while messages of other keys wait.`
+    const sentence = `The key ${describeName(key)} ${fact}, while messages of other keys ${verb}.`
     this.watched.meter?.onBlockingKey({ key, sentence, remedy })
     held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_BLOCKED', message: `${sentence} ${remedy}` })
   }

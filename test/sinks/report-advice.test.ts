@@ -186,3 +186,14 @@ describe('the picture', () => {
       ])
     }))
 })
+
+it.each([
+  [2, 'higher-limit'],
+  [64, undefined],
+])('a limit upstream of %i lanes with a timeout gets the advice %s', (lanes, kind) =>
+  marbles(async (helpers) => {
+    const steps = [rateLimit({ limit: 10, perMs: 1_000 }), save(queueing(90), lanes, { timeoutMs: 3_000 })]
+    const { bottleneck } = (await reportsOf(helpers, 100, steps))[1]
+    expect([bottleneck.step?.name, bottleneck.change?.kind]).toEqual(['rateLimit', kind])
+  }),
+)

@@ -44,7 +44,11 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   if (ordered) return slowOrder(ordered)
   const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
   // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
-  const hasBursts = allSources(({ step }) => step.limited >= SATURATED)
+  // But the cooldown of one key makes its queue look like that too, while the other keys flow.
+  const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
+  const hasBursts = allSources(
+    ({ step, limits }) => step.limited >= SATURATED && !(isCooling && limits.includes('perKey')),
+  )
   const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
   const pacing = findPacing(suspects, readings, isStarved)
   if (pacing) return pacing

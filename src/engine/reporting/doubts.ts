@@ -34,7 +34,17 @@ interface Proposal extends Finding {
 /** Returns a sentence if this step gives a reason for doubt. */
 type Doubt = (reading: Reading, proposal: Proposal) => string | undefined
 
-const DOUBTS: readonly Doubt[] = [lacksOption, hangs, fails, isRefused, isStrained, isTied, waitsForLimit, runsDry]
+const DOUBTS: readonly Doubt[] = [
+  lacksOption,
+  hangs,
+  fails,
+  isRefused,
+  isStrained,
+  couldCollapse,
+  isTied,
+  waitsForLimit,
+  runsDry,
+]
 
 /** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
 const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
@@ -96,6 +106,14 @@ function isStrained(reading: Reading): string | undefined {
   const meanMs = (1_000 * step.working * step.lanes * batchSize) / step.perSecond
   const hasSlowed = step.lanes > 1 && latest - first >= Math.max(NOTABLE * meanMs, MIN_SLOWDOWN_MS)
   return hasSlowed ? `${fact}, up from ${Math.round(first)} ms, so its service may be at its capacity.` : undefined
+}
+
+/** The limit may be all that protects a service. If that service can do no more, all lanes fill, and each call waits for the others. */
+function couldCollapse(reading: Reading, { change }: Proposal): string | undefined {
+  const { step, callMs, batchSize } = reading
+  if (change !== 'higher-limit' || callMs?.timeout === undefined) return undefined
+  if ((1_000 * step.lanes * batchSize) / step.perSecond < callMs.timeout) return undefined
+  return `If the service of ${nameOf(reading)} can do no more, a higher limit would make its calls time out.`
 }
 
 function isTied(reading: Reading, { at, change, targets }: Proposal): string | undefined {

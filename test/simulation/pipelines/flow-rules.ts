@@ -109,11 +109,18 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
     for (const warning of isCalm ? journal.all('warned') : []) {
       const isDue =
         warnsOfRepeats(warning) ||
+        warnsOfHugeCost(warning.message) ||
         (hasPause && warnsOfPause(warning)) ||
         (hasChanges && warning.message.includes('other items'))
       if (REPROACHES.includes(warning.code) && !isDue) yield warning.message
     }
   },
+}
+
+/** A drawn batch may cost more than the whole window of its `rateLimit`. */
+function warnsOfHugeCost(message: string): boolean {
+  const [, cost, limit] = /costs (\d+), but the limit .* allows (\d+)/.exec(message) ?? []
+  return Number(cost) > Number(limit)
 }
 
 type Span = readonly [from: number, to: number]

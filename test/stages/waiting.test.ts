@@ -110,6 +110,27 @@ describe('retries that cannot afford a crash', () => {
     }),
   )
 
+  it('in a slow branch of one lane do not stall the other branch, and lose no attempt', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 20, { maxDeliveries: 3 })
+      const count = worker<number>(1)
+      const charge = ({ payload, attempt }) => (payload < 5 && attempt < 3 ? Promise.reject('busy') : wait(400))
+      const branches = ordersAndClicks(concatMap(charge), (n) => n < 0, count)
+      const working = run(
+        pipe(
+          queue.source({ until: 'idle' }),
+          retryLater(() => 50),
+          branches,
+        ),
+        quiet,
+      )
+      await wait(100)
+      await queue.enqueue(-1)
+      await wait(50)
+      expect(count.done).toEqual([-1])
+      expect(await working).toMatchObject({ acked: 21 })
+    }))
+
   it('wait only for the next lanes of their branch', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 20, { maxDeliveries: 3 })

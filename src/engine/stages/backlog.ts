@@ -7,7 +7,8 @@
  *
  * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead,
  * unless the branch keeps its order: there a retry may depend on an earlier message.
- * If a retry waits for each lane already, the next one is released, and the backlog stops growing.
+ * If a retry waits for each lane already, the next one is released, and the backlog stops growing. In an ordered branch that would last as
+ * long as the backlog, so there the retry is postponed instead, and later messages pass it in the store.
  *
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
@@ -20,6 +21,8 @@ import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import { canAffordCrash } from '../lanes/prefetch.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Handover } from './handover.js'
+
+const POSTPONE = { kind: 'requeue', delayMs: 1_000, countAttempt: false } as const
 
 export class Backlog implements ClaimThrottle {
   readonly allowsSecondClaim = true
@@ -34,6 +37,9 @@ export class Backlog implements ClaimThrottle {
   readonly #consumers = new WeakSet<Reporter>()
   readonly #steps: StepLanes[] = []
   readonly #unordered = new Set<Handover>()
+
+  /** `isDraining`: the sink ends when no message is ready. */
+  constructor(readonly isDraining: boolean) {}
 
   /** `step` is the first stage or handler of the branch. */
   addBranch(branch: Handover, { step, lanes = 1 }: Demand): void {
@@ -58,10 +64,15 @@ export class Backlog implements ClaimThrottle {
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
     const isRetry = isAtRisk && !held.claim.lostLeases && !hasFewAttempts(held)
-    if (isRetry && this.#atRisk >= branch.lanes) this.#max = this.#size
+    const isSurplus = isRetry && this.#atRisk >= branch.lanes
+    if (isSurplus && this.#mayPostpone(branch, held)) return held.revoke(POSTPONE)
+    if (isSurplus) this.#max = this.#size
     if (isAtRisk && !isRetry) this.#dropBound(branch, held)
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
-    const waiting = branch.put(delivery, isRetry && this.#unordered.has(branch))
+    this.#count(branch.put(delivery, isRetry && this.#unordered.has(branch)), isAtRisk)
+  }
+
+  #count(waiting: Promise<void> | undefined, isAtRisk: boolean): void {
     if (waiting === undefined) return this.#onLeft(isAtRisk)
     this.#size += 1
     if (isAtRisk) this.#atRisk += 1
@@ -74,6 +85,16 @@ export class Backlog implements ClaimThrottle {
 
   get #room(): number {
     return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
+  }
+
+  /** A drain would end without the postponed message, and on a broker the requeue would cost a delivery. */
+  #mayPostpone(branch: Handover, { options, queue }: HeldClaim): boolean {
+    return !(
+      this.#unordered.has(branch) ||
+      this.isDraining ||
+      options.until === 'empty' ||
+      queue.backend.features.longPolls
+    )
   }
 
   #dropBound(branch: Handover, held: HeldClaim): void {

@@ -56,7 +56,7 @@ export class RateWindow implements Gate {
   /** With `'even'`, each cost is followed by its share of `perMs`. */
   constructor(
     readonly terms: Terms,
-    readonly pace: 'even' | 'any',
+    readonly pace: 'even' | 'free',
   ) {}
 
   /** When the pace allows the next turn. */

@@ -10,7 +10,7 @@ export class LocalQuota implements Quota {
 
   constructor(readonly terms: Terms) {
     this.passes = new RateWindow(terms, 'even')
-    this.calls = new RateWindow(terms, 'any')
+    this.calls = new RateWindow(terms, 'free')
   }
 
   dueAt(now: number): number {

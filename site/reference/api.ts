@@ -22,7 +22,6 @@ const INLINED = [
   'Argument',
   'BatchCall',
   'BatchEntry',
-  'BatchKey',
   'CallOptions',
   'Death',
   'WeightedSource',
@@ -30,6 +29,8 @@ const INLINED = [
   'EffectOptions',
   'ErrorFacts',
   'Items',
+  'Key',
+  'MapAll',
   'OperatingAction',
   'PrefetchObstacle',
   'RemoveOptions',
@@ -62,6 +63,7 @@ const OPAQUE = [
   'Tried',
   'ValueOfBranch',
   'WarningCode',
+  'WithoutErrors',
   'WorkflowTarget',
 ]
 
@@ -71,7 +73,7 @@ const PAGES_OF_ROOT = [
   {
     file: 'pipelines',
     title: 'Operators and sinks',
-    source: /\/(operators\/|sinks\/|(pipe|flow|handler|deprecated)\.ts$)/,
+    source: /\/(operators\/|sinks\/|(pipe|checkpoint|flow|handler|deprecated)\.ts$)/,
   },
   { file: 'queues', title: 'Queues and topics', source: /./ },
 ]

@@ -34,7 +34,9 @@ export function limitsPage(): ReferencePage {
 function limitsIn(node: ts.Node): Limit[] {
   const limits: Limit[] = []
   node.forEachChild((child) => {
-    const [comment = '', group] = commentIn(child.getFullText().slice(0, child.getLeadingTriviaWidth())).split('@limit')
+    const [comment = '', group] = commentIn(child.getFullText().slice(0, child.getLeadingTriviaWidth())).split(
+      /@limit\s/,
+    )
     limits.push(...(group === undefined ? limitsIn(child) : [{ group: group.trim(), comment, value: amountOf(child) }]))
   })
   return limits

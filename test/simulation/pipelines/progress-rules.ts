@@ -29,8 +29,10 @@ export const PROGRESS_RULES: Readonly<Record<string, Rule>> = {
       yield 'the work goes round in circles, in silence'
   },
 
-  *'no finished part repeats without a fault or a stop'({ workers, steps, hasHung }) {
-    for (const worker of hasHung ? [] : workers)
+  *'no finished part repeats without a fault or a stop'({ workers, steps, hasHung, journal }) {
+    // A resumable split whose items have changed releases its message, which repeats the parts of its other splits too.
+    const hasRestarted = journal.all('warned').some(({ message }) => message.includes('other items'))
+    for (const worker of hasHung || hasRestarted ? [] : workers)
       for (const claim of worker.claims) {
         const repeated = repeatedParts(claim)
         if (repeated.length === 0 || hasCauseToRepeat(claim, worker)) continue

@@ -209,3 +209,15 @@ it('mapParts goes on without any result of a bad item', () =>
     await work([mapParts(upTo, halves, { setAside: { to: badRows, when } }), mergeMap(save, 1)])
     expect([save.done, await setAside()]).toEqual([[{ whole: 3, parts: [0, 0.5, 2, 2.5], indexes: [0, 0, 2, 2] }], [1]])
   }))
+
+it('an inner split that a failed part has cut short does not show that its service is up', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside, state } = await fileOf(helpers, 10, { maxDeliveries: 1 })
+    async function* cellsOf(row: number) {
+      if (row > 0) yield* upTo(9)
+      throw new Error('down')
+    }
+    const split = flatMapPayload(upTo, { setAside: { to: badRows } })
+    await work([split, flatMapPayload(cellsOf), mergeMap(() => Promise.reject('down'), 1)])
+    expect([await state(), await setAside()]).toEqual(['dead', []])
+  }))

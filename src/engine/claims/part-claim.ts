@@ -221,7 +221,9 @@ export class PartClaim extends HeldClaim {
   protected send(command: Command): Promise<Settlement> {
     if (command.kind !== 'ack')
       return this.#report({ as: endingOf(command), settle: (parent) => parent.settle(command) })
-    if (this.step && !this.isSplit) this.#reportSuccess(this.step, this.#callNumber)
+    // A splitting that a failed part has cut short is acked too, but proves nothing.
+    const isCutShort = this.index < 0 && this.isHeldBack
+    if (this.step && !this.isSplit && !isCutShort) this.#reportSuccess(this.step, this.#callNumber)
     if (this.index >= 0 && this.wasHandled) this.#reportSuccess(undefined, this.#number)
     return this.#report(undefined)
   }

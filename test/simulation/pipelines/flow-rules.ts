@@ -153,15 +153,23 @@ function beginningsOf({ entries }: Life, step: string): string[] {
 }
 
 /** The names of each ordered stage and of the step behind it, if the calls of both begin in the order of their deliveries. A batch sorts its members. */
-function orderedPairs(steps: Steps): [string, string][] {
+function orderedPairs(steps: Steps, isMixed = false): [string, string][] {
   const showsOrder = (step: Step | undefined): step is Step & { name: string } =>
     step !== undefined && 'work' in step && !('isLazy' in step && step.isLazy) && !batchOf(step)
   return steps.flatMap((step, index): [string, string][] => {
-    if (innerOf(step).length > 0) return innerOf(step).flatMap(orderedPairs)
+    const before = steps.slice(0, index).findLast((each) => 'work' in each || innerOf(each).length > 0)
+    // Only the deliveries of such a branch wait for the limit in their lanes, so the others begin sooner.
+    const getsMixed = before ? innerOf(before).some(endsInLimit) : isMixed
+    if (innerOf(step).length > 0) return innerOf(step).flatMap((inner) => orderedPairs(inner, getsMixed))
+    if (getsMixed) return []
     const next = steps[index + 1]
     const isOrdered = (step.kind === 'map' || step.kind === 'split') && step.options?.ordered
     return isOrdered && showsOrder(step) && showsOrder(next) ? [[step.name, next.name]] : []
   })
+}
+
+function endsInLimit(steps: Steps): boolean {
+  return steps.findLast((step) => 'work' in step || step.kind === 'rate')?.kind === 'rate'
 }
 
 function percent(share: number): string {

@@ -1,7 +1,7 @@
 import { batch, flatMapPayload, pipe } from 'millrace'
 import { share } from 'rxjs'
 import { aroundEach, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
 import { expectStats, filled } from '../../support/queues.js'
 
 aroundEach(onFakeClock)
@@ -14,11 +14,11 @@ it('releases the members that wait when its reader leaves, so the stop needs no 
     share(),
     batch({ size: 2, withinMs: 60_000, lookAhead: 4, by: ({ payload }) => String(payload % 2) }),
   )
-  const beganAt = Date.now()
+  const elapsedMs = stopwatch()
   for await (const members of flow) {
     await Promise.all(members.map((member) => member.ack()))
     break
   }
-  expect(Date.now() - beganAt).toBeLessThan(5_000)
+  expect(elapsedMs()).toBeLessThan(5_000)
   await expectStats(queue, { ready: 1, claimed: 0 })
 })

@@ -15,7 +15,7 @@ export class Arrival {
   readonly order = ++arrivals
   readonly deliveryCount: number
   leaseExpiresAt: number
-  /** What the source's key function has returned. */
+  /** The result of the source's `key` function. */
   key: string | undefined
   /** How often user code has had the message since its arrival, and how many of these runs have failed. */
   runs = 0

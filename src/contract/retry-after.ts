@@ -4,14 +4,14 @@
 const DEFAULT_WAIT_MS = 1_000
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const YEAR_MS = 365 * UNIT_MS.d
-/** So many seconds are 31 years, or the epoch time of a day in 2001. */
+/** As a wait, this number means 31 years. As an epoch time, it means a day in 2001. */
 const FIRST_EPOCH_SECONDS = 1e9
 /** One part of a duration such as `1m30s` or `2 minutes`. */
 const DURATION_PART = /(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:econd|ec|inute|in|our|ay)s?)? ?/gy
 /** `Headers.get` joins repeated headers with commas, but a date has commas too. So a value must end in a zone, or be one word with a digit first. */
 const BETWEEN_VALUES = /,(?<=(?:GMT|\dZ|(?:^|, ?)\d[\w.]*),)(?! \d+:)/
 
-/** Of several values, the longest wait counts. A bad number comes back as it is. */
+/** Returns the longest wait if there are several. Returns an invalid number unchanged. */
 export function waitMsOf(wait: unknown): number {
   // Any other large number may mean "until an operator resumes the queue".
   if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait

@@ -1,6 +1,6 @@
 /**
  * The worker of the bad day with BullMQ and Bottleneck, with the bounds of the example. A job is a file, and its progress is a cursor.
- * That cursor also keeps the vectors of unsaved rows, so a retry does not pay for them again.
+ * The cursor also keeps the vectors of unsaved rows, so a retry does not pay for those vectors again.
  */
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -8,7 +8,7 @@
 import { type Deferred, deferred } from '../async/deferred.js'
 import { type CoolingClaim, cooldownKeyOf, cooldownKeysOf } from './cooldowns.js'
 
-/** One stage of a running pipeline. With `'one-lane'` it keeps the order that it gets, but nobody has asked for that. */
+/** One stage of a running pipeline. A `'one-lane'` stage keeps the order of its input, although `ordered` is not set. */
 export interface StageOrder {
   readonly order: 'ordered' | 'one-lane' | 'unordered'
 }

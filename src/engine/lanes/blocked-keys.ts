@@ -32,7 +32,7 @@ export class BlockedKeys {
   #movedAt: number
   #looksAt: number
   #foundAt: number | undefined
-  /** How far the backlog is known to have only this key. The next look goes on there. */
+  /** The backlog has no other key up to this position. The next search starts here. */
   #searched: { readonly after: string; readonly pages: number } | undefined
 
   /** `first` is a claim of the key that fills the step. */

@@ -26,7 +26,7 @@ export class Reporter {
     readonly warnings: Warnings,
     readonly events: EventSink,
     readonly onFailure: ((failure: Failure) => void) | undefined,
-    /** Those of the source, if the sink wants reports. */
+    /** The outcomes of the source, if the sink wants reports. */
     readonly outcomes?: Outcomes,
   ) {
     this.#progressedAt = warnings.clock.now()

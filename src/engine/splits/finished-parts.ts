@@ -18,7 +18,7 @@ interface Start {
   /** JSON. The split may change its own object before the cursor is stored. */
   readonly from: Uint8Array | undefined
   readonly first: number
-  /** Of all items that this delivery has read before the checkpoint. */
+  /** The checksum of all items that this delivery has read before the checkpoint. */
   readonly sum: number
 }
 

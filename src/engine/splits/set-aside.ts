@@ -135,7 +135,7 @@ export class SetAside implements Aside {
       await this.#store(part, reason)
     } catch (refusal) {
       this.#count -= 1
-      // That queue may be full or unreachable for now, so the message gets its usual retries.
+      // The queue `setAside.to` may be full or unreachable for now, so the message gets its usual retries.
       const failure = new PipelineError(`setAside.to has refused part ${part.index}: ${describeReason(refusal)}`)
       return { as: 'requeued', settle: () => fail(whole, failure) }
     }

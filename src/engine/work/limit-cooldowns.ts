@@ -10,7 +10,7 @@ import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { Deliveries } from '../claims/delivery.js'
 import type { Tolls } from './tolls.js'
 
-/** What is left of a wait that a shared limit has taken over. A key also waits so long after `Retry-After: 0`. */
+/** The local wait when a shared limit has taken the cooldown over. A key also waits this long after `Retry-After: 0`. */
 const SHORT_WAIT_MS = 1_000
 
 export interface LimitCooldown {

@@ -2,8 +2,8 @@
  * Recovers from a failed call of a handler: calls the handler again, or settles its messages by the failure policies.
  *
  * An error does not say which member of a batch is at fault, unless it is a `BatchError`. So the handler runs again, and only a
- * message that fails alone counts an attempt. A large batch of n runs in groups of √n first. One bad row in 500 then costs 47 calls,
- * and no row runs more than three times. Halving would need 19 calls, but repeat a row ten times, and double the calls in an outage.
+ * message that fails alone counts an attempt. A large batch of n runs in groups of √n first, so no row runs more than three times.
+ * Halving would need fewer calls for one bad row in 500, but repeat a row ten times, and double the calls in an outage.
  */
 
 import { isMap } from 'node:util/types'

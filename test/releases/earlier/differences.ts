@@ -1,10 +1,10 @@
-/** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be mended. */
+/** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be fixed. */
 
 interface Difference {
   /** For each release, a part of the title of each test. */
   readonly tests: Readonly<Record<string, readonly string[]>>
   readonly reason: string
-  /** Words of the line in `docs/manual/upgrading.md` that tells users. */
+  /** Words of the line in `docs/manual/upgrading.md` or `upgrading-older.md` that tells users. */
   readonly line: string
 }
 
@@ -74,7 +74,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'A flow that fails must not complete first. Otherwise an abort passes for the end of the work.',
-    line: 'cut the operators behind the handler',
+    line: 'cut off the operators downstream of the handler',
   },
   {
     tests: { a25fca29: ['does not take a delivery in a long delay for dropped'] },
@@ -89,7 +89,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { a25fca29: ['keeps a split message while the lanes pause, and gives it back uncounted'] },
     reason: 'The test allows no warning, but the finished parts of that message must run again.',
-    line: 'warns when a split message goes back uncounted',
+    line: 'warns when a split message is released',
   },
   {
     tests: { a25fca29: ['the warning with an array of promises'] },

@@ -28,10 +28,11 @@ const { title, timeout } = command.opts<{ title?: string; timeout: string }>()
 
 const listed = DIFFERENCES.flatMap(({ tests }) => tests[release] ?? [])
 
-function checkUpgradingPage(): void {
-  const page = readFileSync(join(ROOT, 'docs/manual/upgrading.md'), 'utf8').replace(/\s+/g, ' ')
+function checkUpgradingPages(): void {
+  const pages = ['upgrading', 'upgrading-older'].map((name) => readFileSync(join(ROOT, `docs/manual/${name}.md`)))
+  const text = pages.join(' ').replace(/\s+/g, ' ')
   for (const { line, reason } of DIFFERENCES)
-    if (!page.includes(line)) throw new Error(`the upgrading page lacks "${line}". ${reason}`)
+    if (!text.includes(line)) throw new Error(`the upgrading pages lack "${line}". ${reason}`)
 }
 
 /** Matches the wanted titles, except those that contain one of the `parts`. */
@@ -72,7 +73,7 @@ try {
   const { passed, breaks } = runTests(cwd)
   for (const name of breaks) console.log(`BREAK ${name}`)
   console.log(`${passed} passed, ${breaks.length} broke`)
-  checkUpgradingPage()
+  checkUpgradingPages()
   if (breaks.length > 0 || passed === 0) process.exitCode = 1
 } finally {
   rmSync(cwd, { recursive: true, force: true })

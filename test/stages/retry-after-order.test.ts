@@ -154,6 +154,47 @@ it.each([
   }),
 )
 
+it.each([
+  ['outlasts the call of a follower', 5_000, false],
+  ['ends before the call of a follower', 300, false],
+  ['is ended by resume()', 5_000, true],
+])("other keys flow through other branches during a key's cooldown that %s", (_, cooldownMs, resumes) =>
+  marbles(async (helpers) => {
+    const latencies = { claim: { request: 1, reply: 1 }, settle: { request: 1, reply: 1 } }
+    const { queue } = await numbers(helpers, 0, { perKey: {}, latencies })
+    await queue.enqueueAll(upTo(6).map((payload) => ({ payload, key: 'slow' })))
+    const [save, alert] = [worker(1), worker(1)]
+    const held: number[] = []
+    queue.held.subscribe((count) => held.push(count))
+    const call = async (n: number, { deliveryCount }) => {
+      await wait(n === 1 ? 1_000 : 10)
+      if (n === 0 && deliveryCount === 1) throw new RetryAfter(cooldownMs)
+      return n
+    }
+    const branches = {
+      slow: (source) => pipe(source, mapPayload(call, ORDERED), concatMap(save)),
+      quick: concatMap(alert),
+    }
+    const running = run(
+      pipe(
+        queue.source(),
+        route(({ key }) => key, branches),
+      ),
+      { signal: stopAt(9_000) },
+    )
+    await wait(100)
+    await queue.enqueue(99, { key: 'quick' })
+    await wait(10)
+    expect(alert.done).toEqual([99])
+    if (resumes) await queue.resume({ key: 'slow' })
+    await running
+    expect(save.done).toEqual(upTo(6))
+    // Six of the seven messages may be released once. After resume(), five may be claimed once more while the follower runs.
+    const claims = held.reduce((sum, count, at) => sum + Math.max(0, count - (held[at - 1] ?? 0)), 0)
+    expect(claims).toBeLessThanOrEqual(7 + 6 + (resumes ? 5 : 0))
+  }),
+)
+
 it('the recipe for strict order keeps it through an outage, with two workers and a deploy', () =>
   marbles(
     async (helpers) => {

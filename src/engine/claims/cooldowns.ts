@@ -11,7 +11,7 @@ import type { OpenQueue } from '../store/open-queue.js'
 
 export interface CoolingClaim {
   readonly claim: Claim
-  readonly queue: Pick<OpenQueue<never>, 'clock' | 'settings'>
+  readonly queue: Pick<OpenQueue<never>, 'backend' | 'clock' | 'settings'>
   readonly callsPassed: number
   readonly isOver: boolean
 }

@@ -2,8 +2,8 @@
  * Keeps the order of an `ordered` stage when a `RetryAfter` releases one of its messages. The later messages of the key, or of the
  * queue, *follow*: they are released too, even with a result. A follower whose call is in flight is released when that call ends.
  *
- * The consumer claims nothing until the store has all followers. Otherwise a short cooldown would end first, and the store would grant
- * the messages around them.
+ * Until the store has all followers, the consumer claims only while their key cools down there. Otherwise a short cooldown would end
+ * first, and the store would grant the messages around them.
  */
 import { type Deferred, deferred } from '../async/deferred.js'
 import { type CoolingClaim, cooldownKeyOf, cooldownKeysOf } from './cooldowns.js'
@@ -18,6 +18,7 @@ export interface FollowingClaim extends CoolingClaim {
   readonly path: readonly StageOrder[] | 'parts'
   readonly step: { readonly stage: string | undefined } | undefined
   readonly isSplit: boolean
+  readonly isCooling: boolean
   readonly mayGoBack: boolean
   readonly wouldRepeatParts: boolean
   release(): void
@@ -27,22 +28,25 @@ export interface FollowingClaim extends CoolingClaim {
 const MAX_WASTEFUL_RELEASES = 3
 /** Another worker may finish a message, so nothing else would remove its count. */
 const MAX_COUNTS = 10_000
+const ENDED = Number.NEGATIVE_INFINITY
 
 export class Followers {
   /** The released messages and their followers, each with its cause, until the store has them. */
   readonly #returning = new Map<FollowingClaim, FollowingClaim>()
   /** By the id of a message: the deliveries whose release has cost a follower its result. */
   readonly #wasteful = new Map<string, Set<number>>()
-  /** A claim that is on its way may still bring later messages of these keys. */
-  readonly #keys = new Set<string | undefined>()
-  #allBack: Deferred<void> | undefined
+  /** A claim that is on its way may still bring later messages of these keys. Each has the time until which the store blocks only that key. */
+  readonly #keys = new Map<string | undefined, number>()
+  #progress: Deferred<void> | undefined
 
   /** `neighbours` are the claims that share the cooldown of `cause`, in the order of their arrival. */
-  follow(cause: FollowingClaim, neighbours: Iterable<FollowingClaim>): void {
+  follow(cause: FollowingClaim, neighbours: Iterable<FollowingClaim>, cooldownMs: number): void {
     if (!isInOrder(cause) || this.has(cause)) return
     const all = [...neighbours]
     const followers = all.slice(all.indexOf(cause) + 1).filter((other) => isOnSamePath(other, cause))
-    this.#keys.add(cooldownKeyOf(cause))
+    const { backend, clock } = cause.queue
+    const key = cooldownKeyOf(cause)
+    this.#keys.set(key, key === undefined || backend.features.longPolls ? ENDED : clock.now() + cooldownMs)
     for (const held of [cause, ...followers]) this.#returning.set(held, cause)
     for (const held of followers.toReversed()) if (held.mayGoBack) held.release()
   }
@@ -57,15 +61,23 @@ export class Followers {
   }
 
   onArrived(held: FollowingClaim): void {
-    if (this.#keys.size > 0 && cooldownKeysOf(held).some((key) => this.#keys.has(key))) this.#returning.set(held, held)
+    if (this.#keys.size === 0) return
+    for (const key of cooldownKeysOf(held).filter((key) => this.#keys.has(key))) {
+      this.#returning.set(held, held)
+      // `resume()` has ended the cooldown, so each further claim would bring the same messages.
+      if (!held.isCooling) this.#keys.set(key, ENDED)
+    }
   }
 
   /** Returns a promise if the next claim must wait. Call it again then. */
   beforeClaim(): Promise<void> | undefined {
     if (this.#keys.size === 0) return undefined
-    if (this.#returning.size === 0) return void this.#keys.clear()
-    this.#allBack = deferred()
-    return this.#allBack.promise
+    const causes = [...new Set(this.#returning.values())]
+    const keys = new Set(causes.map(cooldownKeyOf))
+    for (const key of this.#keys.keys()) if (!keys.has(key)) this.#keys.delete(key)
+    if (causes.every((cause) => this.#coolsInStore(cause))) return undefined
+    this.#progress = deferred()
+    return this.#progress.promise
   }
 
   onClaimEnded(held: FollowingClaim): void {
@@ -73,7 +85,11 @@ export class Followers {
     if (!cause) return
     if (held.callsPassed > cause.callsPassed) this.#countWaste(cause)
     this.#returning.delete(held)
-    if (this.#returning.size === 0) this.#allBack?.resolve()
+    this.#progress?.resolve()
+  }
+
+  #coolsInStore(cause: FollowingClaim): boolean {
+    return !this.has(cause) && cause.queue.clock.now() < (this.#keys.get(cooldownKeyOf(cause)) ?? ENDED)
   }
 
   #countWaste({ claim: { id, deliveryCount } }: FollowingClaim): void {

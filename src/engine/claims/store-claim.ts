@@ -252,7 +252,7 @@ export class StoreClaim extends HeldClaim {
   #beforeReturn(command: Command): void {
     const { cooldowns, followers } = this.workload
     if (command.kind === 'release' && command.restMs !== undefined)
-      followers.follow(this, cooldowns.begin(this, command.restMs))
+      followers.follow(this, cooldowns.begin(this, command.restMs), command.restMs)
     if (command.kind === 'requeue' && command.isWait) cooldowns.onDelayed(this, command.delayMs)
     warnIfRepeating(this, command)
   }

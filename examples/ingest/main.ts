@@ -7,7 +7,8 @@ import { SearchIndex } from './search-index.js'
 
 const api = await startApi({ busyEach: 10 })
 const index = new SearchIndex('index.db')
-await using documents = new Queue<Document>('documents', { backend: sqliteBackend('documents.db') })
+const backend = sqliteBackend('documents.db')
+await using documents = new Queue<Document>('documents', { backend })
 
 // The queue ignores an id that it knows, so a second run adds nothing.
 await documents.enqueueAll(
@@ -21,7 +22,7 @@ await documents.enqueueAll(
 const stop = new AbortController()
 for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
 
-await run(ingest(documents.source({ until: 'idle' }), api.url, index), {
+await run(ingest(documents.source({ until: 'idle' }), api.url, index, backend), {
   signal: stop.signal,
   drainMs: 5_000, // a document that has begun may end, so that its chunks are not paid twice
   onReport: (report) => console.error(`${drawReport(report)}\n`),

@@ -1,5 +1,6 @@
 /** Splits documents into chunks, buys a vector for each chunk, saves it, and marks a document when all its chunks are saved. */
 import {
+  type Backend,
   batch,
   batchSignal,
   type Delivery,
@@ -19,8 +20,13 @@ export interface Document {
   readonly text: string
 }
 
-/** `documents` is the source of a queue or of a broker. */
-export function ingest(documents: Flow<Delivery<Document>>, apiUrl: string, index: SearchIndex): Flow<unknown> {
+/** `documents` is the source of a queue or of a broker. All workers with the same `backend` share the limit of the API. */
+export function ingest(
+  documents: Flow<Delivery<Document>>,
+  apiUrl: string,
+  index: SearchIndex,
+  backend: Backend,
+): Flow<unknown> {
   async function embed(chunks: Chunk[], deliveries: Delivery<Chunk>[]) {
     const body = JSON.stringify(chunks.map(({ text }) => text))
     const response = await fetch(apiUrl, { method: 'POST', body, signal: batchSignal(deliveries) })
@@ -40,7 +46,7 @@ export function ingest(documents: Flow<Delivery<Document>>, apiUrl: string, inde
         pipe(
           chunks,
           batch({ size: 16, withinMs: 50 }), // one call may have chunks of several documents
-          rateLimit({ limit: 20, perMs: 1_000 }),
+          rateLimit({ name: 'api', backend, limit: 20, perMs: 1_000 }),
           mapBatch(embed, { concurrency: 4, timeoutMs: 30_000, name: 'embed' }),
           batch({ size: 100, withinMs: 50 }),
           mergeMap((rows) => index.save(rows.map(({ payload }) => payload)), 1, { name: 'save' }),

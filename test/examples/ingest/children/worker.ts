@@ -1,6 +1,7 @@
 /** Runs the pipeline of the example from each `start` to the next `stop`, and reports each stop. */
 import { on } from 'node:events'
 import { run } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { ingest } from '../../../../examples/ingest/pipeline.js'
 import { SearchIndex } from '../../../../examples/ingest/search-index.js'
 import { keepSteadyTime } from '../../../support/steady-time.js'
@@ -16,6 +17,7 @@ process.on('disconnect', () => process.exit(1))
 const orders = on(process, 'message') as AsyncIterable<[Order]>
 const [address = '', apiUrl = '', indexPath = ''] = process.argv.slice(2)
 const index = new SearchIndex(indexPath)
+const limits = memoryBackend()
 const inbox = await openInbox(JSON.parse(address))
 
 let shutdown = new AbortController()
@@ -24,6 +26,6 @@ for await (const [order] of orders) {
   else {
     shutdown = new AbortController()
     const options = { signal: shutdown.signal, drainMs: order.drainMs, graceMs: order.graceMs }
-    void run(ingest(inbox.source(), apiUrl, index), options).then(() => process.send?.('stopped'))
+    void run(ingest(inbox.source(), apiUrl, index, limits), options).then(() => process.send?.('stopped'))
   }
 }

@@ -105,7 +105,8 @@ export interface SinkOptions {
   /**
    * Stores each report beside the queues that the flow reads. The dashboard and `millrace status` then draw the pipeline of all workers, and
    * the findings name its bottleneck. Each report costs two requests for each queue, and the flow never waits for them. A broker's source,
-   * a workflow and schedules refuse this option with `InvalidOptionError`. Default `false`.
+   * a workflow and schedules refuse this option with `InvalidOptionError`. A report quotes keys and the last errors, and the queue's codec does
+   * not encrypt it. Default `false`.
    */
   readonly publishReports?: boolean
   /** How many milliseconds one report covers. Choose several times as long as the slowest call takes. Default 5,000. */

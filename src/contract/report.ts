@@ -73,6 +73,8 @@ export interface StepDetails extends StepCounts {
   readonly crowded: number
   /** Present if one key has taken this step, while messages of other keys wait. */
   readonly blocking?: { readonly key: string; readonly sentence: string; readonly remedy: string }
+  /** For `bulkhead`, `oneAtATime` and `rateLimit` with `by`: up to five keys, with the most messages or parts that wait here now. */
+  readonly waitingKeys?: readonly { readonly key: string; readonly count: number }[]
   /** The failures since its last success, including those of earlier reports. */
   readonly failedInARow: number
   /** The error of the last failure, in at most 200 characters. */

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { has } from '../contract/options.js'
 import type { FlowReport, StepDetails, StepReport } from '../contract/report.js'
-import { paddingOf, printable, widthOf } from '../contract/safe-text.js'
+import { describeName, paddingOf, printable, widthOf } from '../contract/safe-text.js'
 import { hasLanes, percent } from '../engine/reporting/readings.js'
 
 const BAR_WIDTH = 20
@@ -9,7 +9,7 @@ const LEGEND = '█ working  ▓ limited  ░ held up  · waiting'
 
 /**
  * Makes a picture of a report, for a terminal or a log. It has a line for each step, then the counts of the steps that have
- * failures, repeats or batches, and ends with what limits the pipeline.
+ * failures, repeats, batches or waiting keys, and ends with what limits the pipeline.
  *
  * @example
  * ```ts
@@ -35,10 +35,10 @@ export function drawReport(report: FlowReport): string {
       `${barOf(step)} ${percent(step.working + step.limited).padStart(5)}${mark}`,
     )
   })
-  const counts = steps.map(
-    (step, index) =>
-      hasLanes(step) && details?.length === steps.length && countsOf(step, details[index] as StepDetails),
-  )
+  const counts = steps.map((step, index) => {
+    const more = details?.length === steps.length && details[index]
+    return more && (hasLanes(step) ? countsOf(step, more) : waitingKeysOf(step, more))
+  })
   return [line('step', 'lanes', 'a second', LEGEND), ...lines, ...counts, bottleneck.sentence, bottleneck.remedy]
     .filter(Boolean)
     .join('\n')
@@ -54,6 +54,11 @@ function countsOf(
   )
   if (batchSize > 1) notes.push(`batches of ${figureOf(batchSize)}`)
   return notes.length > 0 ? `${nameOf(step)}: ${figureOf(succeeded)} succeeded, ${notes.join(', ')}` : undefined
+}
+
+function waitingKeysOf(step: StepReport, { waitingKeys }: StepDetails): string | undefined {
+  const keys = waitingKeys?.map(({ key, count }) => `${describeName(key)} (${figureOf(count)})`)
+  return keys && `Keys that wait in ${nameOf(step)}: ${keys.join(', ')}`
 }
 
 function nameOf({ name }: StepReport): string {

@@ -1,6 +1,6 @@
 /** The diagram of a pipeline in Chromium, from the reports of real workers. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { broadcast, mapPayload, mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
+import { broadcast, bulkhead, mapPayload, mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { readPipelines } from '../../src/diagnosis/pipelines.js'
 import { range } from '../../src/testing/conformance/wait.js'
@@ -51,10 +51,11 @@ it('draws the steps of all workers, keeps two versions apart, and shows names as
   const stopNew = start(
     pipe(
       queue.source(),
-      mergeMap(() => sleep(500), 1, { name: 'ship' }),
+      bulkhead({ concurrency: 1, lookAhead: 10 }),
+      mergeMap(() => sleep(500), 4, { name: 'ship' }),
     ),
   )
-  await tab.sees(/1 worker .*ship/, tab.get('region', 'Pipeline 2 of 2'))
+  await tab.sees(/1 worker .*bulkhead.*keys that wait.*<b>anna<\/b> \d.*ship/, tab.get('region', 'Pipeline 2 of 2'))
   expect([...(await tab.flaws(WIDE, 'light')), ...(await tab.flaws(NARROW, 'dark'))]).toEqual([])
   await stopNew()
   await tab.sees('2 workers', card)

@@ -4,6 +4,7 @@
 import type { Clock } from '../../contract/clock.js'
 import type { StepDetails, StepReport } from '../../contract/report.js'
 import { Outcomes } from './outcomes.js'
+import { rankKeys } from './waiting-keys.js'
 
 /** The state of a lane. `'settling'`: the store has not confirmed the settlement yet. A lane in none of these states waits for input. */
 export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
@@ -32,6 +33,8 @@ export class Meter {
   readonly outcomes = new Outcomes()
   /** The lanes that work, with the time at which they began. The oldest comes first. */
   readonly workingSince = new Map<LaneTimer, number>()
+  /** One for each subscription in which deliveries wait for their keys. The value of a wait is its key. */
+  readonly keyRooms = new Set<{ readonly waits: readonly { readonly value: unknown }[] }>()
   limits: readonly Limit[]
   prefetchOff: StepDetails['prefetchOff']
   #hasEnded = false
@@ -143,6 +146,7 @@ export class Meter {
       settling: Math.min(waiting, shareOf('settling')),
       ordering: Math.min(heldUp, shareOf('ordering')),
       stopped: Math.min(1, Math.max(0, this.#spentUntil - this.#stoppedAt) / ms),
+      ...rankKeys([...this.keyRooms].flatMap(({ waits }) => waits.map(({ value }) => ({ key: value, count: 1 })))),
       ...(this.#blocking && { blocking: this.#blocking }),
       ...(this.prefetchOff && { prefetchOff: this.prefetchOff }),
     }

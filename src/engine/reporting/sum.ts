@@ -6,6 +6,7 @@ import type { Figures } from './judgement.js'
 import { NO_COUNTS } from './outcomes.js'
 import { hasLanes } from './readings.js'
 import { addUp } from './reporter.js'
+import { rankKeys } from './waiting-keys.js'
 
 type Row = StepReport & StepDetails
 
@@ -64,6 +65,7 @@ function sumDetails(rows: readonly Row[]): StepDetails {
     stopped: Math.min(...rows.map(({ stopped }) => stopped)),
     ...(lastError !== undefined && { lastError }),
     ...(prefetchOff && { prefetchOff }),
+    ...rankKeys(rows.flatMap(({ waitingKeys = [] }) => waitingKeys)),
     ...(blocking && { blocking }),
     ...(times[0] && { callMs: { ...times[0], first, slowest, latest: meanOf(times, 'latest') } }),
   }

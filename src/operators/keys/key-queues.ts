@@ -24,7 +24,7 @@ export interface QueuePlan extends KeyPlan {
 
 export class Place {
   /** Set while the delivery waits. */
-  wait: Wait<AnyDelivery> | undefined
+  wait: Wait<unknown> | undefined
 
   constructor(
     readonly owner: KeyQueues,
@@ -45,7 +45,7 @@ export abstract class KeyQueues extends KeyedWaits<QueuePlan> {
     queues.set(key, queue)
     void delivery.held.whenDone().then(() => this.onDone(place))
     if (queue.inFlight.size < concurrency) return this.#start(place)
-    place.wait = this.waiting.add(delivery, [delivery.held])
+    place.wait = this.waiting.add(key, [delivery.held])
     if (queue.waiters.push(place) === 1) for (const [held, owner] of queue.inFlight) owner.blockers.add(held)
     this.onWait(place)
   }

@@ -63,7 +63,8 @@ export function keyedOperator(
 export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery> implements Feeder {
   readonly handover: Handover
   readonly source: Reader<unknown>
-  protected readonly waiting: WaitingRoom<AnyDelivery>
+  /** The value of a wait is its key. */
+  protected readonly waiting: WaitingRoom<unknown>
   /** The claims in flight that their key waits for, and that may themselves wait in a downstream batch. */
   protected readonly blockers = new Set<HeldClaim>()
   protected readonly clock: Clock
@@ -93,6 +94,7 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
     })
     this.handover = new Handover(flow.clock, this.#upstream.throttlesBehind, this)
     this.meter = scope.addMeter(subject)
+    this.meter?.keyRooms.add(this.waiting)
     this.#watch = new KeyWatch({
       scope,
       meter: this.meter,
@@ -124,14 +126,12 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
     this.meter?.enter(room > 0 && this.waiting.size > 0 ? 'limited' : undefined)
     if (this.#mustFlush() || this.#isFull || this.#upstream.isExhausted) this.handover.onExhausted(this.#upstream)
     if (this.#state !== 'source-ended' || this.#requests + this.waiting.size > 0) return
-    this.#state = 'ended'
-    this.#watch.stop()
+    this.#end()
     this.handover.complete()
   }
 
   async return(end?: { readonly error: unknown }): Promise<void> {
-    this.#state = 'ended'
-    this.#watch.stop()
+    this.#end()
     this.#upstream.stop()
     await stopAndRelease(this.source, () => {
       this.waiting.release()
@@ -150,6 +150,12 @@ export abstract class KeyedWaits<Plan extends KeyPlan = KeyPlan, V = AnyDelivery
   protected onNoLane(_leaving: Promise<void>): void {}
   /** A downstream `batch` is about to flush for the blockers. */
   protected onFlush(): void {}
+
+  #end(): void {
+    this.#state = 'ended'
+    this.#watch.stop()
+    this.meter?.keyRooms.delete(this.waiting)
+  }
 
   /** Lanes are free, but no more deliveries may wait. */
   get #isFull(): boolean {

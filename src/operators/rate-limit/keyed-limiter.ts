@@ -4,7 +4,7 @@
  * After a value has passed, its key takes no turn until the lanes have emptied the handover. Otherwise a key could pile up values
  * there, which would all start at once, and wait for the limit in their lanes.
  */
-import { type AnyDelivery, deliveriesOf, withFailure } from '../../engine/claims/delivery.js'
+import { deliveriesOf, withFailure } from '../../engine/claims/delivery.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import type { Wait } from '../../engine/lanes/waiting-room.js'
@@ -19,7 +19,7 @@ interface Plan<V> extends KeyPlan, Bounds {
 
 interface Waiter<V> extends Charged<V> {
   /** One for each member of the value. */
-  readonly waits: readonly Wait<AnyDelivery>[]
+  readonly waits: readonly Wait<unknown>[]
   /** Only the head of a queue has one. */
   turn?: Turn
 }
@@ -60,7 +60,7 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
 
   #enqueue(key: string, charged: Charged<V>): void {
     const members = deliveriesOf(charged.value)
-    const waiter = { ...charged, waits: members.map((each) => this.waiting.add(each, [each.held])) }
+    const waiter = { ...charged, waits: members.map((each) => this.waiting.add(key, [each.held])) }
     const queue = this.#queues.get(key)
     for (const each of members) this.#lookAhead.add(each)
     this.#queues.set(key, (queue ?? new Set<Waiter<V>>()).add(waiter))
@@ -82,10 +82,8 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
   /** Returns false if the waiter has left before. */
   #leave(key: string, waiter: Waiter<V>): boolean {
     if (!this.#queues.get(key)?.delete(waiter)) return false
-    for (const wait of waiter.waits) {
-      this.waiting.remove(wait)
-      this.#lookAhead.remove(wait.value)
-    }
+    for (const wait of waiter.waits) this.waiting.remove(wait)
+    for (const each of deliveriesOf(waiter.value)) this.#lookAhead.remove(each)
     waiter.turn?.leave()
     if (waiter.turn) this.#resting.push(key)
     return true

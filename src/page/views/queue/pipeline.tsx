@@ -156,6 +156,7 @@ function Box({ step, downstream, isBottleneck }: { step: Step; downstream: Step[
         ))}
       </div>
       <Troubles {...step} />
+      <KeysInStep {...step} />
       {downstream.length > 0 && (
         <span class="unseen">Feeds {downstream.map((each) => escaped(each.name)).join(', ')}</span>
       )}
@@ -186,6 +187,23 @@ function Troubles({ failed, refused, repeated, isCoolingDown, blocking }: Step) 
         </span>
       )}
     </p>
+  )
+}
+
+function KeysInStep({ waitingKeys }: Step) {
+  if (!waitingKeys) return null
+  return (
+    <div class="box-keys">
+      <p>keys that wait</p>
+      {waitingKeys.map((each) => (
+        <p key={each.key} title={escaped(each.key)}>
+          <span>
+            <Text>{each.key}</Text>
+          </span>{' '}
+          <b>{count(each.count)}</b>
+        </p>
+      ))}
+    </div>
   )
 }
 

@@ -1,0 +1,19 @@
+/**
+ * Ranks the keys that wait in a step. A report has only the first few, so that its record stays small.
+ */
+import type { StepDetails } from '../../contract/report.js'
+import { shortened } from '../../contract/safe-text.js'
+
+const MAX_KEYS = 5
+const MAX_KEY_LENGTH = 100
+
+/** Adds up the counts of equal keys. */
+export function rankKeys(
+  entries: readonly { readonly key: unknown; readonly count: number }[],
+): Pick<StepDetails, 'waitingKeys'> {
+  if (entries.length === 0) return {}
+  const counts = new Map<unknown, number>()
+  for (const { key, count } of entries) counts.set(key, (counts.get(key) ?? 0) + count)
+  const largest = [...counts].sort(([, one], [, other]) => other - one).slice(0, MAX_KEYS)
+  return { waitingKeys: largest.map(([key, count]) => ({ key: shortened(String(key), MAX_KEY_LENGTH), count })) }
+}

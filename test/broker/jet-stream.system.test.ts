@@ -27,6 +27,7 @@ import { runsPipelines } from './pipelines.system.js'
 import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.system.js'
 import { type NatsQueue, natsRig, openNats } from './rigs/nats.js'
 import { numbers } from './rigs/rig.js'
+import { consumeInTrace, traceparent } from './traces.system.js'
 
 const { filled, port } = await keepsPromises(natsRig)
 
@@ -206,6 +207,18 @@ describe('the settings of a consumer', () => {
     await (await clients.jetstreamManager(connection)).consumers.update('full', 'worker', { max_ack_pending: 3 })
     expect(await working).toMatchObject({ acked: 1 })
   })
+})
+
+it('continues the trace of a request, and lets the handler reply to the subject in a header', async () => {
+  const { broker, connection } = await open('requests')
+  const replies = connection.subscribe('replies', { max: 1 })
+  const sent = clients.natsHeaders()
+  sent.set('replyTo', 'replies')
+  sent.set('traceparent', traceparent)
+  await clients.jetstream(connection, { timeout: LONG_LEASE_MS }).publish('requests', '21', { headers: sent })
+  await consumeInTrace(broker, ({ payload, headers }) => connection.publish(headers['replyTo'], String(2 * payload)))
+  const { value: reply } = await replies[Symbol.asyncIterator]().next()
+  expect(reply.string()).toBe('42')
 })
 
 it('has one subscription from the start to the stop', async () => {

@@ -3,7 +3,7 @@ import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq 
 import { onTestFinished, vi } from 'vitest'
 import type { clients } from './clients/index.js'
 
-type Connection = Awaited<ReturnType<typeof clients.connectAmqp>>
+export type Connection = Awaited<ReturnType<typeof clients.connectAmqp>>
 
 /** Declares a queue, fills it, and makes sources that count their subscriptions and keep their warnings. */
 export async function declareQueue(

@@ -31,6 +31,7 @@ import { runsPage } from './pages.system.js'
 import { expectSetAsideOnce, FILE, runsPipelines } from './pipelines.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
 import { declareQueue } from './rabbit-mq-queue.js'
+import { answersRequests } from './rabbit-mq-requests.system.js'
 import { openRabbit } from './rigs/rabbit.js'
 import { numbers, type Rig } from './rigs/rig.js'
 
@@ -391,15 +392,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
     })
   })
 
-  it('gives a handler the properties of the message', async () => {
-    const { name, channel, sourceOf } = await declare([])
-    const properties = { replyTo: 'answers', correlationId: '7', type: 'order', contentType: 'application/json' }
-    channel.sendToQueue(name, Buffer.from('1'), properties)
-    await channel.waitForConfirms()
-    const work = vi.fn()
-    await consume(sourceOf({ until: 'empty' }), work)
-    expect(work.mock.calls[0]?.[0].raw).toMatchObject({ properties })
-  })
+  answersRequests(connection)
 
   describe('the source ends', () => {
     it('at its start on a stream', async () => {

@@ -1,12 +1,13 @@
 import { randomUUID } from 'node:crypto'
 import { devNull } from 'node:os'
-import { it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { isMissing, MOTO } from '../../scripts/programs.js'
 import { runsPage } from './pages.system.js'
 import { runsPipelines } from './pipelines.system.js'
 import { keepsPromises } from './promises.system.js'
 import { MOTO_STOPS, motoRig, openSqs } from './rigs/sqs.js'
 import { passesSqsCases } from './sqs-cases.system.js'
+import { consumeInTrace, traceparent } from './traces.system.js'
 
 if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
 else {
@@ -30,5 +31,25 @@ else {
       AWS_CONFIG_FILE: devNull,
       AWS_SHARED_CREDENTIALS_FILE: devNull,
     }
+  })
+
+  it('continues the trace of a request, and lets the handler reply to the queue in an attribute', async () => {
+    const [{ client, url, broker, close }, replies] = [await openSqs(port, 'requests'), await openSqs(port, 'replies')]
+    onTestFinished(() => close().then(replies.close))
+    const text = (StringValue: string) => ({ DataType: 'String', StringValue })
+    const xRay = 'Root=1-7e57ab1e-7e57ab1e7e57ab1e7e57ab1e'
+    await client.sendMessage({
+      QueueUrl: url,
+      MessageBody: '21',
+      MessageAttributes: { replyTo: text(replies.url), traceparent: text(traceparent) },
+      MessageSystemAttributes: { AWSTraceHeader: text(xRay) },
+    })
+    await consumeInTrace(broker, ({ payload, headers, raw }) =>
+      client.sendMessage({
+        QueueUrl: headers['replyTo'],
+        MessageBody: `${2 * payload} ${raw.Attributes.AWSTraceHeader}`,
+      }),
+    )
+    expect(await client.receiveMessage({ QueueUrl: replies.url })).toMatchObject({ Messages: [{ Body: `42 ${xRay}` }] })
   })
 }

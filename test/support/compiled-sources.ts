@@ -5,7 +5,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { build } from 'esbuild'
+import { type Plugin as BuildPlugin, build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -15,7 +15,8 @@ export const COMPILED = /\/\.cache\/sources-\w+\/src\//
 
 let compiling: Promise<string> | undefined
 
-export function compiledSources(): Plugin {
+/** `texts` replaces the source files with these paths. */
+export function compiledSources(texts?: ReadonlyMap<string, string>): Plugin {
   let isWatching = false
   return {
     name: 'compiled-sources',
@@ -28,14 +29,14 @@ export function compiledSources(): Plugin {
       if (isWatching || !/^millrace\b|\/src\/(?!page\/)/.test(id) || COMPILED.test(id) || id.includes('?')) return
       const path = (await this.resolve(id, importer, options))?.id
       if (!path?.startsWith(SOURCES) || path.endsWith('.json')) return
-      compiling ??= compile()
+      compiling ??= compile(texts)
       return join(await compiling, path.slice(SOURCES.length).replace(/\.ts$/, '.js'))
     },
   }
 }
 
 /** Fulfils with the folder that takes the place of `src`. */
-async function compile(): Promise<string> {
+async function compile(texts: ReadonlyMap<string, string> | undefined): Promise<string> {
   mkdirSync(join(ROOT, '.cache'), { recursive: true })
   const folder = mkdtempSync(join(ROOT, '.cache/sources-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
@@ -48,6 +49,7 @@ async function compile(): Promise<string> {
     target: 'node20.19',
     sourcemap: true,
     write: false,
+    plugins: texts ? [replacing(texts)] : [],
   })
   for (const { path, text } of outputFiles) {
     // A module reads the files that lie beside its source.
@@ -58,4 +60,11 @@ async function compile(): Promise<string> {
   for (const file of files) if (/\.(cjs|json)$/.test(file)) cpSync(join(SOURCES, file), join(outdir, file))
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
   return outdir
+}
+
+function replacing(texts: ReadonlyMap<string, string>): BuildPlugin {
+  return {
+    name: 'replacing',
+    setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => ({ contents: texts.get(path), loader: 'ts' })),
+  }
 }

@@ -46,3 +46,8 @@ export function consumerOptions<T>(queue: OpenQueue<T>, options: SourceOptions):
   const { advanceResetsAttempts } = queue.options
   return { signal, autoAck, until, drainMs, graceMs, leaseMs, maxLeaseMs, label, advanceResetsAttempts }
 }
+
+/** A broker counts each delivery against its own limit, also one that ends with a release. */
+export function releaseCostsDelivery({ backend }: AnyQueue): boolean {
+  return backend.features.longPolls === true
+}

@@ -13,6 +13,7 @@
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
+import { releaseCostsDelivery } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { type Demand, lanesOf, type StepLanes } from '../consumer/demand.js'
@@ -37,9 +38,6 @@ export class Backlog implements ClaimThrottle {
   readonly #consumers = new WeakSet<Reporter>()
   readonly #steps: StepLanes[] = []
   readonly #unordered = new Set<Handover>()
-
-  /** `isDraining`: the sink ends when no message is ready. */
-  constructor(readonly isDraining: boolean) {}
 
   /** `step` is the first stage or handler of the branch. */
   addBranch(branch: Handover, { step, lanes = 1 }: Demand): void {
@@ -87,14 +85,9 @@ export class Backlog implements ClaimThrottle {
     return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
   }
 
-  /** A drain would end without the postponed message, and on a broker the requeue would cost a delivery. */
+  /** A drain would end without the postponed message. */
   #mayPostpone(branch: Handover, { options, queue }: HeldClaim): boolean {
-    return !(
-      this.#unordered.has(branch) ||
-      this.isDraining ||
-      options.until === 'empty' ||
-      queue.backend.features.longPolls
-    )
+    return !(this.#unordered.has(branch) || options.until === 'empty' || releaseCostsDelivery(queue))
   }
 
   #dropBound(branch: Handover, held: HeldClaim): void {

@@ -14,6 +14,7 @@ import type { RetryAfter } from '../../contract/errors.js'
 import { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
+import { releaseCostsDelivery } from '../claims/context.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
 import { keepsRetrying, noteRetry } from '../claims/repeats.js'
@@ -100,11 +101,9 @@ export class Recovery {
       )
     })
     if (staysInLane) return this.worker.attempt(members, callNumber)
-    // A released message keeps its position, and then waits for its key in the operator. A broker would count that delivery.
+    // A released message keeps its position, and then waits for its key in the operator.
     const rerun = { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } as const
-    return this.worker.settle(members, ({ held }) =>
-      held.settle(held.queue.backend.features.longPolls ? rerun : RELEASE),
-    )
+    return this.worker.settle(members, ({ held }) => held.settle(releaseCostsDelivery(held.queue) ? rerun : RELEASE))
   }
 
   #remember(unsettled: Deliveries, blamed: Deliveries): void {

@@ -9,6 +9,7 @@ import type { Clock } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
 import { eachOf, type Reader, type Result } from '../../engine/async/reader.js'
 import { cancelled, onAbort } from '../../engine/async/signals.js'
+import { releaseCostsDelivery } from '../../engine/claims/context.js'
 import { assertDelivery, type DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
 import { type Level, MergeInput, type Share } from './input.js'
@@ -122,8 +123,7 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     // The answer of a backend that was down comes late, when another input has served the lane.
     // The one message of a long poll waits for the next lane instead.
     const isSurplus = this.#deliveries.demand === 0
-    const releaseCostsDelivery = held.queue.backend.features.longPolls
-    if (isSurplus && !releaseCostsDelivery) held.release()
+    if (isSurplus && !releaseCostsDelivery(held.queue)) held.release()
     else {
       if (isSurplus) held.beginWait(() => true)
       input.onArrived(held)

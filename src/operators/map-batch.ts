@@ -4,6 +4,7 @@ import { BatchError } from '../contract/batch-error.js'
 import type { Delivery } from '../contract/delivery.js'
 import { describeValue, PipelineError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
+import type { StageOptions } from '../contract/handler.js'
 import { boolean, checkOptions, type Rules } from '../contract/options.js'
 import { type Deliveries, type DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
@@ -38,7 +39,9 @@ const RULES = { ...stageRules, returnsErrors: boolean } satisfies Rules<MapBatch
 /** A stage with one call for each batch, which returns a result or an `Error` for each payload. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: MapBatchOptions & { readonly returnsErrors: true } & ResultCleanUpOption<NoInfer<WithoutErrors<Awaited<R>>>>,
+  options: StageOptions<MapBatchOptions> & { readonly returnsErrors: true } & ResultCleanUpOption<
+      NoInfer<WithoutErrors<Awaited<R>>>
+    >,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
  * A stage downstream of `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
@@ -55,15 +58,15 @@ export function mapBatch<T, R>(
  */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: MapBatchOptions & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,
+  options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
 export function mapBatch<T>(
   map: MapAll<T, unknown>,
-  options: MapBatchOptions & ReturnsErrorsOption & ResultCleanUpOption<unknown>,
+  options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<unknown>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<unknown>> {
   checkArguments('mapBatch(map, { concurrency })', { map }, options)
-  const checked = checkOptions(options, 'mapBatch', RULES, { required: ['concurrency'] })
-  const { name, concurrency, ordered, timeoutMs, prefetch = 0, returnsErrors, cleanUp } = checked
+  const checked = checkOptions(options, 'mapBatch', RULES, { required: options ? [] : ['concurrency'] })
+  const { timeoutMs, returnsErrors, cleanUp, ...lanes } = checked
   /** One by one, because another promise of the array may reject, or the length may be wrong. */
   const withCleanUps = (results: readonly unknown[], members: Deliveries): unknown[] =>
     results.map(async (pending, index) => {
@@ -105,15 +108,7 @@ export function mapBatch<T>(
       for (const mapped of members.flatMap(({ held }) => waiting?.get(held) ?? [])) leaving.push(lane.put(mapped))
     return leaving
   }
-  return stageOperator({
-    operator: 'mapBatch',
-    name,
-    concurrency,
-    ordered,
-    prefetch,
-    check: assertBatch,
-    work: mapInLane,
-  })
+  return stageOperator({ operator: 'mapBatch', ...lanes, check: assertBatch, work: mapInLane })
 }
 
 /** One member can cause a wrong length, as a deleted row does in a look-up. Without an array, a search would find nothing. */

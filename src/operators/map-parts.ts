@@ -3,6 +3,7 @@ import { checkArguments } from '../contract/arguments.js'
 import type { Checkpoint } from '../contract/checkpoint.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow, Operator } from '../contract/flow.js'
+import type { StageOptions } from '../contract/handler.js'
 import { checkOptions, has, integer, type Rules } from '../contract/options.js'
 import type { Reader } from '../engine/async/reader.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
@@ -70,7 +71,7 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
 export function mapParts<T, P, V>(
   split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>,
   through: Operator<Delivery<P>, V>,
-  options: MapPartsOptions & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
+  options: StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
   checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
   const { maxResults = 100_000, ...splitOptions } = checkOptions(options, 'mapParts', RULES)

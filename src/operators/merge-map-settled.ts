@@ -2,8 +2,8 @@ import type { Observable } from 'rxjs'
 import type { Delivery } from '../contract/delivery.js'
 import type { SettledAs } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
-import type { Concurrency, HandlerResult, MergeMapOptions } from '../contract/handler.js'
-import { handlerOperator } from '../engine/lanes/lanes.js'
+import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/handler.js'
+import { handlerOperator } from '../engine/lanes/handler-operator.js'
 
 /** How one delivery ended. */
 export interface Settled<T, R> {
@@ -16,10 +16,10 @@ export interface Settled<T, R> {
 }
 
 /** With `resumable`, a generator yields cursors, and `value` is what the generator returns. */
-export function mergeMapSettled<T, R>(
+export function mergeMapSettled<T, R, O extends MergeMapOptions & StepOptions & { readonly resumable: true }>(
   handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
-  n: Concurrency,
-  options: MergeMapOptions & { readonly resumable: true },
+  // A number of lanes that has the type `any` must not choose this overload.
+  options: unknown extends O ? never : O,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
  * As `mergeMap`, but emits how each delivery ended, as soon as the backend has confirmed it.
@@ -33,12 +33,23 @@ export function mergeMapSettled<T, R>(
  */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
+  options: MergeMapOptions & StepOptions,
+): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
+/** Short for `mergeMapSettled(handler, { concurrency: n, resumable: true })`. */
+export function mergeMapSettled<T, R>(
+  handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
+  n: Concurrency,
+  options: MergeMapOptions & { readonly resumable: true },
+): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
+/** As `mergeMap`, but emits how each delivery ended. Short for `mergeMapSettled(handler, { concurrency: n })`. */
+export function mergeMapSettled<T, R>(
+  handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
   n: Concurrency,
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  n: Concurrency,
+  n: Concurrency | StepOptions,
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>> {
   return handlerOperator<Delivery<T>, R, Settled<T, R>>('mergeMapSettled', handler, n, options, {

@@ -3,10 +3,11 @@
  */
 import { notAsync } from '../contract/arguments.js'
 import type { Delivery } from '../contract/delivery.js'
-import type { NameOption } from '../contract/handler.js'
+import type { NameOption, StageOptions } from '../contract/handler.js'
 import { boolean, callable, duration, integer, name, type Rules } from '../contract/options.js'
 import type { ForwardTarget } from '../contract/queue.js'
 import { queue, withGiven } from '../contract/rules.js'
+import { concurrencyRule } from '../engine/lanes/concurrency.js'
 import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { assertResumable } from '../engine/splits/finished-parts.js'
 import type { SplitPlan } from '../engine/splits/split.js'
@@ -78,11 +79,11 @@ export interface SetAsideOptions<P> {
   readonly max?: number
 }
 
-type SplitOptions<T> = FlatMapPayloadOptions & CleanUpOption<T> & PartOptions<never>
+type SplitOptions<T> = StageOptions<FlatMapPayloadOptions> & CleanUpOption<T> & PartOptions<never>
 
 export const splitRules = {
   name,
-  concurrency: integer(1),
+  concurrency: concurrencyRule,
   ordered: boolean,
   prefetch: prefetchRule,
   timeoutMs: duration(1),
@@ -95,11 +96,11 @@ export const splitRules = {
 export function plansOf<T>(
   operator: string,
   itemsOf: SplitPlan<T>['itemsOf'],
-  { name, concurrency = 1, ordered, prefetch = 0, timeoutMs, cleanUp, resumable, setAside }: SplitOptions<T>,
+  { timeoutMs, cleanUp, resumable, setAside, ...lanes }: SplitOptions<T>,
 ): { readonly stage: Omit<StagePlan<unknown>, 'work'>; readonly plan: SplitPlan<T> } {
   const check = (value: unknown): void => assertResumable(value, operator)
   return {
-    stage: { operator, name, concurrency, ordered, prefetch, ...(resumable && { check }) },
+    stage: { operator, ...lanes, ...(resumable && { check }) },
     plan: {
       itemsOf,
       timeoutMs,

@@ -47,7 +47,8 @@ async function queueOf(name: string, options = {}): Promise<Queue<string>> {
 describe('arguments in the wrong place', () => {
   it.each([
     ['mergeMap(handler, n', mergeMap, [8, work]],
-    ['mergeMap(handler, n', mergeMap, [work, { concurrency: 8 }]],
+    ['mergeMap(handler, n', mergeMap, [work, { concurrency: 8 }, { timeoutMs: 1 }]],
+    ['mergeMap(handler, n', mergeMap, [work]],
     ['mergeMapSettled(handler, n', mergeMapSettled, [8, work]],
     ['concatMap(handler, options', concatMap, [{ timeoutMs: 1 }, work]],
     ['concatMap(handler, options', concatMap, [work, 8]],

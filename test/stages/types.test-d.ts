@@ -59,8 +59,8 @@ it('refuses a missing branch, lanes without a number, and an Observable of parts
   const onlyClicks = { click: mergeMap(() => {}, 1) }
   // @ts-expect-error: an order has no branch.
   route(({ payload }: Delivery<Event>) => payload.kind, onlyClicks)
-  // @ts-expect-error: concurrency is missing.
-  pipe(events, mapPayload(String, { timeoutMs: 5 }))
+  // @ts-expect-error: a text is not a number of lanes.
+  pipe(events, mapPayload(String, { concurrency: '8' }))
   // @ts-expect-error: an Observable cannot wait for room.
   flatMapPayload(() => of(1))
 })

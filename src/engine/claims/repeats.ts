@@ -41,12 +41,12 @@ export function warnIfRepeating(held: Returning, command: Command): void {
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }
 
-/** A pause of the handler is about to release the message. */
+/** A paused step is about to release the message. */
 export function warnIfPauseRepeats({ claim, stagesPassed, isStopping, reporter }: HeldClaim): void {
   if (stagesPassed === 0 || isStopping) return
   const message =
-    `message ${describeName(claim.id)} goes back, because its handler is paused. Its stages will run again, and so may those of others. ` +
-    'To keep their work, pause the queue instead, or leave the handler one lane.'
+    `message ${describeName(claim.id)} goes back, because a stage or its handler is paused. Its stages will run again, and so may those of others. ` +
+    'To keep their work, pause the queue instead, or leave that step one lane.'
   reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }
 

@@ -2,7 +2,7 @@
  * The lanes or the loop that request the messages of a part of a flow. An operator that has lanes replaces the whole
  * value for the operators before it.
  */
-import type { BehaviorSubject, Observable } from 'rxjs'
+import { type BehaviorSubject, combineLatest, type Observable, of } from 'rxjs'
 import type { Meter } from '../reporting/meter.js'
 import type { LoopCredit } from './loop-credit.js'
 import type { ClaimThrottle } from './throttles.js'
@@ -20,7 +20,7 @@ export interface Demand {
   readonly stage: string | undefined
   /** The handler of Millrace at the end. */
   readonly handler: HandlerLanes | undefined
-  /** Whether the lanes at the end are all paused. `undefined` if their number is fixed. */
+  /** Whether a step downstream has no lanes now. `undefined` if each has a fixed number. */
   readonly paused: Observable<boolean> | undefined
   /** The loop at the end, if no handler stands before it. */
   readonly loop: LoopCredit | undefined
@@ -38,6 +38,12 @@ export interface StepLanes {
 
 export function lanesOf({ concurrency }: StepLanes): number {
   return typeof concurrency === 'number' ? concurrency : concurrency.value
+}
+
+/** Returns `Demand.paused` for the operators upstream of a step. */
+export function pausesOf({ concurrency }: StepLanes, downstream?: Demand['paused']): Demand['paused'] {
+  if (typeof concurrency === 'number') return downstream
+  return combineLatest([concurrency, downstream ?? of(false)], (lanes, isPaused) => lanes === 0 || isPaused)
 }
 
 interface HandlerLanes extends StepLanes {

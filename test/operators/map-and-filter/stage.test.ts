@@ -245,7 +245,7 @@ describe('mapPayload with lanes', () => {
 
   it.each([
     [8, 'mapPayload'],
-    [{ timeoutMs: 5 }, 'mapPayload.concurrency'],
+    [{ concurrency: '8' }, 'mapPayload.concurrency'],
     [{ concurrency: 0 }, 'mapPayload.concurrency'],
   ])('refuses the options %j', (options, field) => {
     expect(() => mapPayload(String, options)).toThrow(expect.objectContaining({ field }))

@@ -9,6 +9,7 @@ interface Difference {
 }
 
 const MERGE_OF_SOURCES = 'merge checks its sources and their options'
+const STAGE_WITHOUT_LANES = ['refuses the options {"timeoutMs":5}', 'refuses a missing branch, lanes without a number']
 const LOAD_OF_TABS = 'is the same for ten tabs that poll out of phase'
 
 export const DIFFERENCES: readonly Difference[] = [
@@ -27,6 +28,8 @@ export const DIFFERENCES: readonly Difference[] = [
         'a long name, and options that a run does not have',
       ],
       '137cf761': [MERGE_OF_SOURCES, 'to have its tickets opened'],
+      a25fca29: STAGE_WITHOUT_LANES,
+      '45f73e93': [...STAGE_WITHOUT_LANES, 'get an error that shows the call mergeMap(handler, n'],
     },
     reason: 'The test expects an error for an input that has got a meaning.',
     line: 'accept an input that an earlier one refused',

@@ -220,8 +220,8 @@ export type WarningCode =
   | 'MILLRACE_SQLITE_VERSION'
   /**
    * Your code has got a message and does not settle it (event `stalled`). Or a message goes back without a counted attempt, so its
-   * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`. You can ignore
-   * the first meaning apart from the others.
+   * finished parts or stages run again, perhaps for ever. Or a message has outlasted RabbitMQ's `consumer_timeout`. Or `drain` has left
+   * a retry behind in a source with `until: 'idle'`. You can ignore the first meaning apart from the others.
    *
    * Intended: `ignoreWarnings`.
    */

@@ -1,7 +1,7 @@
 /**
  * Ends a source when its queue is empty: the option `until`, and the sink `drain`.
  */
-import type { ClaimReply } from '../../contract/driver.js'
+import type { ClaimReply, QueueStats } from '../../contract/driver.js'
 import type { Context } from '../claims/store-claim.js'
 import type { ClaimCalls } from './claim-calls.js'
 import type { Drain } from './drain.js'
@@ -9,15 +9,22 @@ import type { Drain } from './drain.js'
 export interface Ending {
   /** Ends the source together with the others of this drain. */
   readonly drain?: Drain | undefined
+  /** The source has `until: 'idle'`, but the default of `drain` ends it when its queue is empty. */
+  readonly overridesIdle?: boolean
   /** Ends the source at the first claim that grants less than it wants, whatever the queue holds. */
   readonly triesOnce?: boolean
 }
+
+const RETRIES_LEFT =
+  "drain() has ended before the delayed messages have run, although their source has until: 'idle'. " +
+  "To wait for retries, call drain(flow, { until: 'idle' }). To leave them, pass until: 'empty'."
 
 export class Until {
   /** `Drain.endings` when the last claim went out. */
   #endingsBefore = 0
   /** The consumer held a message when the last claim went out. */
   #wasBusy = false
+  #leavesRetries = false
 
   constructor(
     readonly context: Context,
@@ -25,7 +32,11 @@ export class Until {
     readonly ending: Ending,
     readonly stop: () => void,
   ) {
-    ending.drain?.join(calls.waiter, stop)
+    ending.drain?.join(calls.waiter, () => {
+      if (this.#leavesRetries)
+        context.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message: RETRIES_LEFT })
+      stop()
+    })
   }
 
   /** The source would end if its queue were empty. */
@@ -40,7 +51,7 @@ export class Until {
 
   /** Call it after a short reply. Stops a source that has reached its end. Returns true when another claim must tell. */
   async mustClaimAgain(reply: ClaimReply): Promise<boolean> {
-    const { drain, triesOnce } = this.ending
+    const { drain, triesOnce, overridesIdle } = this.ending
     if (!triesOnce) {
       if (!this.isWatching) return false
       // A message that this consumer held during the claim may have held its FIFO group back, and a broker does not say so.
@@ -49,16 +60,19 @@ export class Until {
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
       if (mayHoldMore && !(await this.#isEmpty())) return false
     }
+    if (overridesIdle && this.context.reporter.summary.requeued > 0)
+      this.#leavesRetries = (await this.#readStats()).delayed > 0
     if (drain) return drain.onEmpty(this.calls.waiter, this.#endingsBefore)
     this.stop()
     return false
   }
 
   async #isEmpty(): Promise<boolean> {
-    const { queue, options } = this.context
-    const { ready, delayed, claimed } = await queue.request((driver) => driver.stats(), {
-      signal: this.calls.withdrawal,
-    })
-    return !this.calls.isBusy && ready + (options.until === 'idle' ? delayed + claimed : 0) === 0
+    const { ready, delayed, claimed } = await this.#readStats()
+    return !this.calls.isBusy && ready + (this.context.options.until === 'idle' ? delayed + claimed : 0) === 0
+  }
+
+  #readStats(): Promise<QueueStats> {
+    return this.context.queue.request((driver) => driver.stats(), { signal: this.calls.withdrawal })
   }
 }

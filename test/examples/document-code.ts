@@ -55,7 +55,7 @@ export function blocksOf(document: string, language: string): string[] {
   return blocks.filter(([, named]) => named === language).map(([, , code = '']) => code)
 }
 
-function outputOf(code: string): string {
+export function outputOf(code: string): string {
   return [...code.matchAll(/console\.log\(.*\/\/ (.*)$/gm)].map(([, line]) => `${line}\n`).join('')
 }
 

@@ -6,6 +6,7 @@
  *   run.ts                  runs a program
  *   project.ts              a stranger's project
  *   tarball.system.test.ts  the install from the tarball, on each Node
+ *   readme.system.test.ts   the commands of the README and of the guide, on each Node
  *   types.system.test.ts    the published types, under each setting of the compiler
  *   editor.system.test.ts   what an editor shows of the published types
  *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced

@@ -1,0 +1,40 @@
+/** Types the commands of a page into a shell, in an empty folder. The tarball stands for the git URL, which git.release.test.ts covers. */
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, inject, it } from 'vitest'
+import { blocksOf, outputOf } from '../examples/document-code.js'
+import { Project } from './project.js'
+import { ROOT } from './run.js'
+
+const CLONE = 'git+file:///path/to/millrace'
+const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
+
+describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
+  /** Saves the files of the page, and runs its block of commands that installs Millrace. `output` is that of the last command. */
+  async function follow(page: string): Promise<{ project: Project; output: string }> {
+    const project = new Project({ node, env: { npm_config_prefer_offline: 'true', npm_config_audit: 'false' } })
+    rmSync(join(project.folder, 'package.json'))
+    for (const code of blocksOf(page, 'ts')) project.write(code.slice('// '.length, code.indexOf('\n')), code)
+    const commands = blocksOf(page, 'sh').find((block) => block.includes(CLONE)) as string
+    let output = ''
+    for (const command of commands.replace(CLONE, inject('tarball')).trim().split('\n')) {
+      if (!command.endsWith('# only before Node 22.13')) output = await project.run('sh', '-c', command)
+      else if (version === '20') project.linkBetterSqlite()
+    }
+    return { project, output }
+  }
+
+  it("the README's pipeline prints what it says", async () => {
+    const readme = read('README.md')
+    const { output } = await follow(readme)
+    expect(output).toBe(outputOf(readme))
+    expect(output).not.toBe('')
+  })
+
+  it("the guide's first program prints what it says", async () => {
+    const lesson = read('docs/guide/1-first-queue.md')
+    const { project } = await follow(lesson)
+    const [, command, output] = /^\$ (.+)\n([^$]+)/.exec(blocksOf(lesson, 'console')[0])
+    expect(await project.run('sh', '-c', command)).toBe(output)
+  })
+})

@@ -82,6 +82,18 @@ it.each([
     /of its capacity too/,
     undefined,
   ],
+  [
+    'a slow stage that shields many lanes with a time limit',
+    () => [enrich(50), save(taking(5), 64, { timeoutMs: 1_000 })],
+    /a higher rate would make its calls time out/,
+    undefined,
+  ],
+  [
+    'a slow stage upstream of a few lanes with a time limit',
+    () => [enrich(50), save(taking(5), 4, { timeoutMs: 1_000 })],
+    /Give it more lanes/,
+    'more-lanes',
+  ],
   ['a tie of two steps', () => [enrich(50), save(taking(50), 1)], /Give "enrich" and "save" more lanes/, 'more-lanes'],
   [
     'a limit of tokens',

@@ -3,6 +3,7 @@
  */
 import {
   type Finding,
+  hasLanes,
   isSource,
   loadOf,
   MANY_FAILURES,
@@ -43,6 +44,7 @@ const DOUBTS: readonly Doubt[] = [
   couldCollapse,
   isTied,
   waitsForLimit,
+  repeatsWork,
   runsDry,
 ]
 
@@ -108,12 +110,12 @@ function isStrained(reading: Reading): string | undefined {
   return hasSlowed ? `${fact}, up from ${Math.round(first)} ms, so its service may be at its capacity.` : undefined
 }
 
-/** The limit may be all that protects a service. If that service can do no more, all lanes fill, and each call waits for the others. */
-function couldCollapse(reading: Reading, { change }: Proposal): string | undefined {
+/** The bottleneck may be all that protects a service. If that service can do no more, all lanes fill, and each call waits for the others. */
+function couldCollapse(reading: Reading, { targets }: Proposal): string | undefined {
   const { step, callMs, batchSize } = reading
-  if (change !== 'higher-limit' || callMs?.timeout === undefined) return undefined
+  if (targets.includes(reading) || step.perSecond === 0 || callMs?.timeout === undefined) return undefined
   if ((1_000 * step.lanes * batchSize) / step.perSecond < callMs.timeout) return undefined
-  return `If the service of ${nameOf(reading)} can do no more, a higher limit would make its calls time out.`
+  return `If the service of ${nameOf(reading)} can do no more, a higher rate would make its calls time out.`
 }
 
 function isTied(reading: Reading, { at, change, targets }: Proposal): string | undefined {
@@ -127,11 +129,18 @@ function isTied(reading: Reading, { at, change, targets }: Proposal): string | u
   return load * (1 - freed) >= TIED ? `${nameOf(reading)} is at ${percent(load)} of its capacity too.` : undefined
 }
 
-/** The lanes are idle at times, and a limit is the cause. More lanes would only reach that limit sooner. */
-function waitsForLimit(reading: Reading, { at, change }: Proposal): string | undefined {
+/** The bottleneck is idle at times, and another limit is the cause. After the change, the messages would only reach that limit sooner. */
+function waitsForLimit(reading: Reading, { at }: Proposal): string | undefined {
   const { kind, limited } = reading.step
-  if (change !== 'more-lanes' || kind !== 'limit' || limited < NOTABLE || loadOf(at) >= TIED) return undefined
+  if (reading === at || kind !== 'limit' || limited < NOTABLE || loadOf(at) >= TIED) return undefined
   return `${nameOf(reading)} holds messages back ${percent(limited)} of the time too.`
+}
+
+/** Repeats without a failure come from a cooldown just before this report. More load would meet that quota more often. */
+function repeatsWork(reading: Reading, { change, readings }: Proposal): string | undefined {
+  const share = hasLanes(reading.step) ? repeatedShareOf(reading) : 0
+  if (change === 'higher-quota' || share < NOTABLE || readings.some(({ failed }) => failed > 0)) return undefined
+  return `${percent(share)} of the work of ${nameOf(reading)} is repeated.`
 }
 
 /** A large message or a full buffer keeps a step busy while its queue is empty. The step then finishes more than the queue gives. */

@@ -2,25 +2,40 @@
 /** @ts-ignore The declarations keep this comment, so such a program still compiles. */
 import { Readable } from 'node:stream'
 import type { Observable } from 'rxjs'
-import { has } from '../contract/options.js'
+import { abortSignal, has } from '../contract/options.js'
 import { Scope } from '../engine/consumer/scope.js'
 import { asFlow } from '../engine/flow/flow.js'
 import { FlowIterator } from '../engine/flow/iterator.js'
+import { watchReaders } from '../engine/flow/stream-readers.js'
 
 /**
- * Makes a Node stream of a flow, in object mode. The stream settles nothing, so its writer must ack each delivery.
+ * Makes a Node stream of a flow, in object mode. The stream settles nothing, so its reader must ack each delivery.
  *
- * A stream reads ahead, and the `credit` of the source bounds how far. At an abort, all unsettled messages go back to the queue.
- * At an error, or at a `destroy()` without one, the oldest of them fails instead. Put generators and transforms behind this stream.
+ * A stream reads ahead, and the `credit` of the source bounds how far. An abort releases all unsettled messages. At an error, or at a
+ * `destroy()` without one, the oldest of them fails instead. If a loop, a generator of `pipeline` or a helper such as `forEach` throws,
+ * the delivery that it was working on fails. Put generators and transforms downstream of this stream.
  *
  * @example
  * ```ts
- * await pipeline(toReadable(rows.source()), writer, { signal: shutdown })
+ * await pipeline(toReadable(rows.source(), { signal: shutdown }), writer)
  * ```
  */
-export function toReadable(flow: Observable<unknown>): Readable {
+export function toReadable(
+  flow: Observable<unknown>,
+  options?: {
+    /** Destroys the stream with an `AbortError`, and releases its unsettled messages without counting an attempt. */
+    readonly signal?: AbortSignal
+  },
+): Readable
+/** Makes a Node stream of a flow, in object mode. */
+export function toReadable(flow: Observable<unknown>): Readable
+export function toReadable(flow: Observable<unknown>, options?: { readonly signal?: AbortSignal }): Readable {
   has('a flow', 'subscribe')(flow, 'toReadable.flow')
+  // Not `checkOptions`, because `flows.map(toReadable)` passes an index.
+  const signal = options?.signal
+  if (signal !== undefined) abortSignal(signal, 'toReadable.signal')
   const source = asFlow(flow)
   const values = new FlowIterator((scope) => source.read(scope), new Scope().looping(), 'stream')
-  return Readable.from({ [Symbol.asyncIterator]: () => values })
+  const stream = Readable.from({ [Symbol.asyncIterator]: () => values }, { signal })
+  return watchReaders(stream, (value, error) => values.blame(value, error))
 }

@@ -6,6 +6,7 @@ import { type Delivery, type Flow, type MillraceWarning, merge, pipe, toReadable
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { take } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { stopAt } from '../stages/kit.js'
 import { frames } from './handlers.js'
 
 type Rows = Flow<Delivery<number>>
@@ -49,11 +50,27 @@ async function* passOn<T>(values: AsyncIterable<T>): AsyncGenerator<T> {
   for await (const value of values) yield value
 }
 
+function writing(write: Write) {
+  return async function* (rows: AsyncIterable<Delivery<number>>) {
+    for await (const row of rows) yield await write(row).then(() => row)
+  }
+}
+
 const PIPES: [string, Pipe][] = [
   ['toReadable', (rows, write, signal) => pipeline(toReadable(rows), writableOf(write), { signal })],
   [
     'toReadable before a generator',
     (rows, write, signal) => pipeline(toReadable(rows), passOn, writableOf(write), { signal }),
+  ],
+  ['toReadable with the signal', (rows, write, signal) => pipeline(toReadable(rows, { signal }), writableOf(write))],
+  [
+    'toReadable and map',
+    (rows, write, signal) =>
+      pipeline(
+        toReadable(rows).map((row) => row),
+        writableOf(write),
+        { signal },
+      ),
   ],
   ['Readable.from', (rows, write, signal) => pipeline(Readable.from(rows), writableOf(write), { signal })],
   [
@@ -165,6 +182,98 @@ it('an abort costs no attempt if a generator makes a second stream of toReadable
     await expect(playing).rejects.toMatchObject({ name: 'AbortError' })
     await frames(1)
     expect(stats()).toMatchObject({ ackedTotal: 1, ready: 29, dead: 0 })
+  }))
+
+describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
+  [
+    'a loop',
+    async (stream, write) => {
+      for await (const row of stream) await write(row)
+    },
+  ],
+  [
+    'a loop over filter',
+    async (stream, write) => {
+      for await (const row of stream.filter(Boolean)) await write(row)
+    },
+  ],
+  [
+    'a generator',
+    (stream, write) =>
+      pipeline(
+        stream,
+        writing(write),
+        writableOf(async () => {}),
+      ),
+  ],
+  ['compose', (stream, write) => stream.compose(writing(write)).toArray()],
+  ['forEach', (stream, write) => stream.forEach(write)],
+  ['a concurrent forEach', (stream, write) => stream.forEach(write, { concurrency: 4 })],
+  ['map', (stream, write) => stream.map((row) => write(row).then(() => 1)).toArray()],
+  [
+    'forEach after map',
+    (stream, write) =>
+      stream
+        .map((row) => ({ row }))
+        .forEach(async ({ row }) => {
+          await write(row)
+        }),
+  ],
+  ['reduce', (stream, write) => stream.reduce((_, row) => write(row), 0)],
+])('%s downstream of toReadable', (name, read) => {
+  it.each([3, 30])('fails only the message at which it throws, of %i', (count) =>
+    marbles(async (helpers) => {
+      const { queue, dead, stats } = await queueOf(helpers, count)
+      await expect(read(toReadable(queue.source()), refuseThird)).rejects.toThrow()
+      await queue.enqueue(99)
+      await frames(1)
+      expect([await dead(), stats().claimed]).toEqual([['2'], 0])
+    }),
+  )
+
+  // An idle compose of Node 20 misses the abort of any stream.
+  it.each(name === 'compose' ? [30] : [1, 30])(
+    'counts no attempt at the signal of toReadable, with %i messages',
+    (count) =>
+      marbles(async (helpers) => {
+        const { queue, stats } = await queueOf(helpers, count)
+        const reading = read(toReadable(queue.source(), { signal: stopAt(7) }), save)
+        await expect(reading).rejects.toMatchObject({ name: 'AbortError' })
+        await queue.enqueue(99)
+        await frames(1)
+        expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
+      }),
+  )
+})
+
+it.each<[string, (stream: Readable) => Promise<unknown>]>([
+  [
+    'a break after the ack',
+    async (stream) => {
+      for await (const row of stream) if (await row.ack()) break
+    },
+  ],
+  ['take', (stream) => stream.take(2).toArray()],
+  ['find', (stream) => stream.find(Boolean)],
+  ['the signal of an idle map', (stream) => stream.map((row) => row, { signal: stopAt(7) }).toArray()],
+  [
+    'the abort of a pipeline that has only a generator',
+    (stream) => pipeline(passOn(stream), writableOf(save), { signal: stopAt(7) }),
+  ],
+])('%s ends toReadable, and counts no attempt', (_name, read) =>
+  marbles(async (helpers) => {
+    const { queue, stats } = await queueOf(helpers, 30)
+    await read(toReadable(queue.source())).catch((error) => expect(error.name).toBe('AbortError'))
+    await frames(1)
+    expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
+  }),
+)
+
+it('toReadable refuses a controller in place of its signal, and takes the index of map', () =>
+  marbles(({ testQueue }) => {
+    const source = testQueue('').source()
+    expect(() => toReadable(source, { signal: new AbortController() as never })).toThrow('toReadable.signal')
+    expect([source].map(toReadable)[0]).toBeInstanceOf(Readable)
   }))
 
 it('toReadable refuses a queue in place of its source', () =>

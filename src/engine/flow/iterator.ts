@@ -1,14 +1,15 @@
 import { isAbortError } from 'abort-controller-x'
 import { UnsettledError } from '../../contract/errors.js'
-import { DONE, type Reader, type Result } from '../async/reader.js'
+import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
 import { YoungSet } from '../async/young-set.js'
 import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
+import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
 import { type Caller, warnOfBarePipeline } from './callers.js'
 
 /**
  * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled have failed.
- * A stream reads ahead, so only its oldest delivery can be at fault, and none at an abort. The others go back to the queue.
+ * A stream reads ahead, so only one delivery fails: the one that `blame` has named, or else the oldest, and none at an abort. The others are released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** The deliveries that the loop has received and not settled. */
@@ -18,6 +19,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   #isDone = false
   /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
+  #blamed: { readonly value: unknown; readonly error: unknown } | undefined
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
@@ -63,6 +65,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     throw error
   }
 
+  /** A reader of the stream has failed at this value, and the end of the stream will follow. */
+  blame(value: unknown, error: unknown): void {
+    this.#blamed ??= { value, error }
+  }
+
   #give(delivery: DeliveryHandle<unknown>): void {
     delivery.held.setInLoop(true)
     this.#given.add(delivery)
@@ -81,18 +88,18 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     return DONE
   }
 
-  /** Releases the unsettled deliveries. With `errorOf`, the oldest one fails instead. */
+  /** Releases the unsettled deliveries. With `errorOf` or after `blame`, one fails instead. */
   async #giveBack(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
     const unsettled = [...this.#given].filter(({ settled }) => !settled)
-    const oldest = errorOf && unsettled.shift()
-    const deciding = oldest && failUntilDecided(oldest, errorOf?.(oldest.id))
+    const blamed = this.#blamed
+    const named = deliveriesOf(blamed?.value)
+    const culprit = (blamed ?? errorOf) && unsettled.find((delivery) => named.length === 0 || named.includes(delivery))
+    const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
     this.#leave()
     // A stop would release the message before its policies have decided.
-    if (oldest?.held.isHeld) await deciding
-    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
-    const returning = this.#reader?.return()
-    for (const { held } of unsettled.toReversed()) held.release()
-    await returning
+    if (culprit?.held.isHeld) await deciding
+    const others = unsettled.filter((delivery) => delivery !== culprit).map(({ held }) => held)
+    if (this.#reader) await stopAndRelease(this.#reader, () => releaseNewestFirst(others))
     await this.scope.closed()
   }
 

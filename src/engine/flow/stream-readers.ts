@@ -1,0 +1,86 @@
+/**
+ * Tells a flow why the readers of its Node stream have left.
+ *
+ * When a loop or a helper such as `forEach` fails, Node destroys the stream with an `AbortError`, as it does at a shutdown. No attempt
+ * would count, so a poison message would never end. And the stream that `map` returns notices its own end only at the next message.
+ */
+import { addAbortSignal, Readable } from 'node:stream'
+import { isAbortError } from 'abort-controller-x'
+import { CancelledError, UnsettledError } from '../../contract/errors.js'
+import { deliveriesOf } from '../claims/delivery.js'
+import { framesOf } from './callers.js'
+
+/** Names the value at which a reader has failed. */
+type Blame = (value: unknown, error: unknown) => void
+type AnyFunction = (...args: unknown[]) => unknown
+
+const HELPERS = ['map', 'filter', 'flatMap', 'take', 'drop', 'forEach', 'some', 'every', 'find', 'reduce'] as const
+
+export function watchReaders(stream: Readable, blame: Blame): Readable {
+  for (const name of HELPERS) if (name in stream) watchHelper(stream, name, blame)
+  watchLoops(stream, blame)
+  return stream
+}
+
+function watchHelper(stream: Readable, name: (typeof HELPERS)[number], blame: Blame): void {
+  const helper = stream[name] as AnyFunction
+  // `reduce` puts its accumulator before the value, and its initial value before the options.
+  const shift = name === 'reduce' ? 1 : 0
+  const watched =
+    (call: AnyFunction): AnyFunction =>
+    async (...args) => {
+      try {
+        return await call(...args)
+      } catch (error) {
+        if (!isAbortError(error)) blame(args[shift], error)
+        throw error
+      }
+    }
+  const endStream = (error?: Error | null): void => void stream.destroy(error ?? new CancelledError('idle'))
+  Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
+    const result = helper.call(stream, typeof first === 'function' ? watched(first as AnyFunction) : first, ...rest)
+    // The result of the helper reports the error.
+    stream.on('error', () => {})
+    const signal = rest[shift]?.signal
+    if (signal) addAbortSignal(signal, stream)
+    if (!(result instanceof Readable)) return (result as Promise<unknown>).finally(endStream)
+    const destroy = result._destroy
+    result._destroy = (error, done) => {
+      endStream(error)
+      destroy.call(result, error, done)
+    }
+    return watchReaders(result, blame)
+  })
+}
+
+/** A loop cannot tell its iterator whether its body has thrown. So, as in a loop over a flow, the delivery that it leaves unsettled fails. */
+function watchLoops(stream: Readable, blame: Blame): void {
+  const iterate = stream[Symbol.asyncIterator]
+  stream[Symbol.asyncIterator] = () => {
+    const iterator = iterate.call(stream)
+    if (mayLeaveAtAbort(stream)) return iterator
+    const { next, return: leave } = iterator
+    let latest: unknown
+    iterator.next = async () => {
+      latest = undefined
+      const result = await next.call(iterator)
+      latest = result.value
+      return result
+    }
+    iterator.return = async (value) => {
+      const left = deliveriesOf(latest).find(({ settled }) => !settled)
+      if (left && !stream.destroyed) blame(latest, new UnsettledError(left.id))
+      return leave?.call(iterator, value) ?? { done: true, value: undefined }
+    }
+    return iterator
+  }
+}
+
+/**
+ * Whether the loop that begins now feeds another stream, whose abort would look like a failure of that loop. A `pipeline` that has this
+ * stream as a member destroys it first at an abort. It shows by its listener for `'finish'`, which a `Readable` never emits.
+ */
+function mayLeaveAtAbort(stream: Readable): boolean {
+  if (stream.listenerCount('finish') > 0) return false
+  return /node:internal\/(streams\/(from|pipeline|operators)|webstreams\/)/.test(framesOf(mayLeaveAtAbort, 10))
+}

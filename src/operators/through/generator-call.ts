@@ -1,0 +1,122 @@
+/**
+ * The deliveries that one call of a generator has received, and has neither yielded nor settled.
+ *
+ *     received ──▶ current ──the generator pulls or yields again──▶ kept
+ *
+ * The generator works on its *current* deliveries, so they have the grace of a handler. An abort releases a *kept* delivery at once.
+ */
+import { describeValue, PipelineError, UnsettledError } from '../../contract/errors.js'
+import { type AnyDelivery, type Deliveries, deliveriesOf } from '../../engine/claims/delivery.js'
+import { requeueRefused } from '../../engine/claims/failure.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
+import type { Upstream } from '../../engine/stages/upstream.js'
+
+export class GeneratorCall {
+  /** The generator has ended, or has outlasted a grace. */
+  isOver = false
+  hasInputEnded = false
+  /** Each delivery as it has come, without the policies downstream. */
+  readonly #deliveries = new Map<HeldClaim, AnyDelivery>()
+  #current: Deliveries = []
+  /** An abort has reached the generator's deliveries since it received the latest. */
+  #wasAborted = false
+
+  constructor(
+    readonly upstream: Upstream,
+    readonly onChange: () => void,
+  ) {}
+
+  get size(): number {
+    return this.#deliveries.size
+  }
+
+  /** Returns the value for the generator, or `undefined` if no work may begin on it. */
+  receive<V>(value: V): V | undefined {
+    this.#wasAborted = false
+    const entered = deliveriesOf(value).flatMap((delivery) => this.#enter(delivery) ?? [])
+    this.#current = [...entered]
+    return (Array.isArray(value) && entered.length > 0 ? entered : entered[0]) as V | undefined
+  }
+
+  /** Takes a yielded value, and returns its deliveries that can go on. */
+  takeYielded(value: unknown): Deliveries {
+    const yielded = deliveriesOf(value)
+    if (yielded.length !== (Array.isArray(value) ? value.length : 1))
+      throw new PipelineError(
+        `the generator of through() must yield deliveries, but has yielded ${describeValue(value)}. To change a payload, use mapPayload`,
+      )
+    const passed = yielded.filter(({ settled }) => !settled).map(({ held }) => this.#pass(held))
+    this.keepCurrent()
+    return passed.filter(({ held }) => held.isHeld)
+  }
+
+  keepCurrent(): void {
+    const current = this.#current
+    this.#current = []
+    for (const { held, root } of current) {
+      root.ackWatch?.finishLater()
+      if (held.isSettled) this.#deliveries.delete(held)
+      else if (this.#deliveries.has(held)) this.#releaseAtAbort(held)
+      held.endWork()
+    }
+  }
+
+  /** Returns false if the error belongs to no delivery and to no abort. */
+  tryFail(error: unknown): boolean {
+    const isAborted = this.#wasAborted || this.#current.some(({ abortReason }) => abortReason)
+    return this.#failAll(() => error) > 0 || isAborted
+  }
+
+  /** The generator has dropped its remaining deliveries. A release would bring them back for ever. */
+  failDropped(): void {
+    releaseNewestFirst([...this.#deliveries.keys()].filter(({ isStopping }) => isStopping))
+    this.#failAll((id) => new UnsettledError(id, 'the generator of through() must yield or settle each delivery'))
+  }
+
+  end(): void {
+    this.isOver = true
+    releaseNewestFirst([...this.#deliveries.keys()].filter(({ isSettled }) => !isSettled))
+    this.#deliveries.clear()
+    this.keepCurrent()
+    this.onChange()
+  }
+
+  #enter(delivery: AnyDelivery): AnyDelivery | undefined {
+    const { held } = delivery
+    const entered = this.upstream.withPolicies(delivery)
+    this.upstream.releaseIfPaused(held)
+    if (!entered.tryEnterStage()) return undefined
+    this.#deliveries.set(held, delivery)
+    held.beginWork()
+    held.handlers.onGiveUp(() => this.#current.includes(entered) && this.end())
+    void held.whenOver().then(() => this.#deliveries.delete(held) && this.onChange())
+    return entered
+  }
+
+  #pass(held: HeldClaim): AnyDelivery {
+    const delivery = this.#deliveries.get(held)
+    if (!delivery)
+      throw new PipelineError('the generator of through() has yielded a delivery twice, or one from another source')
+    this.#deliveries.delete(held)
+    held.stage()
+    this.upstream.releaseIfPaused(held)
+    return delivery
+  }
+
+  #releaseAtAbort(held: HeldClaim): void {
+    const release = (): void => {
+      this.#wasAborted = true
+      if (this.#deliveries.has(held) && !held.isSettled) held.release()
+    }
+    if (held.abortReason) release()
+    else held.signal.addEventListener('abort', release)
+  }
+
+  #failAll(errorOf: (id: string) => unknown): number {
+    const unsettled = [...this.#deliveries.values()].filter(({ settled }) => !settled)
+    for (const { id, held, fail } of unsettled.map((delivery) => this.upstream.withPolicies(delivery)))
+      fail(errorOf(id)).catch((refusal) => requeueRefused(held, refusal))
+    return unsettled.length
+  }
+}

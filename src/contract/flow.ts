@@ -77,14 +77,16 @@ export interface SinkOptions {
    */
   readonly signal?: AbortSignal
   /**
-   * How the operators of RxJS behind the handler end at `signal` and at `source.stop()`.
+   * How the RxJS operators downstream of the handler end at a stop. A `killSignal` always cuts them.
    *
-   * Default `'complete'`: they finish their results within the grace, and an endless stream that is merged in ends too. So `bufferTime`
-   * emits its last rows, but `count` also emits a partial count, and `concat` begins its next step.
+   * With `'flush'` they complete within the grace, whether the sink, a source or a `merge` got the signal. An endless stream that is merged
+   * in ends too. So `bufferTime` emits its last rows, but `count` also emits a partial count, and `concat` begins its next step.
    *
    * With `'cut'` they never complete after a stop. The results that they hold are lost, without a warning.
+   *
+   * Default `'complete'`: as `'flush'`, except that the signal of a source or a `merge` sends them an `AbortError`.
    */
-  readonly whenStopped?: 'complete' | 'cut'
+  readonly whenStopped?: 'complete' | 'flush' | 'cut'
   /** How long handlers go on undisturbed after a stop, in milliseconds. Default: that of each source. */
   readonly drainMs?: number
   /** How long handlers may still settle after their signals have aborted, in milliseconds. Default: that of each source. */

@@ -301,7 +301,7 @@ export const sinkOptions = {
   drainMs: duration(0),
   graceMs: duration(0),
   killSignal: abortSignal,
-  whenStopped: oneOf('complete', 'cut'),
+  whenStopped: oneOf('complete', 'flush', 'cut'),
   onFailure: callable,
   onReport: callable,
   publishReports: boolean,

@@ -155,6 +155,19 @@ describe.each(PIPELINES)('behind %s', (_, build) => {
         await play((results) => expect(read(results), name).rejects.toMatchObject(ABORTED))
     })
 
+    it.each(['alone', 'with the sink'])("%s completes the operators of a sink with whenStopped: 'flush'", (who) =>
+      marbles(async (helpers) => {
+        const { queue, seen, published, thenSwap } = await importOf(helpers)
+        const signal = stopAt(45)
+        const rows = where === 'source' ? queue.source({ signal }) : merge([queue.source()], { signal })
+        const { stopped } = await run(build(rows, thenSwap), {
+          whenStopped: 'flush',
+          ...(who !== 'alone' && { signal }),
+        })
+        expect([stopped, published, seen.warnings, queue.inspect().stats.claimed]).toEqual([true, ['swapped'], [], 0])
+      }),
+    )
+
     it('ends each sink, and starts no next step', async () => {
       for (const [, sink] of SINKS) await play(sink)
     })
@@ -219,6 +232,17 @@ describe('the signal of a source', () => {
       const { flow, seen, thenSwap } = await aborted(helpers)
       await run(thenSwap(flow.pipe(operator)))
       expect([seen.acks.length, seen.warnings]).toEqual([4, []])
+    }),
+  )
+
+  it.each<[string, rx.OperatorFunction<boolean, unknown>, number]>([
+    ['an endless stream', rx.mergeWith(rx.NEVER), 40],
+    ['repeat', rx.repeat(), 40],
+    ['work that hangs', rx.concatMap(() => new Promise(() => {})), 140],
+  ])("with whenStopped: 'flush' also ends %s", (_, operator, endsAt) =>
+    marbles(async (helpers) => {
+      await run((await aborted(helpers)).flow.pipe(operator), { whenStopped: 'flush', graceMs: 100 })
+      expect(helpers.scheduler.now()).toBe(endsAt)
     }),
   )
 

@@ -1,7 +1,7 @@
 /**
  * Follows a chain of subscribers of RxJS, to find the sink at its end, and to end a chain that subscribes again and again.
  */
-import { type Observer, Subscriber, type Subscription, type TeardownLogic } from 'rxjs'
+import { type Observer, Subscriber, type TeardownLogic } from 'rxjs'
 import type { Clock } from '../../contract/clock.js'
 import { isSubscriber } from '../async/subscriber.js'
 import { Scope, type ScopeOptions } from '../consumer/scope.js'
@@ -10,6 +10,8 @@ export type Link = Subscriber<unknown>
 
 /** The scope of the sink that is subscribing now. */
 let subscribing: Scope | undefined
+/** The output of a user's operator, by its input. */
+const joined = new WeakMap<Link, Link>()
 
 /** The last subscriber of a chain. It knows the scope of its sink. */
 export class ScopedSubscriber<T> extends Subscriber<T> {
@@ -23,15 +25,20 @@ export class ScopedSubscriber<T> extends Subscriber<T> {
   /** RxJS forgets an input that has ended only if that input is of its own copy. */
   override add(input: TeardownLogic): void {
     super.add(input)
-    if (isSubscriber(input)) input.add(() => this.remove(input))
+    if (!(input instanceof Subscriber) && isSubscriber(input)) input.add(() => this.remove(input))
   }
 }
 
 /** Returns a subscriber and those that its values reach. RxJS chains them by `destination`. */
 export function chainOf(subscriber: Link): Link[] {
   const chain: Link[] = []
-  for (let at: unknown = subscriber; isSubscriber(at); at = at['destination']) chain.push(at)
+  for (let at: unknown = subscriber; isSubscriber(at); at = joined.get(at) ?? at['destination']) chain.push(at)
   return chain
+}
+
+/** Chains two subscribers that only user code connects. */
+export function join(input: Link, output: Link): void {
+  joined.set(input, output)
 }
 
 /** Finds the scope of a chain's sink. Operators such as `share` break the chain, but they subscribe while the sink subscribes. */
@@ -39,7 +46,7 @@ export function scopeOf(chain: readonly Link[]): Scope {
   return chain.find((subscriber) => subscriber instanceof ScopedSubscriber)?.scope ?? subscribing ?? new Scope()
 }
 
-export function subscribeIn(scope: Scope | undefined, subscribe: () => Subscription): Subscription {
+export function subscribeIn<R>(scope: Scope | undefined, subscribe: () => R): R {
   const outer = subscribing
   subscribing = scope
   try {

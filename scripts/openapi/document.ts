@@ -3,7 +3,7 @@
  */
 import { fileURLToPath } from 'node:url'
 import { createGenerator } from 'ts-json-schema-generator'
-import { ACTIONS } from '../../src/http/actions.js'
+import { ACTION_ROUTES, ACTIONS } from '../../src/http/actions.js'
 import type { Route } from '../../src/http/dashboard/route.js'
 import { ROUTES } from '../../src/http/dashboard/routes/table.js'
 import { VERSION } from '../../src/http/dashboard/version.js'
@@ -22,7 +22,7 @@ type Operation = Pick<Route, 'path' | 'method' | 'needs'> & { readonly action: s
 const SCHEMAS = '#/components/schemas/'
 
 const OPERATIONS: readonly Operation[] = [
-  ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
+  ...ACTION_ROUTES,
   { action: 'page', method: 'GET', path: '/' },
   { action: 'metrics', method: 'GET', path: '/metrics' },
   ...ROUTES,
@@ -43,7 +43,7 @@ const NAMES: Readonly<Record<string, string>> = {
 
 const DESCRIPTION = `The routes of \`millrace serve\` and of \`dashboard()\`. \`serve()\` has only those with the tag \`messages\`.
 
-An \`operationId\` is the \`action\` that \`authorize\` gets. Instants are epoch milliseconds. Later releases may add fields to answers.
+An \`operationId\` is the \`action\` that \`authorize\` gets, but a batch has the action of its single route: \`push\` for \`batch-push\`. Instants are epoch milliseconds. Later releases may add fields to answers.
 
 A POST takes its arguments as a JSON body, whatever its \`Content-Type\`, and the body may be compressed. A GET takes them in the query, where a plus is \`%2B\`. The server refuses an unknown argument, a property that comes twice, and an argument that JavaScript would round. An optional argument that is \`null\` counts as left out, except \`payload\` and \`result\`.
 
@@ -76,7 +76,7 @@ const MEANINGS: Readonly<Record<keyof typeof STATUSES | 'INTERNAL', string>> = {
 export function makeDocument(): object {
   const { Operations, ...schemas } = readSchemas()
   const paths = OPERATIONS.map((operation) => {
-    const described = describe(operation, Operations?.properties?.[operation.action], schemas)
+    const described = describe(operation, Operations?.properties?.[idOf(operation)], schemas)
     return [operation.path.replace(':name', '{name}'), { [operation.method.toLowerCase()]: described }]
   })
   const rest = {
@@ -131,24 +131,28 @@ function withOptionalValues(name: string, value: unknown): unknown {
     : value
 }
 
+function idOf({ action, path }: Operation): string {
+  return path.includes('/batch/') ? `batch-${action}` : action
+}
+
 function describe(operation: Operation, types: Schema = {}, schemas: Schemas): object {
   const { action, path, method, needs } = operation
   const { args, answer } = types.properties ?? {}
-  if (!args) throw new Error(`operations.ts lacks the action ${action}`)
+  if (!args) throw new Error(`operations.ts lacks ${idOf(operation)}`)
   const { properties = {}, required = [] } = schemas[args.$ref?.slice(SCHEMAS.length) ?? ''] ?? args
   const [, folder = ''] = path.split('/')
   const inQuery = Object.entries(method === 'GET' ? properties : {}).map(([name, { description, ...schema }]) => {
     return { name, in: 'query', required: required.includes(name), description, schema }
   })
   return {
-    operationId: action,
+    operationId: idOf(operation),
     tags: [action in ACTIONS ? 'messages' : folder in NAMES ? folder : 'server'],
     ...textsOf(operation, types.description),
     // The page holds no data, and a browser sends no key for it.
     security: action === 'page' ? [] : undefined,
     parameters: [...(path.includes(':name') ? namingParameters(folder) : []), ...inQuery],
     requestBody: method === 'POST' ? { required: needs !== undefined, content: jsonOf(args) } : undefined,
-    responses: responsesOf(action, answer),
+    responses: responsesOf(idOf(operation), answer),
   }
 }
 

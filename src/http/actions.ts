@@ -4,32 +4,44 @@
 import { boolean, integer, name, oneOf } from '../contract/options.js'
 import { enqueueOptions } from '../contract/rules.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { checkPushBatch, pushBatch } from './batch/push.js'
+import { receiveBatch } from './batch/receive.js'
+import { forEachClaim } from './batch/settle.js'
 import { ack, extend, fail, receive, release, requireClaimed } from './claims.js'
 import type { Context, HttpCall } from './http-call.js'
 import { anyJson, base64, type Signature, text } from './input/arguments.js'
+import { MAX_BATCH_MESSAGES } from './input/json.js'
 import type { HttpAction } from './options.js'
 import { checkPush, push } from './push.js'
 import { deadLetters, explain, outcome, peek, STATES } from './reads.js'
 import { openForStream, stream } from './stream.js'
 import { decodeToken } from './wire.js'
 
-export interface Action extends Signature {
+interface Action extends Signature {
   /** The request counts towards `maxWaiters`. */
   readonly waits?: boolean
   /** The request claims messages. So it makes its group if that is new, and HEAD may not stand for it. */
   readonly consumes?: boolean
   /** Runs before a queue object first writes to its store. So a request that it refuses makes no queue. */
   readonly check?: (open: OpenQueue<unknown>, args: never) => Promise<unknown>
+  /** `run` checks its messages and opens the queue, in place of the gateway. */
+  readonly opensQueue?: boolean
   /** Runs around the opening of the queue, which waits for the store. */
   readonly whileOpening?: <R>(httpCall: HttpCall, open: () => Promise<R>) => Promise<R>
   /** Fulfils with the body of the response, unless it has written the response itself. */
   readonly run: (context: Context, args: never) => Promise<object | undefined>
 }
 
+export interface ActionRoute extends Action {
+  readonly path: string
+  /** The name that `authorize` gets. A batch has that of the single action, so one rule guards both. */
+  readonly action: HttpAction
+}
+
 const { signal: _, ...messageRules } = enqueueOptions
 const timeoutMs = integer(0, 300_000)
 const count = integer(1, 100)
-const token = (value: unknown) => void decodeToken(value as string)
+const token = (value: unknown, field: string) => void decodeToken(value as string, field)
 const ON_CLAIM = { method: 'POST', needs: ['token'], check: requireClaimed } as const
 
 export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
@@ -58,4 +70,30 @@ export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   'dead-letters': { method: 'GET', rules: { limit: count }, run: deadLetters },
   explain: { method: 'GET', rules: { id: name }, needs: ['id'], run: explain },
   outcome: { method: 'GET', rules: { id: name, timeoutMs }, needs: ['id'], waits: true, run: outcome },
+}
+
+const ON_CLAIMS = { takesBatch: true, opensQueue: true }
+
+const BATCHES: Readonly<Partial<Record<HttpAction, Action>>> = {
+  push: { ...ACTIONS.push, takesBatch: true, check: checkPushBatch, run: pushBatch },
+  receive: {
+    ...ACTIONS.receive,
+    rules: { limit: integer(1, MAX_BATCH_MESSAGES), timeoutMs },
+    needs: ['limit'],
+    run: receiveBatch,
+  },
+  ack: { ...ACTIONS.ack, ...ON_CLAIMS, run: forEachClaim(ack) },
+  fail: { ...ACTIONS.fail, ...ON_CLAIMS, run: forEachClaim(fail) },
+  release: { ...ACTIONS.release, ...ON_CLAIMS, run: forEachClaim(release) },
+  extend: { ...ACTIONS.extend, ...ON_CLAIMS, run: forEachClaim(extend) },
+}
+
+export const ACTION_ROUTES = [...routesOf('/queues/:name', ACTIONS), ...routesOf('/queues/:name/batch', BATCHES)]
+
+function routesOf(folder: string, actions: typeof BATCHES): ActionRoute[] {
+  return Object.entries(actions).map(([action, each]) => ({
+    ...each,
+    action: action as HttpAction,
+    path: `${folder}/${action}`,
+  }))
 }

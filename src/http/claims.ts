@@ -22,9 +22,9 @@ import type { OpenQueue } from '../engine/store/open-queue.js'
 import { encodeCursor, encodeResultBy } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
 import { type Context, formatJson } from './http-call.js'
-import { type ClaimToken, decodeToken, encodeToken, showMessage, tokenOf } from './wire.js'
+import { type ClaimToken, decodeToken, encodeToken, showDelivery, tokenOf } from './wire.js'
 
-const RECEIVE_MS = 20_000
+export const RECEIVE_MS = 20_000
 
 /** A claim that a client has. It lacks the payload, which a waiting stream would keep in memory. */
 export type Delivered = ClaimToken & { readonly claimedAt: number }
@@ -34,48 +34,63 @@ interface OnClaim {
   readonly cursor?: Encoded
 }
 
-interface Handover {
-  /** Claims the next message, and takes it from the engine. */
-  readonly claim: () => Promise<Claim | undefined>
-  readonly format: (delivery: object) => Buffer
-  /** The instant of `performance.now()` at which the wait for room ends. */
-  readonly endsAt: number
+/** Claims that the engine has forgotten, and the bytes that deliver them. */
+export interface Handover {
+  readonly claims: readonly Claim[]
+  readonly bytes: Buffer
 }
 
-/** Writes the next message to the client. Fulfils with `undefined` if there is none, or if the client has gone. */
-export async function deliverNext(context: Context, handover: Handover): Promise<Delivered | undefined> {
+type ClaimNext = () => Promise<Handover | undefined>
+
+/**
+ * Writes the next messages to the client. The list is empty if there are none, or if the client has gone.
+ *
+ * Waits for room until the instant `endsAt` of `performance.now()`.
+ */
+export async function deliverNext(context: Context, claimNext: ClaimNext, endsAt: number): Promise<Delivered[]> {
   for (;;) {
-    const tried = await tryDeliver(context, handover)
-    if (typeof tried === 'number') await context.httpCall.hold(tried, handover.endsAt)
+    const tried = await tryDeliver(context, claimNext)
+    if (typeof tried === 'number') await context.httpCall.hold(tried, endsAt)
     context.httpCall.free()
     if (typeof tried !== 'number') return tried
   }
 }
 
-/** Fulfils with the size of the message if the server has no room for it. */
-async function tryDeliver({ open, httpCall }: Context, handover: Handover): Promise<Delivered | number | undefined> {
-  const claim = await handover.claim()
-  if (!claim) return undefined
-  const { id, token } = claim
-  const bytes = handover.format({ ...showMessage(open, claim), token: encodeToken(tokenOf(claim)) })
+/** Fulfils with the size of the messages if the server has no room for them. */
+async function tryDeliver({ open, httpCall }: Context, claimNext: ClaimNext): Promise<Delivered[] | number> {
+  const handover = await claimNext()
+  if (!handover) return []
+  const { claims, bytes } = handover
   const hasRoom = httpCall.tryHold(bytes.length)
   if (hasRoom && !httpCall.signal.aborted) {
     if (!httpCall.transport.hasBegun) httpCall.beginJson(200, bytes)
-    if (await httpCall.write(bytes)) return { ...tokenOf(claim), claimedAt: claimedAtOf(claim) }
+    if (await httpCall.write(bytes))
+      return claims.map((claim) => ({ ...tokenOf(claim), claimedAt: claimedAtOf(claim) }))
   }
-  await open.settlements.settle({ kind: 'release', delivered: false, id, token })
-  return hasRoom ? undefined : bytes.length
+  await releaseUnsent(open, claims)
+  return hasRoom ? [] : bytes.length
+}
+
+/** Counts neither an attempt nor a delivery. */
+export async function releaseUnsent({ settlements }: OpenQueue<unknown>, claims: readonly Claim[]): Promise<void> {
+  const releaseOne = ({ id, token }: Claim) => settlements.settle({ kind: 'release', delivered: false, id, token })
+  await Promise.all(claims.toReversed().map(releaseOne))
+}
+
+/** Waits for a message until `endsAt`, and takes its claim from the engine. */
+export async function claimOne({ open, httpCall: { signal } }: Context, endsAt: number): Promise<Claim | undefined> {
+  const timeoutMs = Math.max(0, Math.ceil(endsAt - performance.now()))
+  return (await receiveOne(open, { signal, timeoutMs, take: false, leavesProcess: true }))?.held.handOver()
 }
 
 export async function receive(context: Context, { timeoutMs = RECEIVE_MS }): Promise<undefined> {
-  const { open, httpCall } = context
-  const { signal, transport } = httpCall
+  const { transport } = context.httpCall
   const endsAt = performance.now() + timeoutMs
-  const claim = async () => {
-    const leftMs = Math.max(0, Math.ceil(endsAt - performance.now()))
-    return (await receiveOne(open, { signal, timeoutMs: leftMs, take: false, leavesProcess: true }))?.held.handOver()
+  const claimNext = async () => {
+    const claim = await claimOne(context, endsAt)
+    return claim && { claims: [claim], bytes: formatJson(showDelivery(context.open, claim)) }
   }
-  await deliverNext(context, { claim, format: formatJson, endsAt })
+  await deliverNext(context, claimNext, endsAt)
   if (!transport.hasBegun) transport.begin(204)
 }
 

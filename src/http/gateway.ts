@@ -11,7 +11,7 @@ import { integer, type Rule, type Rules } from '../contract/options.js'
 import { onAbort } from '../engine/async/signals.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'
-import { ACTIONS } from './actions.js'
+import type { ActionRoute } from './actions.js'
 import { Budget } from './budget.js'
 import { Refusal } from './errors.js'
 import { type Context, HttpCall, type Shared } from './http-call.js'
@@ -79,20 +79,19 @@ export class Gateway {
   }
 
   /** Runs an action that `authorize` has allowed. */
-  async runAction(httpCall: HttpCall, access: HttpAccess, find: Find): Promise<object | undefined> {
+  async runAction(httpCall: HttpCall, route: ActionRoute, access: HttpAccess, find: Find): Promise<object | undefined> {
     const { signal } = httpCall
-    const action = ACTIONS[access.action]
     signal.throwIfAborted()
-    const args = (await readArguments(httpCall, access, action)) as never
+    const args = (await readArguments(httpCall, access, route)) as never
     const run = async (): Promise<object | undefined> => {
       // Only the preparation may be cut short. An action must take the answer to its claim.
       const findInStore = await abortable(signal, find())
-      const open = async () => this.#open(await findInStore(), access, args, httpCall)
-      const context = await abortable(signal, action.whileOpening?.(httpCall, open) ?? open())
+      const open = async () => this.#open(await findInStore(), route, access, args, httpCall)
+      const context = await abortable(signal, route.whileOpening?.(httpCall, open) ?? open())
       signal.throwIfAborted()
-      return action.run(context, args)
+      return route.run(context, args)
     }
-    return action.waits ? this.asWaiter(run) : run()
+    return route.waits ? this.asWaiter(run) : run()
   }
 
   /** Runs a request that may wait for long. Rejects at once if too many others do. */
@@ -115,8 +114,14 @@ export class Gateway {
   }
 
   /** Finds the group of a topic, and waits until the store has the queue. */
-  async #open(found: Queue | Topic, { action, group }: HttpAccess, args: never, httpCall: HttpCall): Promise<Context> {
-    const { consumes = false, check } = ACTIONS[action]
+  async #open(
+    found: Queue | Topic,
+    route: ActionRoute,
+    { group }: HttpAccess,
+    args: never,
+    httpCall: HttpCall,
+  ): Promise<Context> {
+    const { action, consumes = false, check, opensQueue } = route
     httpCall.warnings = insideOf(found).warnings
     const isForGroup = found instanceof Topic && action !== 'push'
     if (isForGroup === (group === undefined))
@@ -126,9 +131,11 @@ export class Gateway {
       )
     const queue = group === undefined ? found : await this.groups.find(found as Topic, group, consumes)
     const open = insideOf(queue)
+    const context = { queue: queue as Queue, open, httpCall }
+    if (opensQueue) return context
     if (!open.isReady) await check?.(open, args)
     httpCall.signal.throwIfAborted()
     await open.ready()
-    return { queue: queue as Queue, open, httpCall }
+    return context
   }
 }

@@ -101,6 +101,13 @@ export class HttpCall {
     return this.begin(status, body instanceof Buffer ? body : formatJson(body), { 'content-type': 'application/json' })
   }
 
+  /** Sends the results of a batch. They need no room, because a client takes status 429 to mean that nothing has changed. */
+  confirm(body: object): undefined {
+    const bytes = formatJson(body)
+    this.transport.begin(200, { 'content-type': 'application/json', 'content-length': bytes.length })
+    this.transport.end(bytes)
+  }
+
   /** Writes the head of an event stream, unless it has begun. */
   beginEvents(): void {
     const { transport } = this

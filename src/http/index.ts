@@ -14,6 +14,7 @@
  *   push.ts              stores a payload as the client has written it
  *   reads.ts             listings and outcomes
  *   claims.ts            hands claims over to clients, and settles them by their tokens
+ *   batch/               pushes, receives and settles many messages in one request
  *   stream.ts            the event stream
  *   run-events.ts        `runEvents()`: the event stream of a run
  *   http-call.ts         writes the response to one request

@@ -7,7 +7,7 @@ import type { Topic } from '../topic.js'
 /** A `Queue` or a `Topic`, whatever the type of its payloads. */
 export type Served = Pick<Queue, 'name' | 'stats'> | Pick<Topic, 'name' | 'groups'>
 
-/** The last part of a path: `/queues/orders/push`. The last five only read. */
+/** The last part of a path: `/queues/orders/push`, or `/queues/orders/batch/push`. The last five only read. */
 export type HttpAction =
   | 'push'
   | 'receive'
@@ -49,7 +49,7 @@ export interface HttpOptions {
   readonly host?: string
   /** Default 0: the system chooses a free port, and `url` names it. */
   readonly port?: number
-  /** A larger body gets status 413. Default 1,048,576, which is 1 MiB. */
+  /** A larger body gets status 413. It also bounds the answer of `batch/receive`. Default 1,048,576, which is 1 MiB. */
   readonly maxBodyBytes?: number
   /** How many `receive`, `stream` and `outcome` requests may be open at once. One more gets status 429. Default 1,000. */
   readonly maxWaiters?: number

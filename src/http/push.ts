@@ -7,14 +7,14 @@ import { decodeBy, isCodecOutage } from '../contract/codec-calls.js'
 import { PayloadError } from '../contract/errors.js'
 import { compact, parseExactly } from '../contract/exact-json.js'
 import { charsetOf, decodeStrictly } from '../contract/json-text.js'
-import type { Enqueued, EnqueueOptions } from '../contract/queue.js'
+import type { Enqueued, EnqueueOptions, Entry } from '../contract/queue.js'
 import { Decoded } from '../engine/store/enqueue-hooks.js'
 import { prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'
 
-interface Push extends EnqueueOptions {
+export interface Push extends EnqueueOptions {
   readonly payload?: Encoded
   readonly payloadBase64?: string
 }
@@ -23,9 +23,13 @@ export async function push(
   { queue, open }: { readonly queue: Queue | Topic; readonly open: OpenQueue<unknown> },
   args: Push,
 ): Promise<Enqueued> {
-  const { payload: _, payloadBase64: __, ...options } = args
-  const payload = await payloadOf(open, args)
+  const { payload, ...options } = await entryOf(open, args)
   return queue instanceof Topic ? queue.publish(payload, options) : queue.enqueue(payload, options)
+}
+
+export async function entryOf(open: OpenQueue<unknown>, args: Push): Promise<Entry<unknown>> {
+  const { payloadBase64: _, ...options } = args
+  return { ...options, payload: await payloadOf(open, args) }
 }
 
 /** Rejects if the codec or the schema refuses the payload. Writes nothing. */

@@ -4,15 +4,17 @@
 import { abortable } from 'abort-controller-x'
 import { describeValue } from '../contract/errors.js'
 import { callable, checkOptions, integer, name, type Rules, record } from '../contract/options.js'
-import { ACTIONS } from './actions.js'
+import { ACTION_ROUTES } from './actions.js'
 import { Refusal } from './errors.js'
 import { DAY_MS, Gateway, LIMIT_RULES } from './gateway.js'
 import type { HttpCall } from './http-call.js'
 import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from './input/access.js'
-import type { HttpAccess, HttpAction, HttpOptions, HttpServer } from './options.js'
+import type { HttpAccess, HttpOptions, HttpServer } from './options.js'
 import { insideOf, QueueFinder, queuesRule } from './queues.js'
 import { listen } from './transport/listen.js'
 import { listenerOf } from './transport/node.js'
+
+const ACTION_PATHS = ACTION_ROUTES.map(({ path }) => path.replace('/queues/:name/', '')).join(', ')
 
 const RULES = {
   queues: queuesRule,
@@ -45,32 +47,26 @@ export async function serve(options: HttpOptions): Promise<HttpServer> {
   const { authorize } = options
   const gateway = new Gateway(options)
   const queues = new QueueFinder({ queues: options.queues, maxQueues: gateway.shared.options.maxQueues })
-  const actions = Object.keys(ACTIONS) as HttpAction[]
-  const route = routerOf(actions.map((action) => [`/queues/:name/${action}`, action]))
+  const findRoute = routerOf(ACTION_ROUTES.map((route) => [route.path, route]))
 
-  function accessOf(given: Request, httpCall: HttpCall): HttpAccess {
-    const { found: action, name: queue } = route(given.url)
-    if (!action) throw new Refusal('NOT_FOUND', `a path is /queues/NAME/ACTION. The actions are ${actions.join(', ')}`)
-    checkMethod(httpCall, action, ACTIONS[action])
+  async function runAction(given: Request, httpCall: HttpCall): Promise<object | undefined> {
+    const { found: route, name: queue } = findRoute(given.url)
+    if (!route) throw new Refusal('NOT_FOUND', `a path is /queues/NAME/ACTION. The actions are ${ACTION_PATHS}`)
+    checkMethod(httpCall, route.action, route)
     const request = requestOf(given)
-    return { request, queue, action, group: groupOf(request) }
-  }
-
-  async function runAction(access: HttpAccess, httpCall: HttpCall): Promise<object | undefined> {
+    const access: HttpAccess = { request, queue, action: route.action, group: groupOf(request) }
     const listed = queues.findInList(access.queue)
     httpCall.warnings = listed && insideOf(listed).warnings
     if ((await abortable(httpCall.signal, Promise.resolve(authorize(access)))) !== true)
       throw new Refusal('FORBIDDEN', `you may not use ${access.action} on queue ${describeValue(access.queue)}`)
-    return gateway.runAction(httpCall, access, async () => {
+    return gateway.runAction(httpCall, route, access, async () => {
       const found = await queues.find(access.queue)
       return async () => found
     })
   }
 
   const listener = listenerOf((request, transport) =>
-    gateway.answer(transport, async (httpCall) =>
-      allowOrigin(httpCall) ? undefined : runAction(accessOf(request, httpCall), httpCall),
-    ),
+    gateway.answer(transport, async (httpCall) => (allowOrigin(httpCall) ? undefined : runAction(request, httpCall))),
   )
   return listen(listener, () => gateway.close(), options)
 }

@@ -13,7 +13,7 @@ import { Consumer } from '../engine/consumer/consumer.js'
 import { type Delivered, deliverNext } from './claims.js'
 import { describeSafely } from './errors.js'
 import { type Context, formatEvent, type HttpCall } from './http-call.js'
-import { encodeToken } from './wire.js'
+import { encodeToken, showDelivery } from './wire.js'
 
 /** The pause before a stream reads whether a claim is still live. It doubles, because most work is short. */
 const FIRST_POLL_MS = 100
@@ -55,11 +55,13 @@ export async function stream(context: Context, { credit = 1, autoAck = false }):
   if (open.hints.outage) consumer.onHint({ kind: 'down', error: open.hints.outage })
   const unsettled = new Credit(context, credit)
   void consumer.closed.then(() => unsettled.stop())
-  const format = (delivery: object) => formatEvent('message', delivery)
-  const handover = { claim: () => nextClaim(consumer), format, endsAt: Number.POSITIVE_INFINITY }
+  const claimNext = async () => {
+    const claim = await nextClaim(consumer)
+    return claim && { claims: [claim], bytes: formatEvent('message', showDelivery(open, claim)) }
+  }
   try {
     for (;;) {
-      const claim = await deliverNext(context, handover)
+      const [claim] = await deliverNext(context, claimNext, Number.POSITIVE_INFINITY)
       if (!claim) throw new ClosedError('the stream')
       if (autoAck) await open.settlements.settle({ kind: 'ack', id: claim.id, token: claim.token })
       else if (consumer.isOpen) await unsettled.add(claim)

@@ -25,7 +25,7 @@ export function encodeToken({ id, token, attempt, isReported }: ClaimToken): str
 }
 
 /** Checks only the shape. The store decides whether the claim is live. */
-export function decodeToken(encoded: string): ClaimToken {
+export function decodeToken(encoded: string, field = 'token'): ClaimToken {
   try {
     const [id, token, attempt, reportFlag] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
     name(id, 'id')
@@ -35,7 +35,11 @@ export function decodeToken(encoded: string): ClaimToken {
   } catch {
     // All bad tokens get the same error. It shows none, because a client may have sent its key by mistake.
   }
-  throw new Refusal('INVALID_OPTION', 'token must be the token of a delivery, whole and unchanged')
+  throw new Refusal('INVALID_OPTION', `${field} must be the token of a delivery, whole and unchanged`)
+}
+
+export function showDelivery(open: OpenQueue<unknown>, claim: Claim): object {
+  return { ...showMessage(open, claim), token: encodeToken(tokenOf(claim)) }
 }
 
 /** Shows a message with its payload as it is stored. A decode would round numbers, and may give a value that is no JSON. */

@@ -20,6 +20,8 @@ afterAll(async () => {
 
 const REQUESTS = {
   'a long poll': 'POST /queues/q/receive HTTP/1.1\r\nHost: x\r\nContent-Length: 20\r\n\r\n{"timeoutMs":300000}',
+  'a batch':
+    'POST /queues/q/batch/receive HTTP/1.1\r\nHost: x\r\nContent-Length: 30\r\n\r\n{"timeoutMs":300000,"limit":5}',
   'a stream': 'GET /queues/q/stream?credit=5 HTTP/1.1\r\nHost: x\r\n\r\n',
   'a stream with autoAck': 'GET /queues/q/stream?autoAck=true HTTP/1.1\r\nHost: x\r\n\r\n',
 }

@@ -14,6 +14,7 @@ export const NEVER_MS = 3_600_000
 
 interface Body {
   readonly token: string
+  readonly messages: readonly Body[]
   readonly [field: string]: unknown
 }
 
@@ -36,7 +37,13 @@ export function clientOf(url: string, queue: string) {
     return { status: response.status, body: JSON.parse((await response.text()) || 'null') as Body }
   }
   const receive = async () => (await call('receive', {})).body
-  return { base, call, text, receive, listen: (query = '') => listen(`${base}/stream?${query}`) }
+  const receiveBatch = async (limit: number) => (await call('batch/receive', { limit })).body.messages
+  return { base, call, text, receive, receiveBatch, listen: (query = '') => listen(`${base}/stream?${query}`) }
+}
+
+/** The body of a batch that settles these deliveries. */
+export function tokensOf(deliveries: readonly Body[], args: object = {}) {
+  return { messages: deliveries.map(({ token }) => ({ token, ...args })) }
 }
 
 async function listen(url: string) {

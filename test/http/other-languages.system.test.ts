@@ -25,18 +25,22 @@ async function setUp(maxDeliveries: number) {
   return { queue, base, start }
 }
 
-it('the walk-through with curl prints what it says', async () => {
+it.each([
+  ['A walk-through with curl', 10],
+  ['Batches', 4],
+])('the section "%s" prints what it says', async (heading, fewerLines) => {
   const page = readFileSync(new URL('../../docs/manual/http.md', import.meta.url), 'utf8')
-  const script = [...page.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block]) => block).join('')
+  const section = page.split(/^## /m).find((text) => text.startsWith(heading)) ?? ''
+  const script = [...section.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block]) => block).join('')
   const expected = [...script.matchAll(/^# (.*)$/gm)].map(([, line = '']) =>
-    expect.stringMatching(new RegExp(`^${line.replaceAll(/[{}]/g, '\\$&').replaceAll('…', '.*')}$`)),
+    expect.stringMatching(new RegExp(`^${line.replaceAll(/[{}[\]]/g, '\\$&').replaceAll('…', '.*')}$`)),
   )
   const { start } = await setUp(5)
   const lines: string[] = []
   for await (const line of createInterface(start('sh', '-ec', script).stdout))
     if (lines.push(line) === expected.length) break
   expect(lines).toEqual(expected)
-  expect(lines.length).toBeGreaterThan(10)
+  expect(lines.length).toBeGreaterThan(fewerLines)
 })
 
 it('the worker in Python acks and fails messages, in 30 lines', async () => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { QueueOptions } from 'millrace'
+import { type QueueOptions, Topic } from 'millrace'
 import { faultyBackend } from 'millrace/testing'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { openQueueOf } from '../../src/engine/store/open-queue.js'
@@ -15,7 +15,7 @@ import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 import { backendOf } from './backends.js'
-import { clientOf, refusal, served, untilNoConsumer } from './client.js'
+import { clientOf, refusal, served, tokensOf, untilNoConsumer } from './client.js'
 
 ignoreStalls()
 
@@ -53,6 +53,29 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
     const other = queueOn(store === 'memory' ? backend : connect(), {}, queue.name)
     return { backend, queue, other, ...(await served(queue)) }
   }
+
+  it('a released batch keeps its order, and another server acks it', async () => {
+    const { queue, other, call, receiveBatch } = await setUp({ leaseMs: 600_000 })
+    const messages = Array.from({ length: 99 }, (_, index) => ({ id: `m${index}`, payload: 'a' }))
+    await call('batch/push', { messages })
+    await call('batch/release', tokensOf(await receiveBatch(50)))
+    const received = [...(await receiveBatch(100))]
+    while (received.length < 100) received.push(...(await receiveBatch(100)))
+    expect(received).toMatchObject([{ id: 'm', attempt: 1 }, ...messages])
+    const { body } = await (await served(other)).call('batch/ack', tokensOf(received))
+    expect(body).toEqual({ results: Array(100).fill({ state: 'acked' }) })
+    await expectStats(queue, { ackedTotal: 100 })
+  })
+
+  it.skipIf(store === 'etcd')('each group of a topic gets a whole batch', async () => {
+    const topic = new Topic('news', { backend: connect() })
+    const groups = [await topic.group('mail'), await topic.group('audit')]
+    const { body } = await (await served(topic)).call('batch/push', {
+      messages: [...'aba'].map((id) => ({ id, payload: 1 })),
+    })
+    expect(body).toMatchObject({ results: ['enqueued', 'enqueued', 'duplicate'].map((status) => ({ status })) })
+    for (const group of groups) await expectStats(group, { ready: 2 })
+  })
 
   if (store !== 'memory') {
     it('another process extends, releases, fails and acks', async () => {

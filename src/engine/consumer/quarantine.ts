@@ -14,7 +14,7 @@ import type { Claimant } from './throttles.js'
 /** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
 export const LOST_LEASES = 2
 
-export function isSuspect({ claim }: HeldClaim): boolean {
+export function isSuspect({ claim }: Pick<HeldClaim, 'claim'>): boolean {
   return (claim.lostLeases ?? 0) >= LOST_LEASES
 }
 

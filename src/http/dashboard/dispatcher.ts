@@ -8,14 +8,13 @@ import { name as nameRule } from '../../contract/options.js'
 import { SharedByKey } from '../../engine/async/shared-by-key.js'
 import { Queue } from '../../queue.js'
 import { Workflow } from '../../workflow/index.js'
-import { ACTIONS } from '../actions.js'
+import { ACTION_ROUTES, type ActionRoute } from '../actions.js'
 import { Refusal } from '../errors.js'
 import { Gateway } from '../gateway.js'
 import { withoutQuotes } from '../hidden-quotes.js'
 import { formatJson, type HttpCall } from '../http-call.js'
 import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from '../input/access.js'
 import { readArguments } from '../input/arguments.js'
-import type { HttpAction } from '../options.js'
 import { insideOf } from '../queues.js'
 import type { Transport } from '../transport/transport.js'
 import { beginDocument } from './documents.js'
@@ -83,18 +82,11 @@ export class Dispatcher {
   }
 
   #endpoints(): Endpoint[] {
-    const actions = Object.entries(ACTIONS).map(([key, { method, consumes = false }]): Endpoint => {
-      const action = key as HttpAction
-      const answer = (call: RoutedCall) => this.#runAction(action, call)
-      return {
-        path: `/queues/:name/${action}`,
-        action,
-        method,
-        consumes,
-        changes: consumes || method === 'POST',
-        answer,
-      }
-    })
+    const actions = ACTION_ROUTES.map((route) => ({
+      ...route,
+      changes: route.consumes || route.method === 'POST',
+      answer: (call: RoutedCall) => this.#runAction(route, call),
+    }))
     return [
       ...actions,
       ...ROUTES.map((route) => ({ ...route, answer: (call: RoutedCall) => this.#runRoute(route, call) })),
@@ -134,10 +126,11 @@ export class Dispatcher {
       throw new Refusal('FORBIDDEN', `this server hides payloads, and ${action} would show one`)
   }
 
-  #runAction(action: HttpAction, { httpCall, access, target }: RoutedCall): Promise<object | undefined> {
+  #runAction(route: ActionRoute, { httpCall, access, target }: RoutedCall): Promise<object | undefined> {
+    const { action } = route
     const { queue, group } = target as Target
     const find = () => this.#queues.find(target as Target, action, httpCall)
-    return this.#gateway.runAction(httpCall, { request: access.request, action, queue, group }, async () => find)
+    return this.#gateway.runAction(httpCall, route, { request: access.request, action, queue, group }, async () => find)
   }
 
   async #runRoute(route: Route, call: RoutedCall): Promise<object | undefined> {

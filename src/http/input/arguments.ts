@@ -10,8 +10,8 @@ import { name as nameRule, type Rule } from '../../contract/options.js'
 import { Refusal } from '../errors.js'
 import type { HttpCall } from '../http-call.js'
 import { decodeText, readBody } from './body.js'
-import { membersOf } from './json.js'
-import { refuseRounded } from './taken-body.js'
+import { type Members, membersOf, messagesOf } from './json.js'
+import { roundingCheckOf } from './taken-body.js'
 
 type Rules = Readonly<Record<string, Rule>>
 type Arguments = Record<string, unknown>
@@ -24,6 +24,12 @@ export interface Signature {
   readonly rules: Rules
   /** The client must give exactly one of these arguments. */
   readonly needs?: readonly string[]
+  /** The body is a `Batch`, and `rules` and `needs` apply to each of its messages. */
+  readonly takesBatch?: boolean
+}
+
+export interface Batch<Args> {
+  readonly messages: readonly Args[]
 }
 
 /** Any JSON value, `null` included. The action gets its text as an `Encoded`. */
@@ -41,14 +47,25 @@ export const base64: Rule = (value, field) => {
 
 export async function readArguments(httpCall: HttpCall, access: Access, signature: Signature): Promise<Arguments> {
   const { action, request, group } = access
-  const { method, rules, needs } = signature
+  const { method, rules, takesBatch } = signature
   if (group !== undefined) checkHidden(nameRule, group, 'query.group')
   const isPost = method === 'POST'
   const query = fromQuery(new URL(request.url).searchParams, isPost ? 'query' : action, isPost ? {} : rules)
-  const args = isPost ? fromBody(await readBody(httpCall), request, action, rules) : query
-  if (isPost) refuseRounded(httpCall.transport, args)
+  if (!isPost) return withNeeded(query, action, signature)
+  const body = decodeText(await readBody(httpCall), request.headers.get('content-type') ?? undefined)
+  const refuseRounded = roundingCheckOf(httpCall.transport)
+  const read = (members: Members, what: string) => {
+    const args = fromMembers(members, what, rules)
+    refuseRounded?.(args, takesBatch ? `${what}.` : '')
+    return withNeeded(args, what, signature)
+  }
+  if (!takesBatch) return read(membersOf(body), action)
+  return { messages: messagesOf(body).map((members, index) => read(members, `messages[${index}]`)) }
+}
+
+function withNeeded(args: Arguments, what: string, { needs }: Signature): Arguments {
   if (needs && needs.filter((name) => name in args).length !== 1)
-    throw new Refusal('INVALID_OPTION', `${action} needs ${needs.length > 1 ? 'either ' : ''}${needs.join(' or ')}`)
+    throw new Refusal('INVALID_OPTION', `${what} needs ${needs.length > 1 ? 'either ' : ''}${needs.join(' or ')}`)
   return args
 }
 
@@ -88,11 +105,10 @@ function checkHidden(rule: Rule, value: unknown, field: string): void {
   }
 }
 
-function fromBody(body: Buffer, { headers }: Request, action: string, rules: Rules): Arguments {
+function fromMembers(members: Members, what: string, rules: Rules): Arguments {
   const args: Arguments = {}
-  const members = membersOf(decodeText(body, headers.get('content-type') ?? undefined))
   for (const [name, json] of members) {
-    const field = `${action}.${name.slice(0, 60)}`
+    const field = `${what}.${name.slice(0, 60)}`
     const rule = ruleOf(rules, name, field)
     if (rule === anyJson) args[name] = new Encoded(json)
     else if (!json.equals(NULL)) {

@@ -12,21 +12,65 @@ const BODY_MISTAKES: readonly Mistake[] = [
   [/}\s*{/, 'Send one object with each request'],
 ]
 
-/** Returns the value of each member of an object, without white space. An empty text and `null` have no members. */
-export function membersOf(text: string): Map<string, Buffer> {
-  const members = new Map<string, Buffer>()
-  if (/^\s*(null\s*)?$/.test(text)) return members
-  checkSyntax(text)
-  const scanner = new Scanner(text)
-  // The scanner takes the values, so this loop sees only names and the signs around them.
+/** The messages of one HTTP request to a `batch/` route. @limit HTTP */
+export const MAX_BATCH_MESSAGES = 100
+
+/** The value of each member of an object, without white space. */
+export type Members = Map<string, Buffer>
+
+/** An empty text and `null` have no members. */
+export function membersOf(text: string): Members {
+  const scanner = scannerOf(text)
+  return readObject(scanner, 'the body', (name) => scanner.copyValue(name))
+}
+
+/** Returns the members of each message in the body of a batch. */
+export function messagesOf(text: string): Members[] {
+  const scanner = scannerOf(text)
+  const wrongShape = (problem: string) =>
+    new Refusal('INVALID_OPTION', `the body of a batch must be {"messages": [...]}, but ${problem}`)
+  const messages = readObject(scanner, 'the body', (name) => {
+    if (name !== 'messages') throw wrongShape(`it has ${describeValue(name)}`)
+    if (scanner.next() !== '[') throw wrongShape('messages is not an array')
+    return readMessages(scanner)
+  }).get('messages')
+  if (!messages) throw wrongShape('it is empty')
+  return messages
+}
+
+function readMessages(scanner: Scanner): Members[] {
+  const messages: Members[] = []
+  for (let token = scanner.next(); token !== ']'; token = scanner.next()) {
+    if (token === ',') continue
+    const field = `messages[${messages.length}]`
+    if (messages.length === MAX_BATCH_MESSAGES)
+      throw new Refusal(
+        'LIMIT',
+        `a batch has at most ${MAX_BATCH_MESSAGES} messages: send ${field} and the rest in another`,
+      )
+    if (token !== '{') throw new Refusal('INVALID_OPTION', `${field} must be a JSON object`)
+    messages.push(readObject(scanner, field, (name) => scanner.copyValue(`${field}.${name}`)))
+  }
+  return messages
+}
+
+function readObject<T>(scanner: Scanner, field: string, readValue: (name: string) => T): Map<string, T> {
+  const members = new Map<string, T>()
+  // `readValue` takes the values, so this loop sees only names and the signs around them.
   for (let token = scanner.next(); token !== '}'; token = scanner.next()) {
     if (!token.startsWith('"')) continue
     const name: string = JSON.parse(token)
-    if (members.has(name)) throw new Refusal('INVALID_OPTION', `the body has ${describeValue(name)} twice`)
+    if (members.has(name)) throw new Refusal('INVALID_OPTION', `${field} has ${describeValue(name)} twice`)
     scanner.next()
-    members.set(name, scanner.copyValue(name))
+    members.set(name, readValue(name))
   }
   return members
+}
+
+function scannerOf(text: string): Scanner {
+  if (/^\s*(null\s*)?$/.test(text)) return new Scanner('{}')
+  checkSyntax(text)
+  return new Scanner(text)
 }
 
 /** Shows no part of the text, because a body that is no JSON may be a form with a key in it. */

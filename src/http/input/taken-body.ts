@@ -23,23 +23,27 @@ export function restoreBody({ takenBody, headers }: Transport): Buffer {
 }
 
 /**
- * Throws if the parser may have rounded a number that we would store.
+ * Returns a check that throws if the parser may have rounded a number that we would store. `undefined` if no parser has run.
  *
  * Only a literal of more than 15 digits can have been rounded. It had at most the digits that are left, and one more for each
  * byte by which the body has shrunk.
  */
-export function refuseRounded(transport: Transport, args: Readonly<Record<string, unknown>>): void {
+export function roundingCheckOf(transport: Transport): ((args: object, prefix: string) => void) | undefined {
   const { takenBody, headers } = transport
-  if (typeof takenBody?.value !== 'object' || takenBody.value instanceof Uint8Array) return
+  if (typeof takenBody?.value !== 'object' || takenBody.value instanceof Uint8Array) return undefined
   const sent = headers['content-encoding'] ? undefined : headers['content-length']
   const lost = Math.max(0, Number(sent ?? Number.POSITIVE_INFINITY) - restoreBody(transport).length)
+  return (args, prefix) => refuseRounded(args, prefix, lost)
+}
+
+function refuseRounded(args: object, prefix: string, lost: number): void {
   for (const [field, value] of Object.entries(args)) {
     if (!(value instanceof Encoded)) continue
     const doubtful = numbersIn(asBuffer(value.bytes).toString()).find(
       (number) => digitsOf(number) + lost > EXACT_DIGITS,
     )
     const problem = `has the number ${describeValue(doubtful)}, which the application's parser may have rounded`
-    if (doubtful) throw new PayloadError(field, doubtful, `${problem}. ${WAY_OUT}, or send it as a string`)
+    if (doubtful) throw new PayloadError(prefix + field, doubtful, `${problem}. ${WAY_OUT}, or send it as a string`)
   }
 }
 

@@ -2,14 +2,14 @@ import { InvalidOptionError, Queue, Topic } from 'millrace'
 import { type DashboardAccess, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { ACTIONS } from '../../../src/http/actions.js'
+import { ACTION_ROUTES, ACTIONS } from '../../../src/http/actions.js'
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
 import { refusal, served } from '../client.js'
 import { listening, opened } from './mounts.js'
 
 const FORBIDDEN = refusal(403, 'FORBIDDEN')
 const ALL = [
-  ...Object.entries(ACTIONS).map(([action, { method }]) => ({ action, method, path: `/queues/:name/${action}` })),
+  ...ACTION_ROUTES,
   ...ROUTES,
   { action: 'metrics', method: 'GET', path: '/metrics' },
   { action: 'page', method: 'GET', path: '/' },

@@ -101,6 +101,11 @@ describe("a body that the application's parser has read", () => {
     async (number) => {
       const { call } = await behind(express.json())
       expect(await call('push', `{"payload":${number}}`, JSON_TYPE)).toMatchObject(refusal(400, 'PAYLOAD'))
+      const { body } = await call('batch/push', `{"messages":[{"payload":"a"},{"payload":${number}}]}`, JSON_TYPE)
+      expect(body).toMatchObject({
+        code: 'ERR_MILLRACE_PAYLOAD',
+        message: expect.stringContaining('messages[1].payload'),
+      })
       expect(await call('stats')).toMatchObject(refusal(404, 'NOT_FOUND'))
     },
   )

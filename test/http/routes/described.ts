@@ -7,6 +7,7 @@ export interface Schema {
   readonly $ref?: string
   readonly type?: string
   readonly enum?: readonly string[]
+  readonly items?: Schema
   readonly minimum?: number
   readonly maximum?: number
   readonly required?: readonly string[]

@@ -1,6 +1,6 @@
 import { Validator } from '@seriousme/openapi-schema-validator'
 import { describe, expect, it } from 'vitest'
-import { ACTIONS } from '../../../src/http/actions.js'
+import { ACTION_ROUTES } from '../../../src/http/actions.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is JSON
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
@@ -10,11 +10,17 @@ import { operatorOf, storeOf } from './operator.js'
 import { takeTour } from './tour.js'
 
 const SERVED = [
-  ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
+  ...ACTION_ROUTES.map((route) => ({ ...route, action: route.path.split('/').slice(3).join('-') })),
   ...ROUTES,
   { action: 'page', method: 'GET', path: '/', rules: {}, needs: undefined },
   { action: 'metrics', method: 'GET', path: '/metrics', rules: {}, needs: undefined },
 ]
+
+/** The rules of a batch are those of each of its messages. */
+function checkedArgumentsOf(operation: (typeof OPERATIONS)[number]) {
+  const args = argumentsOf(operation)
+  return resolved(args.properties?.['messages']?.items ?? args)
+}
 
 describe('the OpenAPI file, which `npm run openapi` writes,', () => {
   it('is valid, and has the version of the package', async () => {
@@ -29,7 +35,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
 
   it('has each route with its method and its arguments, and no other', () => {
     const described = OPERATIONS.map((operation) => {
-      const { properties = {}, required = [] } = argumentsOf(operation)
+      const { properties = {}, required = [] } = checkedArgumentsOf(operation)
       const { operationId, method, path } = operation
       return [`${method} ${path}`, { action: operationId, args: Object.keys(properties).sort(), required }]
     })
@@ -51,7 +57,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
     }
     for (const operation of OPERATIONS) {
       const { rules = {} } = SERVED.find(({ action }) => action === operation.operationId) ?? {}
-      for (const [name, schema] of Object.entries(argumentsOf(operation).properties ?? {})) {
+      for (const [name, schema] of Object.entries(checkedArgumentsOf(operation).properties ?? {})) {
         const { type, minimum, maximum, enum: choices } = resolved(schema)
         // The error of a rule says what it takes.
         const error = errorOf(() => rules[name]?.(Number.NaN, name))

@@ -125,6 +125,13 @@ async function steer(use: Use): Promise<void> {
     await use(action, { token })
     await use(action, { token }, 409)
   }
+  await use('batch-push', { messages: [{ payload: 'a' }, { payload: 'b', key: 'k' }] })
+  for (const action of ['batch-release', 'batch-fail', 'batch-ack']) {
+    const received = await use('batch-receive', { limit: 2 })
+    const messages = received.messages.map(({ token }: { token: string }) => ({ token }))
+    for (const each of ['batch-extend', action]) expect(await use(each, { messages })).toHaveProperty('results.0.state')
+    for (const each of ['batch-extend', action]) expect(await use(each, { messages })).toHaveProperty('results.0.code')
+  }
   await use('pause')
   await Promise.all([use('receive', { timeoutMs: 0 }, 204), use('stream'), use('page'), use('openapi')])
   expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))

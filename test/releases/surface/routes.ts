@@ -14,9 +14,11 @@ export async function readRoutes(): Promise<Surface> {
     const route = `/queues/NAME/${action}`
     const method = (await fetch(server.url + route, { method: 'PUT' })).headers.get('allow') ?? 'none'
     surface.set(route, { isOptional: true, direction: 'in', types: [method] })
+    const takesBatch = action.startsWith('batch/') && action !== 'batch/receive'
+    const body = JSON.stringify(takesBatch ? { messages: [{ unknown: 1 }] } : { unknown: 1 })
     const refusal = await (method === 'GET'
       ? fetch(`${server.url}${route}?unknown=1`)
-      : fetch(server.url + route, { method, body: '{"unknown": 1}' }))
+      : fetch(server.url + route, { method, body }))
     for (const name of await namesIn(refusal, 'options'))
       surface.set(`${route}.${name}`, { isOptional: true, direction: 'in', types: ['argument'] })
   }
@@ -28,5 +30,5 @@ async function namesIn(refusal: Response, list: 'actions' | 'options'): Promise<
   if (message.endsWith('This action has none')) return []
   const [, names] = message.split(`The ${list} are`)
   if (names === undefined) throw new Error(`${refusal.url} does not name its ${list}: ${message}`)
-  return names.match(/[\w-]+/g) ?? []
+  return names.match(/[\w/-]+/g) ?? []
 }

@@ -1,0 +1,47 @@
+/**
+ * Stores all messages of a batch, or none. The queue does not say which payload it has refused, so this file finds that one.
+ */
+import { LimitError, PayloadError, SchemaError } from '../../contract/errors.js'
+import type { Enqueued, Entry } from '../../contract/queue.js'
+import type { OpenQueue } from '../../engine/store/open-queue.js'
+import { enqueue } from '../../queue/enqueue.js'
+import { Topic } from '../../topic.js'
+import { Refusal } from '../errors.js'
+import type { Context } from '../http-call.js'
+import type { Batch } from '../input/arguments.js'
+import { checkPush, entryOf, type Push } from '../push.js'
+
+export async function pushBatch(context: Context, batch: Batch<Push>): Promise<undefined> {
+  const { open, httpCall } = context
+  try {
+    const entries = await Promise.all(batch.messages.map((message) => entryOf(open, message)))
+    httpCall.confirm({ results: await store(context, entries) })
+  } catch (error) {
+    if (payloadFaultOf(error)) await checkPushBatch(open, batch)
+    throw error
+  }
+}
+
+async function store({ queue, open }: Context, entries: readonly Entry<unknown>[]): Promise<Enqueued[]> {
+  if (!(queue instanceof Topic)) return queue.enqueueAll(entries)
+  // As in `publish`, the store must first have the groups that this process has just opened.
+  return queue.groups().then(() => enqueue(open, entries))
+}
+
+/** Rejects with the index of the first payload that the queue refuses. Writes nothing. */
+export async function checkPushBatch(open: OpenQueue<unknown>, { messages }: Batch<Push>): Promise<void> {
+  const checks = await Promise.allSettled(messages.map((message) => checkPush(open, message)))
+  for (const [index, check] of checks.entries()) {
+    if (check.status === 'fulfilled') continue
+    const fault = payloadFaultOf(check.reason)
+    if (!fault) throw check.reason
+    const { message } = check.reason as Error
+    throw new Refusal(fault, `messages[${index}].${message.startsWith('payload') ? '' : 'payload: '}${message}`)
+  }
+}
+
+function payloadFaultOf(error: unknown): 'PAYLOAD' | 'SCHEMA' | 'LIMIT' | undefined {
+  if (error instanceof PayloadError) return 'PAYLOAD'
+  if (error instanceof SchemaError) return 'SCHEMA'
+  return error instanceof LimitError ? 'LIMIT' : undefined
+}

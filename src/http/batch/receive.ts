@@ -1,0 +1,79 @@
+/**
+ * Waits for one message, as `receive` does, and adds those that are ready behind it.
+ *
+ * The size of the first message bounds the second claim. Otherwise each request to a queue of large messages would load a hundred
+ * of them, and release nearly all.
+ */
+
+import { stringify } from '../../contract/codec.js'
+import type { Claim } from '../../contract/driver.js'
+import { consumerOptions } from '../../engine/claims/context.js'
+import { Consumer } from '../../engine/consumer/consumer.js'
+import { isSuspect } from '../../engine/consumer/quarantine.js'
+import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from '../claims.js'
+import type { Context } from '../http-call.js'
+import { showDelivery } from '../wire.js'
+
+/** After this time a batch takes no more messages, because no server renews the leases of its first ones. */
+const FILL_MS = 1_000
+const NO_LISTENER = { isObserved: false, emit: () => false }
+
+interface Receive {
+  readonly limit: number
+  readonly timeoutMs?: number
+}
+
+export async function receiveBatch(
+  context: Context,
+  { limit, timeoutMs = RECEIVE_MS }: Receive,
+): Promise<object | undefined> {
+  const endsAt = performance.now() + timeoutMs
+  await deliverNext(context, () => claimBatch(context, limit, endsAt), endsAt)
+  if (context.httpCall.transport.hasBegun) return undefined
+  context.httpCall.signal.throwIfAborted()
+  return { messages: [] }
+}
+
+async function claimBatch(context: Context, limit: number, endsAt: number): Promise<Handover | undefined> {
+  const { open, httpCall } = context
+  const first = await claimOne(context, endsAt)
+  if (!first) return undefined
+  const { maxBodyBytes } = httpCall.shared.options
+  const texts = [stringify(showDelivery(open, first))]
+  let size = bodyOf(texts).length
+  const count = isSuspect({ claim: first }) ? 1 : Math.min(limit, Math.floor(maxBodyBytes / size))
+  const others = count > 1 ? await claimReady(context, count - 1) : []
+  for (const claim of others) {
+    const text = stringify(showDelivery(open, claim))
+    size += Buffer.byteLength(text) + ','.length
+    if (size > maxBodyBytes) break
+    texts.push(text)
+  }
+  const claims = [first, ...others]
+  // If the store fails now, the client must still get the messages that fit.
+  await releaseUnsent(open, claims.splice(texts.length)).catch(() => {})
+  return { claims, bytes: bodyOf(texts) }
+}
+
+function bodyOf(deliveries: readonly string[]): Buffer {
+  return Buffer.from(`{"messages":[${deliveries.join(',')}]}\n`)
+}
+
+/** Claims up to `count` ready messages, and stops before one that must run alone. An error or an abort only shortens the list. */
+async function claimReady({ open, httpCall: { signal } }: Context, count: number): Promise<Claim[]> {
+  if (signal.aborted) return []
+  const options = { ...consumerOptions(open, { signal }), leavesProcess: true }
+  const consumer = new Consumer(open, options, NO_LISTENER, { triesOnce: true })
+  const timer = open.clock.after(FILL_MS, () => void consumer.return())
+  const claims: Claim[] = []
+  const takeNext = async () => {
+    const { done, value } = await consumer.next()
+    if (done) return
+    if (isSuspect(value.held)) void consumer.return()
+    else if (value.held.tryDeliver()) claims.push(value.held.handOver())
+  }
+  await Promise.allSettled(Array.from({ length: count }, takeNext))
+  timer.stop()
+  await consumer.return()
+  return claims
+}

@@ -1,37 +1,53 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
 import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
-import { scaled } from '../trial.js'
+import { MANY_ROUNDS, scaled } from '../trial.js'
 import { type Durability, type Product, type Store, temporaryStore, withStore } from './store.js'
 
 const BATCH = 100
 
-/** One run of `count` messages on a new store. */
+/** One run of `count` messages. */
 type Run = (store: Store, count: number) => Promise<Sample>
 
 export function enqueueScenarios(products: readonly Product[], durability: Durability): Scenario[] {
+  const coldAndWarm = (title: string, count: number, run: Run, ratio?: number): Scenario[] => [
+    {
+      title: `${durability}: enqueue, ${title}, cold`,
+      contenders: products.map((product) => onNewStores(product, durability, count, run)),
+      ...beside(products, 'plainjob'),
+    },
+    {
+      title: `${durability}: enqueue, ${title}, warm`,
+      contenders: products.map((product) => onOneStore(product, durability, count, run)),
+      staysWarm: true,
+      ...(ratio && { rounds: MANY_ROUNDS }),
+      ...beside(products, 'plainjob', ratio),
+    },
+  ]
   return [
-    scenario(`${durability}: enqueue, each awaited`, products, durability, 2_000, enqueueOneByOne),
-    scenario(`${durability}: enqueue, batches of ${BATCH}`, products, durability, 20_000, enqueueBatches),
+    ...coldAndWarm('each awaited', 2_000, enqueueOneByOne, 0.6),
+    ...coldAndWarm(`batches of ${BATCH}`, 20_000, enqueueBatches),
   ]
 }
 
 export function claimScenarios(products: readonly Product[], durability: Durability): Scenario[] {
-  const title = `${durability}: claim and ack, no-op async handler`
-  const inLanes = (lanes: number, count: number, peer: string, ratio: number): Scenario => {
-    const hasGoal = durability === 'normal' && products.some(({ name }) => name === peer)
-    return {
-      title: `${title}, ${lanes} ${lanes === 1 ? 'lane' : 'lanes'}`,
-      contenders: products.map((product) => onOneStore(product, durability, count, consumeFilled(lanes))),
-      staysWarm: true,
-      ...(hasGoal ? { baseline: peer, goal: { contender: 'millrace', ratio } } : { baseline: 'millrace' }),
-    }
-  }
+  const inLanes = (lanes: number, count: number, peer: string, ratio: number): Scenario => ({
+    title: `${durability}: claim and ack, no-op async handler, ${lanes} ${lanes === 1 ? 'lane' : 'lanes'}, warm`,
+    contenders: products.map((product) => onOneStore(product, durability, count, consumeFilled(lanes))),
+    staysWarm: true,
+    ...(durability === 'normal' ? beside(products, peer, ratio) : { baseline: 'millrace' }),
+  })
   return [
     inLanes(1, durability === 'full' ? 2_000 : 4_000, 'plainjob', 1),
     inLanes(10, 10_000, 'by hand', 0.5),
     inLanes(100, 20_000, 'by hand', 0.5),
   ]
+}
+
+/** Makes a peer the baseline, if it is installed. */
+function beside(products: readonly Product[], peer: string, ratio?: number): Pick<Scenario, 'baseline' | 'goal'> {
+  if (!products.some(({ name }) => name === peer)) return { baseline: 'millrace' }
+  return { baseline: peer, goal: ratio ? { contender: 'millrace', ratio } : undefined }
 }
 
 function countFor({ most }: Product, count: number): number {
@@ -51,12 +67,12 @@ function onOneStore(product: Product, durability: Durability, count: number, run
   }
 }
 
-function scenario(title: string, products: readonly Product[], durability: Durability, count: number, run: Run) {
-  const contenders = products.map((product) => ({
+/** Opens a new file in each round, as a script does. */
+function onNewStores(product: Product, durability: Durability, count: number, run: Run): Contender {
+  return {
     name: product.name,
     run: () => withStore(product, durability, (store) => run(store, countFor(product, count))),
-  }))
-  return { title, baseline: 'millrace', contenders }
+  }
 }
 
 function enqueueOneByOne({ enqueue }: Store, count: number): Promise<Sample> {

@@ -5,7 +5,8 @@
  *   reference/           one generator for each part of the reference
  *   contents.ts          the sidebar and llms.txt
  *   names.ts             where a name in backticks leads
- *   .vitepress/          the settings of VitePress, and the rules that add those links
+ *   diagram.ts           reads the text of a marble diagram
+ *   .vitepress/          the settings of VitePress, and the rules that add those links and draw the diagrams
  */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

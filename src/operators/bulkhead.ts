@@ -15,16 +15,18 @@ export interface BulkheadOptions<T = unknown> extends KeyOptions<T> {
   /** How many messages or parts of one key may be in flight downstream. Each member of a batch counts. */
   readonly concurrency: number
   /**
-   * How many messages may wait here, whole or with some of their parts, while it looks for other keys. Each further one takes the place of
-   * a lane, so a longer backlog of one key blocks the others. 0 to 10,000. Default 1,000.
+   * How many messages the operator may buffer while it looks for other keys. A message with buffered parts counts once.
+   * Each message beyond this number uses up the demand of one downstream lane, so a longer backlog of one key blocks
+   * the other keys. 0 to 10,000. Default 1,000.
    *
-   * A crash costs each waiting message an attempt. So a waiting message also takes the place of a lane if it has lost a lease before, or
-   * if its queue has a `maxDeliveries` below 3.
+   * A crash costs each buffered message an attempt. So a message also uses up the demand of a lane if it has lost a
+   * lease before, or if its queue has a `maxDeliveries` below 3.
    */
   readonly lookAhead?: number
   /**
-   * When the waiting payloads have more bytes than this, it requests no more. Open requests may still bring one for each lane. A split
-   * pauses when its waiting parts have a 64th of these bytes. Default 32 MiB.
+   * The operator applies backpressure when its buffered payloads exceed this many bytes. Pending requests may still
+   * deliver one payload for each lane. A split pauses when its buffered parts reach a 64th of this size. Default 32
+   * MiB.
    */
   readonly lookAheadBytes?: number
 }
@@ -39,32 +41,47 @@ const RULES = {
 } satisfies Rules<BulkheadOptions>
 
 /**
- * Keeps one key from taking all lanes: at most `concurrency` of its messages or parts are in flight downstream, until they are settled.
- * Its other deliveries wait here, and those of other keys pass them.
+ * Limits how many messages or parts of each key are in flight downstream, so that one key cannot take all lanes.
  *
  * ```text
- * bulkhead({ concurrency: 1 }), mergeMap(save, 2). a, b and c have one key, and x has another
- * queue   abcx
- * key 1   a===b===c===
- * key 2   ---x===
+ * bulkhead({ concurrency: 2 }), mergeMap(save, 3)
+ *
+ * queue    abcx
+ * save 1   a=====c=====
+ * save 2   -b=====
+ * save 3   ---x=====
+ * claim a  ^-----! acked
+ * claim b   ^-----! acked
+ * claim c    ^---------! acked
+ * claim x     ^-----! acked
  * ```
  *
- * The bound holds in this process, also for a key that is alone. Pipelines that use the same operator share it. For a bound on whole
- * messages in all processes, give the queue a `perKey.concurrency`.
+ * `a`, `b` and `c` have the same key, so `c` waits although a lane is free. `x` has another key, and takes that lane.
  *
- * **Splits.** When 64 parts of a message wait, or `concurrency` if that is more, only the split of that message pauses. It keeps its lane.
- * In a pipeline with a bulkhead, the open splits of a stage take turns.
- *
- * **Order.** The deliveries of a key pass in the order of their arrival. Unlike `oneAtATime`, it restores no order after a release.
- *
- * **A failure** frees the delivery's place. `retryInPlace` keeps that place, and so does a `RetryAfter` that waits in its lane.
- *
- * **A stop** releases the waiting messages at once. For `drainMs`, parts and the results of stages go on. The source cannot have `autoAck`.
- *
- * @example
  * ```ts
- * pipe(files.source(), flatMapPayload(rowsOf, { concurrency: 8 }), bulkhead({ concurrency: 4 }), mergeMap(save, 16))
+ * pipe(
+ *   files.source(),
+ *   flatMapPayload(rowsOf, { concurrency: 8 }),
+ *   bulkhead({ concurrency: 4 }),
+ *   mergeMap(save, 16),
+ * )
  * ```
+ *
+ * - **Holds:** up to `lookAhead` messages beyond those that the downstream lanes request, 1,000 by default.
+ *   `lookAheadBytes` bounds their size.
+ * - **Order:** input order within each key. Unlike `oneAtATime`, the operator does not restore the order after a
+ *   release.
+ * - **Failure:** a failed delivery frees its slot, as any settled delivery does. It keeps the slot during
+ *   `retryInPlace`, and while it waits in its lane after a `RetryAfter`.
+ * - **Stop:** buffered messages are released at once. Parts and the results of upstream stages continue for `drainMs`.
+ *
+ * The limit applies within this process, even if only one key has messages. Pipelines that use the same operator
+ * instance share the limit. To limit whole messages across all processes, give the queue a `perKey.concurrency`. The
+ * source cannot have `autoAck`.
+ *
+ * **Splits.** When 64 parts of one message are buffered, or `concurrency` if that is more, backpressure pauses only the
+ * split of that message. The split keeps its lane. In a pipeline with a bulkhead, the open splits of a stage take
+ * turns.
  */
 export function bulkhead(
   options: BulkheadOptions & { readonly by?: never },

@@ -44,17 +44,41 @@ export function mapBatch<T, R>(
     >,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
- * A stage downstream of `batch`, with one call for each batch. `map` returns one result for each payload, in their order. Each delivery then
- * continues alone, with its result as the payload. Meanwhile the lane makes its next call, so the stage holds up to two batches for each lane.
+ * Makes one call for each batch, and passes each member downstream alone, with its result as the payload.
  *
- * If `map` fails, or returns too few or too many results, it runs again with fewer members until the member at fault fails alone. A
- * `BatchError` shortens that search, and `returnsErrors` avoids it. The result of a member that `map` has settled is ignored.
- * `batchSignal(deliveries)` is the signal of the call.
+ * ```text
+ * batch({ size: 2, withinMs: 4 }), mapBatch(embed, { concurrency: 1 }), mergeMap(save, 1)
  *
- * @example
- * ```ts
- * pipe(texts.source(), batch({ size: 64, withinMs: 50 }), mapBatch((all) => embed(all), { concurrency: 4 }), mergeMap(save, 8))
+ * queue    abcd
+ * embed 1  -(ab)=(cd)=
+ * save 1   ------a=b=-c=d=
+ * claim a  ^-------! acked
+ * claim b   ^--------! acked
+ * claim c        ^------! acked
+ * claim d        ^--------! acked
  * ```
+ *
+ * The stage embeds `c` and `d` while the handler still saves `a` and `b`.
+ *
+ * ```ts
+ * pipe(
+ *   texts.source(),
+ *   batch({ size: 64, withinMs: 50 }),
+ *   mapBatch((all, deliveries) => embed(all, batchSignal(deliveries)), { concurrency: 4 }),
+ *   mergeMap(save, 8),
+ * )
+ * ```
+ *
+ * - **Holds:** two batches for each lane, plus `prefetch`. One is in the call, and the results of the other wait for
+ *   the next step.
+ * - **Order:** the members of a batch keep their order. Batches leave in completion order, unless you set `ordered`.
+ * - **Failure:** if `map` throws or returns the wrong number of results, it is called again with fewer members, until
+ *   the member at fault fails alone. A `BatchError` shortens that search, and `returnsErrors` avoids it.
+ * - **Stop:** in-flight messages have `drainMs` to finish. Then `batchSignal(deliveries)` aborts, and they are
+ *   released.
+ *
+ * `map` returns one result for each payload, in the order of the payloads. If `map` settles a member itself, the result
+ * for that member is ignored.
  */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,

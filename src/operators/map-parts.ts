@@ -49,17 +49,22 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
 >
 
 /**
- * A stage that splits each message, sends the parts through a pipeline, and goes on with the whole message when its parts are done.
+ * Splits each message, sends the parts through an inner pipeline, and emits the whole message with their results.
  *
- * `split` and the parts behave as in `flatMapPayload`. `through` builds one pipeline for the parts of all messages, so a batch in it may
- * hold parts of several. It may have stages, branches and further splits. If you need no results, end it with a handler. With
- * `resumable` you must, because a cursor keeps no results.
+ * ```text
+ * mapParts(pagesOf, mapPayload(scan, { concurrency: 2 })), mergeMap(save, 1)
  *
- * Messages go on in the order in which their parts end. A message without parts goes on at once. If a later step fails, the next attempt
- * repeats all parts, unless the split is `resumable`. The flow claims at most twice as many messages as the inner pipeline can hold
- * parts, besides those of the split.
+ * queue    ab
+ * scan 1   1==3==5==
+ * scan 2   2==4==
+ * save 1   ------a=-b=
+ * claim a  ^-------! acked
+ * claim b     ^-------! acked
+ * ```
  *
- * @example
+ * `a` has the parts 1, 2 and 3, and `b` has 4 and 5. The parts of both share the lanes of `scan`, and each message
+ * reaches the handler when its last part is done.
+ *
  * ```ts
  * pipe(
  *   documents.source(),
@@ -67,6 +72,20 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  *   mergeMap(({ payload }) => saveSummary(payload.whole, payload.parts.join('\n')), 4),
  * )
  * ```
+ *
+ * - **Holds:** one message for each lane of the split, and at most one for each part in the inner pipeline. As many
+ *   finished messages again can wait for the next step. `prefetch` adds to that.
+ * - **Order:** messages leave in completion order. The results within a message are in the order of the split.
+ * - **Failure:** if `split`, a part or a downstream step fails, the message loses one attempt. The next attempt repeats
+ *   all parts, unless the split is `resumable`.
+ * - **Stop:** as in `flatMapPayload`. A message that has not finished within `drainMs` is released, and its results are
+ *   discarded.
+ *
+ * `split` and the parts behave as in `flatMapPayload`. A message without parts is emitted at once.
+ *
+ * The second argument builds one pipeline for the parts of all messages, so a batch in it can mix the parts of several
+ * messages. That pipeline may have stages, branches and further splits. If you need no results, end it with a handler.
+ * A `resumable` split requires that, because a cursor stores no results.
  */
 export function mapParts<T, P, V>(
   split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>,

@@ -22,14 +22,31 @@ export function mergeMapSettled<T, R, O extends MergeMapOptions & StepOptions & 
   options: unknown extends O ? never : O,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
- * As `mergeMap`, but emits how each delivery ended, as soon as the backend has confirmed it.
+ * Runs a handler like `mergeMap`, but emits the outcome of each delivery once the backend has confirmed it.
  *
- * @example
- * ```ts
- * pipe(orders.source(), mergeMapSettled((d) => charge(d.payload), 8)).subscribe(({ outcome, delivery }) =>
- *   log(outcome, delivery.id),
- * )
+ * ```text
+ * mergeMapSettled(save, { concurrency: 2 })
+ *
+ * queue    abc
+ * save 1   a===c===
+ * save 2   -b==#
+ * output   ----ab--c
+ * claim a  ^---! acked
+ * claim b   ^---! requeued
+ * claim c      ^---! acked
  * ```
+ *
+ * `b` fails, and is emitted too, with the outcome `'requeued'`.
+ *
+ * ```ts
+ * pipe(orders.source(), mergeMapSettled((d) => charge(d.payload), { concurrency: 8 }))
+ *   .subscribe(({ outcome, delivery }) => log(outcome, delivery.id))
+ * ```
+ *
+ * - **Holds:** one message for each lane, plus `prefetch`.
+ * - **Order:** outcomes are emitted in the order of the settlements, unless you set `ordered`.
+ * - **Failure:** the failure policies decide, and the operator emits their outcome together with the `error`.
+ * - **Stop:** as in `mergeMap`. If a handler rejects after its signal has aborted, the outcome is `'released'`.
  */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,

@@ -15,10 +15,11 @@ import { keyedOperator } from './keys/keyed-waits.js'
 /** `K` is the result of `by`. */
 export interface OneAtATimeOptions<T = unknown, K = string | number | undefined> extends KeyOptions<T, K> {
   /**
-   * How many more messages or parts it takes than the lanes behind it request, to find other keys after a busy one. When they all wait,
-   * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.
+   * How many messages or parts the operator may buffer beyond the downstream demand, to find keys that are not busy. A
+   * full buffer applies backpressure, so a long run of one key blocks the other keys. Default 100.
    *
-   * A crash costs each waiting message an attempt. So it stops looking ahead while a message waits that has few attempts left.
+   * A crash costs each buffered message an attempt. So the operator stops looking ahead while it buffers a message that
+   * has few attempts left.
    */
   readonly lookAhead?: number
 }
@@ -26,26 +27,49 @@ export interface OneAtATimeOptions<T = unknown, K = string | number | undefined>
 const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATimeOptions>
 
 /**
- * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and the store has
- * confirmed the settlement of a whole message. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
+ * Runs the messages or parts of each key in sequence, while different keys run concurrently.
  *
- * It keeps the order in which deliveries reach it, in this process. So the stages before it are `ordered` by default, back to the last
- * `route`, `broadcast` or `mapParts`. For an order across processes and attempts, give the queue `perKey: { concurrency: 1 }`.
+ * ```text
+ * oneAtATime(), mergeMap(apply, 2)
  *
- * **A failure.** `retryInPlace` keeps the turn. A message that goes back for a later attempt, or becomes a dead letter, loses its turn, and
- * the next of its key goes on. To wait for that attempt could block the key for ever, because another process may get it.
+ * queue    abxc
+ * apply 1  a===b===c===
+ * apply 2  --x===
+ * claim a  ^---! acked
+ * claim b   ^------! acked
+ * claim x    ^---! acked
+ * claim c        ^-----! acked
+ * ```
  *
- * **A release.** When a message goes back to its old position, at a pause, a `RetryAfter` or an open circuit, say, the messages that wait
- * for it go back too, and so keep their order. Parts and the results of `mapParts` stay, because finished parts would be repeated.
- * A broker without `key` has no old position. So there a `RetryAfter` keeps the order only with `inPlace`.
+ * `a`, `b` and `c` have the same key, so `b` waits until `a` is acked. `x` has another key, and overtakes `b`.
  *
- * **A stop** gives the waiting messages back at once. For `drainMs`, those that a stage has begun go on in their order.
- * The source cannot have `autoAck`.
- *
- * @example
  * ```ts
  * pipe(events.source(), oneAtATime(), retryInPlace({ times: 5 }), mergeMap(apply, 16))
  * ```
+ *
+ * - **Holds:** up to `lookAhead` messages or parts beyond those that the downstream lanes request, 100 by default.
+ * - **Order:** input order within each key, in this process. For an order across processes and attempts, give the queue
+ *   `perKey: { concurrency: 1 }`.
+ * - **Failure:** `retryInPlace` keeps the order. If a message is requeued or becomes a dead letter, the next message of
+ *   its key overtakes it.
+ * - **Stop:** buffered messages are released at once. If they are in flight from an upstream stage, they continue in
+ *   order for `drainMs`.
+ *
+ * A delivery passes when the last handler of its predecessor has ended. If the predecessor is a whole message, the
+ * store must also have confirmed its settlement. Pipelines that use the same operator instance share its keys. The
+ * source cannot have `autoAck`.
+ *
+ * **Upstream stages** are `ordered` by default, back to the nearest `route`, `broadcast` or `mapParts`. An async
+ * `filter`, or an async `mapPayload` without options, is not a stage and can reorder messages. Put it downstream of
+ * `oneAtATime`.
+ *
+ * **Retries.** The operator does not wait for a requeued message, because another process may claim it, and the key
+ * would then be blocked for ever.
+ *
+ * **Releases.** A pause, a `RetryAfter` or an open circuit can release a message to its old position in the queue. The
+ * messages that wait for it are then released too, which keeps their order. Parts and the results of `mapParts` stay,
+ * because a release would repeat finished parts. A broker source without `key` cannot restore a position, so there a
+ * `RetryAfter` keeps the order only with `inPlace`.
  */
 export function oneAtATime(
   options?: OneAtATimeOptions & { readonly by?: never },

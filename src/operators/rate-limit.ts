@@ -29,9 +29,11 @@ export interface RateLimitOptions<V = DeliveriesBeforeTheHandler> {
   /** Names this limit in the reports of `onReport`, and in its `backend`. */
   readonly name?: string
   /**
-   * Says what a delivery or a batch counts for, such as its tokens: a finite number of 0 or more. If it throws or returns anything else, the
-   * delivery has failed, or each member of the batch. A value that costs more than `limit` gets a window to itself, and a longer pause
-   * follows, with a warning if it is long. Default: each counts 1.
+   * Returns the cost of a delivery or a batch, such as its tokens: a finite number of 0 or more. If it throws or
+   * returns anything else, the delivery fails, or each member of the batch. Default: each costs 1.
+   *
+   * A value that costs more than `limit` gets a window to itself, and delays the next call further. The process warns
+   * if that delay is long.
    */
   readonly cost?: (value: V) => number
   /**
@@ -70,23 +72,42 @@ const RULES = {
 } satisfies Rules<KeyedRateLimitOptions>
 
 /**
- * Paces deliveries or batches evenly, so that the next stage or handler begins at most `limit` calls in any `perMs`. Pipelines that use
- * the same operator share one limit, and take turns. For one limit in all processes, give it a `name` and a `backend`.
+ * Throttles the next stage or handler to at most `limit` calls in any `perMs`, at an even pace.
  *
- * **What counts.** Each call of the next stage or handler counts, also one that `retryInPlace`, a `RetryAfter` or the search of a failed
- * batch repeats. A call that must wait for the limit waits in its lane, and its `timeoutMs` begins afterwards. Behind `batch` the operator
- * counts batches, and before `batch` their members. Before `broadcast` it counts only the copy that begins first, so put it into the branch
- * that makes the calls. For two limits, such as calls and tokens, put two operators in a row, each with a `burst`.
+ * ```text
+ * rateLimit({ limit: 2, perMs: 8 }), mergeMap(send, 1)
  *
- * **Claims.** It delays the claims, so messages wait in their queue. It claims about two round trips ahead, and never more messages than
- * the lanes behind it request. Under `drain`, and at the start, one message or batch may wait for a whole pause.
+ * queue    abcd
+ * send 1   a=--b=--c=--d=
+ * claim a  ^-! acked
+ * claim b      ^-! acked
+ * claim c          ^-! acked
+ * claim d              ^-! acked
+ * ```
  *
- * **A stop** does not wait for a pause. For `drainMs`, the messages and parts that a stage has begun go on at the same pace.
+ * A call starts every 4 ms. The operator delays the claims, so the other messages wait in their queue.
  *
- * @example
  * ```ts
  * pipe(mails.source(), rateLimit({ name: 'mail', backend, limit: 14, perMs: 1_000 }), mergeMap(send, 8))
  * ```
+ *
+ * - **Holds:** no messages beyond those that the downstream lanes request. With `by`, up to `lookAhead` more.
+ * - **Order:** input order. With `by`, input order within each key.
+ * - **Failure:** a repeated call counts against the limit too, whether `retryInPlace`, a `RetryAfter` or a failed batch
+ *   repeats it. If `cost` or `by` throws, the attempt fails.
+ * - **Stop:** waiting messages are released at once. Parts and the results of upstream stages continue at the same pace
+ *   for `drainMs`.
+ *
+ * Pipelines that use the same operator instance share one limit, and take turns. For one limit across all processes,
+ * pass a `name` and a `backend`.
+ *
+ * **Counting.** Downstream of `batch` the operator counts batches, and upstream of `batch` it counts their members.
+ * Upstream of `broadcast` it counts only the copy that starts first, so put it into the branch that makes the calls.
+ * For two limits, such as calls and tokens, chain two operators, each with a `burst`.
+ *
+ * **Waiting.** The source claims a message about two round trips before its turn. At the start, and under `drain`, one
+ * claimed message or batch may wait for a whole interval between two calls. A throttled call waits in its lane, and its
+ * `timeoutMs` starts afterwards.
  */
 export function rateLimit(
   options: RateLimitOptions & { readonly cost?: never; readonly by?: never },

@@ -14,18 +14,21 @@ import type { SplitPlan } from '../engine/splits/split.js'
 import type { StagePlan } from '../engine/stages/stage.js'
 
 export interface FlatMapPayloadOptions extends NameOption {
-  /** How many messages are split at once. The flow claims so many messages more. Default 1. */
+  /** How many messages are split at once. Each lane adds one message to the claims of the flow. Default 1. */
   readonly concurrency?: number
-  /** Passes on all parts of a message before those of the next. Default: true before `oneAtATime`, and else false. */
+  /**
+   * Emits all parts of a message before those of the next. Default: true upstream of `oneAtATime`, and otherwise false.
+   */
   readonly ordered?: boolean
   /**
-   * How many more messages are claimed, and wait for a lane, by the rules of the `prefetch` of a handler. Default 0: a split with
-   * one lane claims one message for each round trip to the store.
+   * How many extra messages are claimed and buffered until a lane is free, as with a handler's `prefetch`. Default 0: a
+   * split with one lane claims one message for each round trip to the store.
    */
   readonly prefetch?: number
   /**
-   * How long `split`, and then each item, may take to come, in milliseconds. A wait for room does not count. Then the delivery's
-   * signal aborts, a returned stream is closed, and the attempt fails. Default: no limit.
+   * How long the stage waits for `split` to return, and then for each item, in milliseconds. Time under backpressure
+   * does not count. At the timeout, the delivery's signal aborts, a returned stream is closed, and the attempt fails.
+   * Default: no limit.
    */
   readonly timeoutMs?: number
 }
@@ -33,9 +36,12 @@ export interface FlatMapPayloadOptions extends NameOption {
 /** Stands apart from the other options of `flatMapPayload`, because it ties the operator to one type of payload. */
 export interface CleanUpOption<T> {
   /**
-   * Runs once for each message that has entered the stage, when its parts have ended: also after a failure or a stop. The message is
-   * settled after it, and its last part keeps its lane until then. It may return a promise, or an array of promises. If it fails, or
-   * outlasts `timeoutMs` and the source's `graceMs` together, the process warns, and the message ends as its parts have.
+   * Runs once for each message that has entered the stage, when its parts have ended, even after a failure or a stop.
+   * It may return a promise, or an array of promises. The message is settled after the clean-up, and its last part
+   * keeps its lane until then.
+   *
+   * If the clean-up fails, or outlasts `timeoutMs` plus the source's `graceMs`, the process warns. The outcome of the
+   * message does not change.
    */
   readonly cleanUp?: (payload: T, delivery: Delivery<T>) => unknown
 }
@@ -55,7 +61,10 @@ export interface PartOptions<P> {
    * flow releases its first message, and fails.
    */
   readonly resumable?: boolean | { readonly by: (item: P) => string | number }
-  /** Stores the item of a bad part in another queue, and lets the message go on. Default: one bad part fails its message. */
+  /**
+   * Stores the item of a bad part in another queue, so that the other parts can finish. Default: one bad part fails its
+   * message.
+   */
   readonly setAside?: SetAsideOptions<P>
 }
 

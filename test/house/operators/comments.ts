@@ -1,0 +1,71 @@
+/** Reads the doc comments of the operators, and writes the index from them. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import * as millrace from 'millrace'
+import { blocks, ROOT, table } from '../../../site/page.js'
+import { GROUPS } from './scenes.js'
+
+const FOLDER = join(ROOT, 'src/operators')
+const NOT_OPERATORS = ['batchSignal']
+
+const FUNCTION = /(?:^\/\*\*\n((?: \*(?: .*)?\n)+) \*\/\n)?^export (?:function|const) (\w+)/gm
+const PARAGRAPH = '(?:.+\n)+'
+/** The start of an operator's comment. The index leaves out the details that follow it. */
+const FORM = new RegExp(
+  [
+    `^(?<sentence>${PARAGRAPH})`,
+    '```text\n(?<diagram>[^`]+)\n```\n',
+    PARAGRAPH,
+    '```ts\n[^`]+```\n',
+    ['Holds', 'Order', 'Failure', 'Stop'].map((question) => `- \\*\\*${question}:\\*\\* .+\n(?:  .+\n)*`).join(''),
+  ].join('\n'),
+)
+
+interface Entry {
+  readonly text: string
+  readonly sentence: string
+  readonly diagram: string
+}
+
+const declarations = readdirSync(FOLDER)
+  .filter((file) => file.endsWith('.ts'))
+  .flatMap((file) => [...readFileSync(join(FOLDER, file), 'utf8').matchAll(FUNCTION)])
+  .map(([, comment = '', name]) => ({ name, comment: comment.replaceAll(/^ \* ?/gm, '') }))
+
+export const OPERATORS = Object.keys(millrace).filter(
+  (name) => !NOT_OPERATORS.includes(name) && declarations.some((each) => each.name === name),
+)
+
+/** Returns an entry for each overload that has a diagram. */
+export function entriesOf(operator: string): Entry[] {
+  const drawn = declarations.filter(({ name, comment }) => name === operator && comment.includes('```text'))
+  if (drawn.length === 0) throw new Error(`the doc comment of ${operator} has no diagram`)
+  return drawn.map(({ comment }) => {
+    const found = FORM.exec(comment)
+    if (found)
+      return { text: found[0].trimEnd(), sentence: found.groups.sentence.trim(), diagram: found.groups.diagram }
+    throw new Error(
+      `the doc comment of ${operator} must begin with a sentence, a diagram, its caption, an example and the four answers`,
+    )
+  })
+}
+
+/** Replaces the table of the operators, and all sections from the first group on. */
+export function updateIndex(page: string): string {
+  const groups = Object.entries(GROUPS).map(([title, scenes]) => ({ title, names: Object.keys(scenes) }))
+  const rowOf = (name: string) => [`[\`${name}\`](#${name.toLowerCase()})`, entriesOf(name)[0].sentence]
+  const overview = table(
+    ['operator', 'what it does'],
+    groups.flatMap(({ names }) => names.map(rowOf)),
+  )
+  const sectionOf = (name: string) =>
+    blocks(
+      `### ${name}`,
+      ...entriesOf(name).map(({ text }) => text),
+      `Options and details are in the doc comment of \`${name}\`.`,
+    )
+  const sections = blocks(...groups.flatMap(({ title, names }) => [`## ${title}`, ...names.map(sectionOf)]))
+  const [written] = page.split(`## ${groups[0].title}\n`)
+  // In the manual, a `ts` block is a whole program.
+  return `${written.replace(/^\| operator (.+\n)+/m, `${overview}\n`)}${sections.replaceAll('```ts', '```js')}\n`
+}

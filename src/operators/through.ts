@@ -13,31 +13,51 @@ import { GeneratorStage } from './through/generator-stage.js'
 import type { DeliveriesBeforeTheHandler } from './transform.js'
 
 /**
- * Makes an operator of an async generator. The generator loops over deliveries or batches, and must yield or settle each delivery. It may
- * yield an array of deliveries as a batch. It runs only while the next step requests a value, and pulls one value at a time.
+ * Turns an async generator over deliveries into an operator, with backpressure and a graceful shutdown.
  *
- * **Holds** the deliveries that the generator keeps. If no more can come until those are settled, or if they are 1,000, its loop ends. The
- * generator must then yield them, or they fail with `UnsettledError`. The next delivery starts a new call of `generate`.
+ * ```text
+ * through(pairs), mergeMap(match, 1)
  *
- * **Order.** Deliveries go on in the order of the yields. A `return` within the loop releases the others, and completes the flow.
- *
- * **A failure.** A throw fails all deliveries that the generator holds, and the next delivery starts a new call. The failure policies
- * decide, except `retryInPlace`. If the generator holds no delivery, its error fails the flow.
- *
- * **A stop** ends the loop. For `drainMs`, yielded deliveries go on to their handler. The stop waits for the generator within its grace.
- * The source cannot have `autoAck`.
- *
- * @example
- * ```ts
- * const dropRepeats = through(async function* (readings: AsyncIterable<Delivery<number>>) {
- *   let last: Delivery<number> | undefined
- *   for await (const reading of readings) {
- *     if (reading.deliveryCount === 1 && reading.payload === last?.payload) await reading.ack()
- *     else yield reading
- *     last = reading
- *   }
- * })
+ * queue    a-bcd
+ * match 1  --(ab)==(cd)==
+ * claim a  ^-------! acked
+ * claim b    ^-----! acked
+ * claim c          ^-----! acked
+ * claim d          ^-----! acked
  * ```
+ *
+ * The generator keeps `a` until `b` arrives, and yields both as a batch. It is resumed only when the handler requests
+ * more, so `c` and `d` wait in the queue.
+ *
+ * ```ts
+ * async function* pairs(deliveries) {
+ *   const pair = []
+ *   for await (const delivery of deliveries) {
+ *     pair.push(delivery)
+ *     if (pair.length === 2) yield pair.splice(0)
+ *   }
+ *   if (pair.length > 0) yield pair
+ * }
+ * pipe(players.source(), through(pairs), mergeMap(match, 1))
+ * ```
+ *
+ * - **Holds:** the deliveries that the generator has pulled, and has neither yielded nor settled. At 1,000, its input
+ *   ends.
+ * - **Order:** the order of the yields.
+ * - **Failure:** if the generator throws, all deliveries that it holds fail, and the next delivery starts a new
+ *   generator. All failure policies apply except `retryInPlace`. If the generator holds no delivery, its error fails
+ *   the flow.
+ * - **Stop:** the generator's input ends, and the deliveries that it yields have `drainMs` to finish. The stop waits
+ *   for the generator until `graceMs` is over.
+ *
+ * The generator pulls one delivery or batch at a time, and must yield or settle each delivery. A yielded array is a
+ * batch. The source cannot have `autoAck`.
+ *
+ * **The end of the input.** The input also ends if no more deliveries can arrive until the held ones are settled. The
+ * generator must then yield those deliveries, or they fail with `UnsettledError`. The next delivery starts a new
+ * generator.
+ *
+ * **An early `return`** from within the loop releases the held deliveries, and completes the flow.
  */
 export function through<V extends DeliveriesBeforeTheHandler, R extends DeliveriesBeforeTheHandler>(
   generate: (deliveries: AsyncIterable<V>) => AsyncIterable<R>,

@@ -4,6 +4,11 @@ import type { Scene } from './play.js'
 const PARTS = { a: ['1', '2', '3'], b: ['4', '5'] }
 const split = (payload: keyof typeof PARTS) => PARTS[payload]
 
+async function* pairs<T>(deliveries: AsyncIterable<T>): AsyncGenerator<T[]> {
+  const pair: T[] = []
+  for await (const delivery of deliveries) if (pair.push(delivery) === 2) yield pair.splice(0)
+}
+
 /** a, b and c have one key, and x and y have another. */
 const TWO_KEYS = Object.fromEntries([...'abcxy'].map((id) => [id, { payload: id, key: id < 'x' ? 'one' : 'other' }]))
 
@@ -22,6 +27,7 @@ export const GROUPS: Record<string, Record<string, Scene>> = {
         return { isNew: (delivery) => lookUp(delivery).then(({ id }) => id !== 'b'), save: run.work('save', 3) }
       },
     },
+    through: { names: (run) => ({ pairs, match: run.work('match', 6) }) },
   },
   'Batching and splitting': {
     batch: { names: (run) => ({ insert: run.work('insert', 8, { takes: { '(de)': 6 } }) }) },

@@ -35,6 +35,8 @@ export interface Reply {
 }
 
 const BEAT_MS = 10
+/** Ends a loop while the file loads, before any test has set its limit. */
+const MAX_STEPS_OF_FILE = 1_000_000
 // Tests replace these functions with fakes.
 const { setInterval, clearInterval } = globalThis
 const now = performance.now.bind(performance)
@@ -64,6 +66,8 @@ class Play extends TestRunner {
     const { file, mutant, limits } = this.#request
     switches.mutant = mutant
     switches.reached = limits ? undefined : this.#reachedByFile
+    switches.steps = 0
+    switches.maxSteps = limits ? MAX_STEPS_OF_FILE : Number.POSITIVE_INFINITY
     switches.onEndlessLoop = () => this.#onHang()
     // Counts beats instead of reading a clock, so a stall of the machine costs only one beat.
     const watchdog = setInterval(() => {
@@ -73,7 +77,6 @@ class Play extends TestRunner {
     const files = await Promise.race([startTests([file], this), this.#hang.promise])
     for (const task of getTasks(files ?? [])) this.#check(task)
     clearInterval(watchdog)
-    this.#liftLimit()
     switches.mutant = undefined
     vi.useRealTimers()
     vi.restoreAllMocks()
@@ -119,14 +122,9 @@ class Play extends TestRunner {
   }
 
   #onHang(): void {
-    this.#liftLimit()
     switches.mutant = undefined
     this.fail('the test does not end', true)
     this.#hang.open()
-  }
-
-  #liftLimit(): void {
-    this.#msLeft = switches.maxSteps = Number.POSITIVE_INFINITY
   }
 }
 

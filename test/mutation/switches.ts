@@ -34,6 +34,7 @@ export class Switches {
     this.reached?.add(id)
     this.steps += 1
     if (this.steps <= this.maxSteps) return id === this.mutant
+    this.steps = 0
     this.onEndlessLoop()
     throw new Error('the mutant loops for ever')
   }

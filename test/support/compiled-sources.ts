@@ -65,6 +65,11 @@ async function compile(texts: ReadonlyMap<string, string> | undefined): Promise<
 function replacing(texts: ReadonlyMap<string, string>): BuildPlugin {
   return {
     name: 'replacing',
-    setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => ({ contents: texts.get(path), loader: 'ts' })),
+    setup({ onLoad }) {
+      onLoad({ filter: /\.ts$/ }, ({ path }) => {
+        const contents = texts.get(path)
+        return contents === undefined ? undefined : { contents, loader: 'ts' }
+      })
+    },
   }
 }

@@ -1,9 +1,9 @@
-// The receives that SQS would bill, beside those of sqs-consumer: idle, and in backlogs of standard and FIFO queues.
+// The receives and deletes that SQS would bill, beside those of sqs-consumer: idle, and in backlogs of standard and FIFO queues.
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { consume } from 'millrace'
-import { brokerSource, sqs } from 'millrace/broker'
+import { brokerSource, type SqsOptions, sqs } from 'millrace/broker'
 import { numbers } from '../test/broker/rigs/rig.js'
 import type { SqsQueue } from '../test/broker/rigs/sqs.js'
 import { runBench } from './support/runner.js'
@@ -42,12 +42,14 @@ const LOADS: Readonly<Record<string, Load>> = {
 }
 const server = await sqsRig.start()
 
-const withMillrace: Work = async ({ client, url }, count, handle) => {
-  const source = brokerSource<number>('bench', sqs(client, url, { waitMs: WAIT_MS }))
-  let left = count
-  await consume(source, ({ payload }) => handle(payload).then(() => --left === 0 && void source.stop()), {
-    concurrency: LANES,
-  })
+function withMillrace(options: SqsOptions = {}): Work {
+  return async ({ client, url }, count, handle) => {
+    const source = brokerSource<number>('bench', sqs(client, url, { waitMs: WAIT_MS, ...options }))
+    let left = count
+    await consume(source, ({ payload }) => handle(payload).then(() => --left === 0 && void source.stop()), {
+      concurrency: LANES,
+    })
+  }
 }
 
 function contender(name: string, work: Work, { count, handle, groups, idleMs }: Load): Contender {
@@ -55,24 +57,37 @@ function contender(name: string, work: Work, { count, handle, groups, idleMs }: 
     name,
     async run() {
       const queue = await openSqs(server.port, `${groups ? 'fifo' : 'standard'}-${randomUUID()}`, groups)
-      let receives = 0
+      let [receives, deletes, outOfOrder] = [0, 0, 0]
       queue.client.middlewareStack.add(
         <Call, Answer>(next: (call: Call) => Answer, { commandName }: { commandName?: string }) =>
           (call: Call) => {
             if (commandName === 'ReceiveMessageCommand') receives += 1
+            if (commandName?.startsWith('DeleteMessage')) deletes += 1
             return next(call)
           },
         { step: 'initialize' },
       )
+      const done = new Set<number>()
+      const handleInOrder: Handler = (payload) => {
+        if (groups && payload >= groups && !done.has(payload - groups)) outOfOrder += 1
+        return handle(payload).then(() => done.add(payload))
+      }
       let whileIdle = 0
       const sending = sleep(idleMs ?? 0).then(() => {
         whileIdle = receives
         return queue.send(numbers(count))
       })
       if (idleMs === undefined) await sending
-      await Promise.all([sending, work(queue, count, handle)])
+      await Promise.all([sending, work(queue, count, handleInOrder)])
       await queue.close()
-      return { amounts: { receives, ...(idleMs !== undefined && { 'receives while idle': whileIdle }) } }
+      return {
+        amounts: {
+          receives,
+          deletes,
+          ...(groups && { 'out of order': outOfOrder }),
+          ...(idleMs !== undefined && { 'receives while idle': whileIdle }),
+        },
+      }
     },
   }
 }
@@ -83,18 +98,22 @@ function scenarioOf([title, load]: [string, Load]): Scenario {
     baseline: 'sqs-consumer',
     isCold: true,
     contenders: [
-      contender('millrace', withMillrace, load),
+      contender('millrace', withMillrace(), load),
+      ...(load.groups ? [contender('millrace, fifoBatch: 10', withMillrace({ fifoBatch: 10 }), load)] : []),
       contender('sqs-consumer', (queue, count, handle) => queue.plainLoop(count, LANES, handle), load),
     ],
   }
 }
 
 await runBench({
-  title: 'receives on SQS',
+  title: 'receives and deletes on SQS',
   payload: 'a number',
   durability: 'none, on an emulator',
   packages: ['millrace'],
-  notes: [`${LANES} lanes, and waits of ${WAIT_MS} ms. sqs-consumer runs the messages of one FIFO group side by side.`],
+  notes: [
+    `${LANES} lanes, and waits of ${WAIT_MS} ms. sqs-consumer has a handleMessage, so it deletes each message by itself.`,
+    'An answer of this emulator has only one message of each FIFO group. SQS fills an answer from one group first.',
+  ],
   rounds: 1,
   scenarios: chosen(Object.entries(LOADS).map(scenarioOf)),
 })

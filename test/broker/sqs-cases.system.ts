@@ -5,7 +5,8 @@ import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { pause } from '../support/real-time.js'
 import { numbers } from './rigs/rig.js'
-import { openSqs, type SqsQueue } from './rigs/sqs.js'
+import { openSqs, type SqsQueue, setRedrive } from './rigs/sqs.js'
+import { passesFifoBatchCases } from './sqs-fifo-batch.system.js'
 
 const untilEmpty = { until: 'empty' } as const
 const fails = () => Promise.reject(new Error('no'))
@@ -18,6 +19,8 @@ export function passesSqsCases(port: number): void {
     await queue.send(bodies)
     return queue
   }
+
+  passesFifoBatchCases(open)
 
   it('keeps the order within each group of a FIFO queue, on many lanes', async () => {
     const source = brokerSource<number>('fifo', (await open('fifo-orders', numbers(8), 2)).broker, untilEmpty)
@@ -60,9 +63,7 @@ export function passesSqsCases(port: number): void {
 
   it('lets deadLetter move a message before the redrive policy does', async () => {
     const [queue, dead] = [await open('redriven', ['1']), await open('redriven-dead', [])]
-    const { Attributes } = await dead.client.getQueueAttributes({ QueueUrl: dead.url, AttributeNames: ['QueueArn'] })
-    const RedrivePolicy = JSON.stringify({ deadLetterTargetArn: Attributes?.QueueArn, maxReceiveCount: 2 })
-    await queue.client.setQueueAttributes({ QueueUrl: queue.url, Attributes: { RedrivePolicy } })
+    await setRedrive(queue, dead, 2)
     const to = newQueue()
     const source = brokerSource('redriven', queue.broker, untilEmpty)
     await run(

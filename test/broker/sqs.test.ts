@@ -1,69 +1,18 @@
-/** The adapter on a client in memory, for the faults that no emulator has, and for counts that need exact times. */
 import { BackendError, consume, type Delivery, mergeMap, pipe, RetryAfter, retryLater, run } from 'millrace'
-import { brokerSource, sqs } from 'millrace/broker'
+import { sqs } from 'millrace/broker'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { fakeSqs } from './fake-sqs.js'
 
 const HOUR_MS = 3_600_000
-const LATENCY_MS = 20
 const never = () => new Promise(() => {})
 const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
-
-/** A queue with `count` messages. With `groups` it is a FIFO queue. Each call takes `LATENCY_MS`. */
-function fakeSqs(count: number, groups = 0) {
-  const messages = new Map<string, { group: string; visibleAt: number; deliveries: number }>()
-  let sent = 0
-  const send = () => messages.set(String(sent), { group: String(sent++ % groups), visibleAt: 0, deliveries: 0 })
-  const hidden = () => [...messages.values()].filter(({ visibleAt }) => visibleAt > Date.now())
-  while (sent < count) send()
-
-  function claim({ MaxNumberOfMessages, VisibilityTimeout }) {
-    const blocked = groups > 0 ? hidden().map(({ group }) => group) : []
-    const ready = [...messages].filter(
-      ([, { visibleAt, group }]) => visibleAt <= Date.now() && !blocked.includes(group),
-    )
-    return ready.slice(0, MaxNumberOfMessages).map(([id, message]) => {
-      message.visibleAt = Date.now() + 1_000 * VisibilityTimeout
-      const Attributes = { ApproximateReceiveCount: String(++message.deliveries), MessageGroupId: message.group }
-      return { MessageId: id, ReceiptHandle: id, Body: id, Attributes }
-    })
-  }
-
-  async function receive(input) {
-    const endsAt = Date.now() + 1_000 * input.WaitTimeSeconds
-    let Messages = claim(input)
-    for (; Messages.length === 0 && Date.now() < endsAt; Messages = claim(input)) await pass(LATENCY_MS)
-    await pass(LATENCY_MS)
-    return { Messages }
-  }
-
-  const forEntries =
-    (change) =>
-    async ({ Entries }) => {
-      await pass(LATENCY_MS)
-      for (const entry of Entries) if (messages.has(entry.ReceiptHandle)) change(entry)
-      return {}
-    }
-  const client = {
-    receiveMessage: vi.fn(receive),
-    deleteMessageBatch: vi.fn(forEntries(({ ReceiptHandle }) => messages.delete(ReceiptHandle))),
-    changeMessageVisibilityBatch: vi.fn(
-      forEntries(({ ReceiptHandle, VisibilityTimeout }) => {
-        messages.get(ReceiptHandle).visibleAt = Date.now() + 1_000 * VisibilityTimeout
-      }),
-    ),
-  }
-  const url = groups > 0 ? 'queue.fifo' : 'queue'
-  const source = (options = {}, waitMs?: number) =>
-    brokerSource<number>('queue', sqs(client, url, waitMs ? { waitMs } : {}), options)
-  return { client, messages, hidden, send, receive, source, receives: () => client.receiveMessage.mock.calls.length }
-}
 
 describe('the receives that SQS bills', () => {
   inFakeTime('are one for each long wait of an idle source, and no outage', async () => {
     const queue = fakeSqs(0)
     const onWarning = vi.fn()
-    const source = queue.source({ onWarning }, 20_000)
+    const source = queue.source({ onWarning }, { waitMs: 20_000 })
     const working = consume(source, () => {}, { concurrency: 10 })
     await pass(59_000)
     expect(queue.receives()).toBe(3)
@@ -133,7 +82,7 @@ describe('a message that SQS has granted', () => {
 
   inFakeTime('is released if a long wait brings it during the stop', async () => {
     const queue = fakeSqs(0)
-    const source = queue.source({}, 20_000)
+    const source = queue.source({}, { waitMs: 20_000 })
     const working = consume(source, never)
     await pass(1_500)
     const stopping = source.stop().then(() => [...queue.messages.values()].map((message) => ({ ...message })))
@@ -146,7 +95,7 @@ describe('a message that SQS has granted', () => {
 
   inFakeTime('ends a long wait, so the source does not take the queue for empty before', async () => {
     const queue = fakeSqs(0)
-    const working = consume(queue.source({ until: 'empty' }, 20_000), () => {})
+    const working = consume(queue.source({ until: 'empty' }, { waitMs: 20_000 }), () => {})
     await pass(15_000)
     queue.send()
     expect(await working).toMatchObject({ acked: 1 })
@@ -304,7 +253,7 @@ it.each([1_000, 20_000])(
         if (answer.Messages.length === 0) await pass(1_000 * input.WaitTimeSeconds)
         return answer
       })
-      const source = queue.source({ until: 'empty' }, waitMs)
+      const source = queue.source({ until: 'empty' }, { waitMs })
       expect(await consume(source, () => pass(100), { concurrency: 4 })).toMatchObject({ acked: 5 })
     }),
 )

@@ -3,7 +3,7 @@
  *
  *     idle ──a message comes──▶ backlog ──a request finds nothing──▶ idle
  *
- * While idle, one long poll waits for one message. In a backlog, short polls run side by side, and each answer allows one more.
+ * While idle, one long poll is open. In a backlog, short polls run side by side, and each answer allows one more.
  */
 import { REAL_CLOCK as clock } from '../../contract/clock.js'
 import type { ReceiveTerms } from '../broker.js'
@@ -11,6 +11,8 @@ import type { Intake, Message } from '../pull/intake.js'
 import type { Puller } from '../pull/pullers.js'
 import type { Claims } from './claims.js'
 import { afterSilence, judged, MAX_BATCH, SILENCE_MS, type SqsClient, type SqsMessage, seconds } from './client.js'
+import type { Groups } from './groups.js'
+import type { Redrive } from './redrive.js'
 
 /** A silent request may still bring messages, so it stays open this long. Then it must free its socket. */
 const ABORT_MS = 60_000
@@ -19,11 +21,15 @@ export interface SqsQueue {
   readonly client: SqsClient
   readonly url: string
   readonly waitMs: number
+  readonly isFifo: boolean
+  readonly fifoBatch: number
   readonly claims: Claims
+  readonly redrive: Redrive
+  /** Set if an answer can have several messages of one FIFO group. */
+  readonly groups: Groups | undefined
 }
 
 export class SqsPuller implements Puller {
-  readonly #isFifo: boolean
   /** How many short polls may be open. 0 while idle. */
   #width = 0
   #openRequests = 0
@@ -37,21 +43,20 @@ export class SqsPuller implements Puller {
   constructor(
     readonly queue: SqsQueue,
     readonly intake: Intake,
-  ) {
-    this.#isFifo = queue.url.endsWith('.fifo')
-  }
+  ) {}
 
   async receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
     this.#lanes = Math.max(this.#lanes, max)
-    if (this.intake.isEmpty) this.#request(max, terms)
+    const wanted = max - (this.queue.groups?.countComing(this.intake) ?? 0)
+    if (this.intake.isEmpty && wanted > 0) this.#request(wanted, terms)
     const messages = await this.intake.receive(max, terms)
     // A poll may be older than this call, and may have missed a group that has become free since.
-    if (messages.length === 0 && this.#isFifo && this.#endsBefore !== this.queue.claims.ends) terms.onWaiting?.()
+    if (messages.length === 0 && this.queue.isFifo && this.#endsBefore !== this.queue.claims.ends) terms.onWaiting?.()
     return messages
   }
 
-  stop(): Promise<void> {
-    return this.intake.stop()
+  async stop(): Promise<void> {
+    await Promise.all([this.intake.stop(), this.queue.groups?.releaseFollowers(this.intake)])
   }
 
   #request(max: number, { waitMs }: ReceiveTerms): void {
@@ -59,7 +64,8 @@ export class SqsPuller implements Puller {
     if (this.#width > 0 && waitMs === 0)
       while (this.#requested < max && this.#openRequests < this.#width)
         this.#send(this.#sizeFor(max - this.#requested), 0)
-    else if (this.#openRequests === 0) this.#send(1, Math.max(waitMs, this.queue.waitMs))
+    else if (this.#openRequests === 0)
+      this.#send(this.queue.isFifo ? this.#sizeFor(max) : 1, Math.max(waitMs, this.queue.waitMs))
   }
 
   /**
@@ -67,9 +73,10 @@ export class SqsPuller implements Puller {
    * for as many messages as the lanes have finished in the last second, and the intake keeps those that have no lane yet.
    */
   #sizeFor(wanted: number): number {
-    // One answer of a FIFO queue can hold several messages of a group. If one failed, the others would lose a delivery too.
-    if (this.#isFifo) return 1
-    return Math.min(MAX_BATCH, Math.max(wanted, Math.min(this.queue.claims.pace, this.#lanes)))
+    const { isFifo, fifoBatch, claims, redrive } = this.queue
+    if (!isFifo) return Math.min(MAX_BATCH, Math.max(wanted, Math.min(claims.pace, this.#lanes)))
+    // Under an unknown redrive policy, a poison message would take its followers along to the dead letter queue.
+    return redrive.isKnown ? Math.min(fifoBatch, Math.max(wanted, claims.pace)) : 1
   }
 
   #send(size: number, waitMs: number): void {
@@ -96,7 +103,7 @@ export class SqsPuller implements Puller {
     void this.#call(size, waitMs, controller.signal)
       .then((messages) => {
         close(messages)
-        request.end(messages)
+        request.end(this.queue.groups?.admit(messages, this.intake) ?? messages)
       }, fail)
       .finally(abort.stop)
   }
@@ -122,7 +129,7 @@ export class SqsPuller implements Puller {
   /** A FIFO queue holds a group back while one of its messages is claimed. So only a second group shows a backlog. */
   #adapt([first]: readonly Message[]): void {
     if (!first) this.#width = 0
-    else if (!this.#isFifo || first.key !== (this.#lastGroup ?? first.key)) this.#width += 1
+    else if (!this.queue.isFifo || first.key !== (this.#lastGroup ?? first.key)) this.#width += 1
     this.#lastGroup = first?.key ?? this.#lastGroup
   }
 }

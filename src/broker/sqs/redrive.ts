@@ -8,6 +8,7 @@ const RETRY_MS = 60_000
 
 export class Redrive {
   #limit: DeliveryLimit | undefined
+  #isKnown = false
   #readsAt = 0
 
   constructor(
@@ -19,16 +20,32 @@ export class Redrive {
     return this.#limit
   }
 
+  /** A read has succeeded, so a queue without a `limit` has no policy. */
+  get isKnown(): boolean {
+    return this.#isKnown
+  }
+
+  /** Reads the policy again before it answers `true`, because the user may have raised the limit since the start. */
+  async isLastDelivery(deliveryCount: number): Promise<boolean> {
+    const isLast = (): boolean => deliveryCount >= (this.#limit?.deliveries ?? Number.POSITIVE_INFINITY)
+    if (isLast()) await this.#read()
+    return isLast()
+  }
+
   /** Reads once, and again only after an outage. A role without the permission would be refused each time. */
-  async readIfDue(): Promise<void> {
-    if (clock.now() < this.#readsAt) return
+  readIfDue(): Promise<void> {
+    return clock.now() < this.#readsAt ? Promise.resolve() : this.#read()
+  }
+
+  async #read(): Promise<void> {
     this.#readsAt = Number.POSITIVE_INFINITY
     try {
       const answer = await callBounded(async (options) =>
         this.client.getQueueAttributes?.({ QueueUrl: this.url, AttributeNames: ['RedrivePolicy'] }, options),
       )
       const deliveries = Number(JSON.parse(answer?.Attributes?.RedrivePolicy || '{}').maxReceiveCount)
-      if (deliveries >= 1) this.#limit = { deliveries, keepsMessage: true }
+      this.#limit = deliveries >= 1 ? { deliveries, keepsMessage: true } : undefined
+      this.#isKnown = true
     } catch (error) {
       if (!(error instanceof BackendError)) this.#readsAt = clock.now() + RETRY_MS
     }

@@ -71,3 +71,9 @@ export async function openSqs(port: number, name: string, groups = Number.POSITI
     close: async () => client.destroy(),
   }
 }
+
+export async function setRedrive({ client, url }: SqsQueue, dead: SqsQueue, maxReceiveCount: number): Promise<void> {
+  const { Attributes } = await client.getQueueAttributes({ QueueUrl: dead.url, AttributeNames: ['QueueArn'] })
+  const RedrivePolicy = JSON.stringify({ deadLetterTargetArn: Attributes?.QueueArn, maxReceiveCount })
+  await client.setQueueAttributes({ QueueUrl: url, Attributes: { RedrivePolicy } })
+}

@@ -43,12 +43,16 @@ const LOADS: Readonly<Record<string, Load>> = {
 const server = await sqsRig.start()
 
 function withMillrace(options: SqsOptions = {}): Work {
-  return async ({ client, url }, count, handle) => {
+  return async ({ client, url, send }, count, handle) => {
     const source = brokerSource<number>('bench', sqs(client, url, { waitMs: WAIT_MS, ...options }))
     let left = count
-    await consume(source, ({ payload }) => handle(payload).then(() => --left === 0 && void source.stop()), {
-      concurrency: LANES,
-    })
+    let stopping: Promise<unknown> | undefined
+    function onHandled(): void {
+      // One more message ends the long wait, which the stop would await.
+      if (--left === 0) stopping = Promise.all([source.stop(), send(['0'])])
+    }
+    await consume(source, ({ payload }) => handle(payload).then(onHandled), { concurrency: LANES })
+    await stopping
   }
 }
 

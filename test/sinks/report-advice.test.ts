@@ -94,6 +94,12 @@ it.each([
     /Give it more lanes/,
     'more-lanes',
   ],
+  [
+    'calls that take a third of their time limit',
+    () => [save(taking(50), 2, { timeoutMs: 150 })],
+    /a higher rate would make its calls time out/,
+    undefined,
+  ],
   ['a tie of two steps', () => [enrich(50), save(taking(50), 1)], /Give "enrich" and "save" more lanes/, 'more-lanes'],
   [
     'a limit of tokens',

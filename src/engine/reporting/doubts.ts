@@ -19,6 +19,8 @@ import {
 /** A smaller slowdown is within the noise of timers. */
 const MIN_SLOWDOWN_MS = 5
 const MIN_HANG_MS = 1_000
+/** Twice the lanes can double the mean time of a call, and many calls take twice the mean. */
+const HEADROOM = 4
 /** A second step with this load leaves little to gain. */
 const TIED = 0.8
 /** A step with less load has caught up with its input at times. */
@@ -111,10 +113,11 @@ function isStrained(reading: Reading): string | undefined {
 }
 
 /** The bottleneck may be all that protects a service. If that service can do no more, all lanes fill, and each call waits for the others. */
-function couldCollapse(reading: Reading, { targets }: Proposal): string | undefined {
+function couldCollapse(reading: Reading, { change, targets }: Proposal): string | undefined {
   const { step, callMs, batchSize } = reading
-  if (targets.includes(reading) || step.perSecond === 0 || callMs?.timeout === undefined) return undefined
-  if ((1_000 * step.lanes * batchSize) / step.perSecond < callMs.timeout) return undefined
+  if (step.perSecond === 0 || callMs?.timeout === undefined) return undefined
+  const headroom = change === 'more-lanes' && targets.includes(reading) ? HEADROOM : 1
+  if ((headroom * 1_000 * step.lanes * batchSize) / step.perSecond < callMs.timeout) return undefined
   return `If the service of ${nameOf(reading)} can do no more, a higher rate would make its calls time out.`
 }
 
@@ -122,7 +125,8 @@ function isTied(reading: Reading, { at, change, targets }: Proposal): string | u
   if (reading === at || targets.includes(reading)) return undefined
   if (isSource(reading))
     return reading.limits.includes('maxClaimed') ? `${nameOf(reading)} reaches its maxClaimed too.` : undefined
-  if (at.limits.includes('perKey') && waitsForLaterSteps(reading)) return `${nameOf(reading)} limits each key too.`
+  if ((at.limits.includes('perKey') || change === 'look-ahead') && waitsForLaterSteps(reading))
+    return `${nameOf(reading)} limits each key too.`
   // Batches of one may stay that small, as with many keys.
   const load = loadOf(reading.batchSize < 2 ? { ...reading, fill: 1 } : reading)
   const freed = change === 'higher-quota' ? repeatedShareOf(reading) : 0

@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { parse, resolve } from 'node:path'
 import Database from 'better-sqlite3'
-import { consume, type Delivery, Queue, run } from 'millrace'
+import { consume, type Delivery, gracefulShutdown, Queue, run } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { toLine } from './csv.js'
 import { COLUMNS, type Customer, importCustomers, type Upload } from './pipeline.js'
@@ -41,12 +41,8 @@ await using badRows = new Queue<Customer>('bad-rows', { backend })
 // The queue ignores an id that it knows, so a second run goes on with the first message.
 const { id } = await uploads.enqueue({ path, modifiedAt: file.mtimeMs }, { id: `${file.ino}/${file.mtimeMs}` })
 
-const stop = new AbortController()
-for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
-
 await run(importCustomers(uploads.source({ until: 'idle' }), badRows, save), {
-  signal: stop.signal,
-  drainMs: 5_000,
+  ...gracefulShutdown(),
   onFailure: ({ next, error }) => next === 'retry' && console.error(`The import will try again: ${error}`),
 })
 await consume(badRows.source({ until: 'idle' }), reject)

@@ -1,5 +1,5 @@
 /** Ingests 100 documents through an API that has a limit. Stop it or kill it, and run it again: it goes on. */
-import { drawReport, Queue, run } from 'millrace'
+import { drawReport, gracefulShutdown, Queue, run } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { startApi } from './api.js'
 import { type Document, ingest } from './pipeline.js'
@@ -19,12 +19,8 @@ await documents.enqueueAll(
   }),
 )
 
-const stop = new AbortController()
-for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
-
 await run(ingest(documents.source({ until: 'idle' }), api.url, index, backend), {
-  signal: stop.signal,
-  drainMs: 5_000, // a document that has begun may end, so that its chunks are not paid twice
+  ...gracefulShutdown(), // a document that has begun may end, so that its chunks are not paid twice
   onReport: (report) => console.error(`${drawReport(report)}\n`),
   reportEveryMs: 2_000,
 })

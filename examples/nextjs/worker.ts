@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import type { Delivery } from 'millrace'
+import { type Delivery, gracefulShutdown } from 'millrace'
 import { queues } from './lib/queues'
 
 async function send({ payload, signal }: Delivery<{ to: string }>): Promise<void> {
@@ -7,9 +7,6 @@ async function send({ payload, signal }: Delivery<{ to: string }>): Promise<void
   await setTimeout(1_000, undefined, { signal }) // Call your mail service here.
 }
 
-const stop = new AbortController()
-for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
-
 const { mails } = queues()
-await mails.work(send, { concurrency: 8, signal: stop.signal, drainMs: 10_000, afterAbort: 'keep' })
+await mails.work(send, { concurrency: 8, ...gracefulShutdown() })
 await mails.close()

@@ -18,7 +18,8 @@ describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => 
     const commands = blocksOf(page, 'sh').find((block) => block.includes(CLONE)) as string
     let output = ''
     for (const command of commands.replace(CLONE, inject('tarball')).trim().split('\n')) {
-      if (!command.endsWith('# only before Node 22.13')) output = await project.run('sh', '-c', command)
+      // Only Node 20 needs better-sqlite3, and the link saves a minute of compiling.
+      if (!command.includes('better-sqlite3')) output = await project.run('sh', '-c', command)
       else if (version === '20') project.linkBetterSqlite()
     }
     return { project, output }

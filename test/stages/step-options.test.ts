@@ -1,39 +1,12 @@
 /** One options object means the same in every stage and handler. */
-import {
-  batch,
-  concatMap,
-  consume,
-  drain,
-  type Failure,
-  flatMapPayload,
-  forEach,
-  mapBatch,
-  mapParts,
-  mapPayload,
-  mergeMap,
-  mergeMapSettled,
-  pipe,
-  retryInPlace,
-  run,
-  type StepOptions,
-} from 'millrace'
-import { cancelSweep, marbles } from 'millrace/testing'
+import { concatMap, consume, drain, type Failure, forEach, mapPayload, pipe, retryInPlace, run } from 'millrace'
+import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait, worker } from './kit.js'
+import { acks, STEPS } from './steps.js'
 
 const LONG = { maxFrames: 100_000 }
-const acks = mergeMap(() => {}, 1)
-const listing = (work) => async (_, delivery) => [await work(delivery)]
-
-const STEPS: Record<string, (work, options: StepOptions) => rx.OperatorFunction<unknown, unknown>> = {
-  mergeMap,
-  mergeMapSettled,
-  mapPayload: (work, options) => rx.pipe(mapPayload(listing(work), options), acks),
-  mapBatch: (work, options) => rx.pipe(batch({ size: 1, withinMs: 0 }), mapBatch(listing(work), options), acks),
-  flatMapPayload: (work, options) => rx.pipe(flatMapPayload(listing(work), options), acks),
-  mapParts: (work, options) => rx.pipe(mapParts(listing(work), acks, options), acks),
-}
 
 describe.each(Object.entries(STEPS))('%s', (name, step) => {
   it.each([
@@ -96,21 +69,6 @@ describe('a stage whose concurrency changes', () => {
       expect(seen.acks).toEqual(upTo(20).map(String))
       expect(reports).toMatchObject([{ name: 'mapPayload', lanes: expect.closeTo((5 * 4 + 5 * 1 + 12 * 3) / 27) }])
     }, LONG))
-
-  it.each(['mapPayload', 'mapBatch', 'flatMapPayload', 'mapParts'])('can be stopped at any instant: %s', (name) =>
-    cancelSweep({
-      arrivals: '(abcd)',
-      frames: 8,
-      ways: ['signal'],
-      options: { onWarning() {} },
-      scenario: (source, { cold }) =>
-        pipe(
-          source,
-          mapPayload(String, {}),
-          STEPS[name](worker(2), { concurrency: cold('-ab--c', { a: 2, b: 0, c: 1 }) }),
-        ),
-    }),
-  )
 })
 
 it('mapPayload with only a name retries in place, and its failures have that name', () =>

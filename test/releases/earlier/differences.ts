@@ -1,7 +1,7 @@
 /** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be fixed. */
 
 interface Difference {
-  /** For each release, a part of the title of each test. */
+  /** For each release, a part of the title of each test. The compiler also checks a skipped type test, so list its error too. */
   readonly tests: Readonly<Record<string, readonly string[]>>
   readonly reason: string
   /** Words of the line in `docs/manual/upgrading.md` or `upgrading-older.md` that tells users. */
@@ -28,8 +28,12 @@ export const DIFFERENCES: readonly Difference[] = [
         'a long name, and options that a run does not have',
       ],
       '137cf761': [MERGE_OF_SOURCES, 'to have its tickets opened'],
-      a25fca29: STAGE_WITHOUT_LANES,
-      '45f73e93': [...STAGE_WITHOUT_LANES, 'get an error that shows the call mergeMap(handler, n'],
+      a25fca29: [...STAGE_WITHOUT_LANES, 'stages/types.test-d.ts(57,3): error TS2578'],
+      '45f73e93': [
+        ...STAGE_WITHOUT_LANES,
+        'stages/types.test-d.ts(62,3): error TS2578',
+        'get an error that shows the call mergeMap(handler, n',
+      ],
     },
     reason: 'The test expects an error for an input that has got a meaning.',
     line: 'accept an input that an earlier one refused',

@@ -59,7 +59,8 @@ function runTests(cwd: string): { readonly passed: number; readonly breaks: read
   for (;;) {
     const { files, failures, errors, hasHung } = runVitest(cwd, left, leftOut)
     passed += files.reduce((sum, each) => sum + each.passed, 0)
-    breaks.push(...failures.map((test) => `${test.file}: ${test.title}`), ...errors)
+    breaks.push(...failures.map((test) => `${test.file}: ${test.title}`))
+    breaks.push(...errors.filter((error) => !listed.some((part) => error.includes(part))))
     breaks.push(...files.flatMap(({ file, error }) => (error === undefined ? [] : `${file}: ${error}`)))
     leftOut.push(...failures.map((test) => test.title))
     left = left.filter((file) => !files.some((each) => each.file === file))

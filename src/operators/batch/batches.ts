@@ -192,8 +192,14 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
     try {
       const { done, value } = await this.#source.next()
       if (!done) assertDelivery(value, 'batch')
-      const described = done ? undefined : this.#describe(value as DeliveryHandle<T>)
-      const member = described instanceof Promise ? await described : described
+      const delivery = value as DeliveryHandle<T>
+      let member = done ? undefined : describe(delivery, this.#limits)
+      if (member instanceof Promise) {
+        this.#unkeyed.add(delivery)
+        member = await member
+        // No await may follow before `#add`. Otherwise another member could end the stream without this one.
+        this.#unkeyed.delete(delivery)
+      }
       this.#requests -= 1
       if (member) this.#add(member)
       if (done || this.#hasSourceEnded) this.#onEnd()
@@ -202,13 +208,6 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
       this.#hasSourceEnded = true
       this.#results.end({ error })
     }
-  }
-
-  #describe(delivery: DeliveryHandle<T>): Member<T> | Promise<Member<T>> {
-    const member = describe(delivery, this.#limits)
-    if (!(member instanceof Promise)) return member
-    this.#unkeyed.add(delivery)
-    return member.finally(() => this.#unkeyed.delete(delivery))
   }
 
   #add({ key, delivery, bytes }: Member<T>): void {

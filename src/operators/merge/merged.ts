@@ -208,6 +208,6 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     let reserved = 0
     for (const { unusedReserve } of this.#withReserve) reserved += unusedReserve
     // If all lanes are reserved and no input has more than its own, one of them serves every input.
-    return free > reserved || (reserved > 0 && this.#inputs.every(({ hasOnlyReserved }) => hasOnlyReserved))
+    return free > reserved || this.#inputs.every(({ hasOnlyReserved }) => hasOnlyReserved)
   }
 }

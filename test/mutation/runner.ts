@@ -30,6 +30,8 @@ export interface Passed extends Cost {
 
 export interface Reply {
   readonly passed: readonly Passed[]
+  /** A test still runs, so this process can play no other. */
+  readonly isStuck: boolean
   /** The first failure ends the play. */
   readonly failure?: { readonly hangs: boolean; readonly message: string }
 }
@@ -46,7 +48,6 @@ const switches = new Switches()
 class Play extends TestRunner {
   readonly #request: Request
   readonly #passed: Passed[] = []
-  readonly #hang = gate()
   #failure: Reply['failure']
   #tests: RunnerTask[] = []
   /** A table of cases may build its operators before any test runs. */
@@ -69,19 +70,21 @@ class Play extends TestRunner {
     switches.steps = 0
     switches.maxSteps = limits ? MAX_STEPS_OF_FILE : Number.POSITIVE_INFINITY
     switches.onEndlessLoop = () => this.#onHang()
+    const timeIsUp = gate()
     // Counts beats instead of reading a clock, so a stall of the machine costs only one beat.
     const watchdog = setInterval(() => {
       this.#msLeft -= BEAT_MS
-      if (this.#msLeft < 0) this.#onHang()
+      if (this.#msLeft < 0) timeIsUp.open()
     }, BEAT_MS)
-    const files = await Promise.race([startTests([file], this), this.#hang.promise])
+    const files = await Promise.race([startTests([file], this), timeIsUp.promise])
+    if (!files) this.#onHang()
     for (const task of getTasks(files ?? [])) this.#check(task)
     clearInterval(watchdog)
     switches.mutant = undefined
     vi.useRealTimers()
     vi.restoreAllMocks()
     await tick()
-    return { passed: this.#passed, ...(this.#failure && { failure: this.#failure }) }
+    return { passed: this.#passed, isStuck: !files, ...(this.#failure && { failure: this.#failure }) }
   }
 
   fail(message: string, hangs = false): void {
@@ -124,7 +127,6 @@ class Play extends TestRunner {
   #onHang(): void {
     switches.mutant = undefined
     this.fail('the test does not end', true)
-    this.#hang.open()
   }
 }
 

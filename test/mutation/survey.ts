@@ -8,7 +8,7 @@ import type { Worker } from './worker.js'
 
 /** The tests that are about pipelines. The others would only make each survivor slower. */
 const TESTS =
-  /^test\/(operators|sinks|engine|stages|splits|marbles|middleware|cursors|broker|otel|queue|releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
+  /^test\/(operators|sinks|engine|stages|splits|marbles|middleware|cursors|history|transactions|broker|otel|queue|releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
 const CACHE = '.cache/mutation'
 
 export interface Test extends Passed {

@@ -54,6 +54,7 @@ async function playControl(worker: Worker, test: Test): Promise<Cost | undefined
   return undefined
 }
 
+/** `marbles` reports a deadlock by itself after a second, which saves a new process. */
 function limitOf({ ms, steps }: Cost, factor: number): Cost {
-  return { ms: factor * (ms + 50), steps: factor * (steps + 50_000) }
+  return { ms: 1_000 + factor * (ms + 50), steps: factor * (steps + 50_000) }
 }

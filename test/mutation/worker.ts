@@ -34,10 +34,9 @@ export class Worker {
       runner: RUNNER,
       env: { ...env, MILLRACE_MUTATION_SOCKET: this.#path },
       reporters: [{}],
-      // The runner has its own limits. It abandons a test that hangs, and that test must not block the later ones.
+      // The runner has its own limits.
       testTimeout: 0,
       hookTimeout: 0,
-      maxConcurrency: Number.MAX_SAFE_INTEGER,
     }
     const plugins = [requiredSources, compiledSources(texts)]
     this.#vitest = createVitest('test', { config: false, watch: false, update: 'none' }, { ...config, plugins, test })
@@ -51,9 +50,9 @@ export class Worker {
     const timer = setTimeout(() => this.#kill(), HANG_MS)
     const line = await lines.next().catch(() => undefined)
     clearTimeout(timer)
-    if (line?.value) return JSON.parse(line.value)
-    await this.reset()
-    return undefined
+    const reply: Reply | undefined = line?.value && JSON.parse(line.value)
+    if (!reply || reply.isStuck) await this.reset()
+    return reply
   }
 
   /** The next play gets a new process. */

@@ -20,6 +20,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { crash } from '../marbles/handlers.js'
+import { claimedAt } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 const now = () => rx.asyncScheduler.now()
@@ -242,3 +244,44 @@ describe('mistakes', () => {
         await expect(drain(pipe(source, modulo(1), mergeMap(worker(1), 1)))).rejects.toThrow('bulkhead()')
     }))
 })
+
+it('looks ahead for only one message of a free key for each busy lane, and again when those have begun', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 30)
+    const claimed = claimedAt(queue, 5, 15, 25)
+    const save = ({ payload }) => wait(payload === 0 ? 100 : 10)
+    await drain(
+      queue.source().pipe(bulkhead({ concurrency: 1, by: ({ payload }) => Math.max(1, payload) }), mergeMap(save, 2)),
+    )
+    // Two run, one waits for its key, and two wait for a lane.
+    expect(await claimed).toEqual([5, 5, 5])
+  }))
+
+it('does not look ahead past messages that have lost a lease', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 12)
+    await crash(queue, 12, 1)
+    await wait(1)
+    const claimed = claimedAt(queue, 5)
+    await drain(queue.source().pipe(modulo(1), mergeMap(worker(10), 4)))
+    expect(await claimed).toEqual([4])
+  }))
+
+it.each([
+  ['a Set', new Set(['x'.repeat(1_000)])],
+  ['the fields after a null', { none: null, row: { text: 'x'.repeat(1_000) } }],
+  ['numbers', upTo(125)],
+])('weighs %s in a waiting payload', (_, payload) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 30)
+    const claimed = claimedAt(queue, 5)
+    await drain(
+      queue.source().pipe(
+        mapPayload(() => payload),
+        modulo(1, { by: () => 'a', lookAheadBytes: 4_000 }),
+        mergeMap(worker(10), 4),
+      ),
+    )
+    expect(await claimed).toEqual([9])
+  }),
+)

@@ -15,6 +15,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { failuresOf, recorder } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 const tens = () => batch({ size: 10, withinMs: 5 })
@@ -232,3 +233,68 @@ describe('mapBatch', () => {
 function raise(error: unknown = new Error('bad')): never {
   throw error
 }
+
+it.each([
+  ['2 results', (all) => [...all, 9], {}],
+  ['0 results', (all) => all.slice(1), {}],
+  ['7', () => 7, { cleanUp() {} }],
+])('fails a batch for which its function returns %s', (text, map, options) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const failures = await failuresOf(
+      queue.source().pipe(tens(), mapBatch(map, { concurrency: 1, ...options }), mergeMap(worker(1), 1)),
+    )
+    expect(failures.at(-1).error.message).toContain(`but has returned ${text}`)
+    expect(seen.acks).toEqual([])
+  }),
+)
+
+it.each(['unused', new Error('unused')])('ignores the result %s of a member that its function has settled', (result) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const save = worker(1)
+    const map = (_, [first]) => first.ack().then(() => [result, 'used'])
+    expect(
+      await failuresOf(
+        queue.source().pipe(tens(), mapBatch(map, { concurrency: 1, returnsErrors: true }), mergeMap(save, 1)),
+      ),
+    ).toEqual([])
+    expect([save.done, seen.acks]).toEqual([['used'], ['0', '1']])
+  }),
+)
+
+it.each([[[50, 200]], [[200, 50]]])(
+  'waits for the longest of the returned cooldowns %j, and then makes one call',
+  (waits) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 2)
+      const map = recorder((all) =>
+        map.calls.length > 1 ? all : waits.map((ms) => new RetryAfter(ms, { inPlace: true })),
+      )
+      await drain(
+        queue.source().pipe(
+          tens(),
+          mapBatch((_, all) => map(all), { concurrency: 1, returnsErrors: true }),
+          mergeMap(worker(1), 1),
+        ),
+      )
+      expect(map.calls).toEqual(['0,1@0', '0,1@200'])
+    }),
+)
+
+it.each([
+  [7, 'emitted 7'],
+  ['', 'takes batches'],
+  [[7], /emitted (?!one delivery)/],
+])('says that its source has emitted %j', (value, text) =>
+  marbles(async () => {
+    await expect(
+      run(
+        pipe(
+          rx.of(value),
+          mapBatch((all) => all, { concurrency: 1 }),
+        ),
+      ),
+    ).rejects.toThrow(text)
+  }),
+)

@@ -17,6 +17,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { failsFirst, failuresOf } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 /** Later parts end first. */
@@ -247,3 +248,44 @@ describe('mapParts', () => {
       expect([queue, other.queue].map((each) => each.inspect().stats.claimed)).toEqual([0, 0])
     }))
 })
+
+it('a message may have exactly maxResults results', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    expect(
+      await drain(
+        queue.source().pipe(
+          mapParts(() => [1, 2], rx.identity, { maxResults: 2 }),
+          mergeMap(worker(1), 1),
+        ),
+      ),
+    ).toMatchObject({ acked: 1 })
+  }))
+
+it('a part that the inner pipeline has acked leaves no result', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const save = worker(1)
+    await drain(
+      queue.source().pipe(
+        mapParts(
+          () => [1, 2],
+          rx.tap((part) => part.payload === 1 && part.ack()),
+        ),
+        mergeMap(save, 1),
+      ),
+    )
+    expect(save.done).toEqual([{ whole: 0, parts: [2], indexes: [1] }])
+  }))
+
+it('a part that fails in a mapPayload without lanes fails its message', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 1)
+    const failures = await failuresOf(
+      queue.source().pipe(
+        mapParts(() => [1], mapPayload(failsFirst('bad'))),
+        mergeMap(worker(1), 1),
+      ),
+    )
+    expect([failures, seen.acks]).toMatchObject([[{ error: 'bad' }], []])
+  }))

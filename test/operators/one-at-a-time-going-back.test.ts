@@ -1,5 +1,5 @@
 /** Messages that go back from `oneAtATime` to their queue. */
-import { filter, flatMapPayload, mergeMap, oneAtATime, pipe, RetryAfter, run } from 'millrace'
+import { drain, filter, flatMapPayload, mapParts, mergeMap, oneAtATime, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
@@ -36,4 +36,39 @@ it('a message whose claim was on its way does not overtake them', () =>
       ...quiet,
     })
     expect(done).toEqual(upTo(4))
+  }))
+
+it('a release takes only the later messages of its own key along', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 6, {
+      latencies: { claim: { request: 1, reply: 1 }, settle: { request: 2, reply: 2 } },
+    })
+    const released: string[] = []
+    queue.released.subscribe((id) => released.push(id))
+    const save = (each) => (each.id === '0' && each.deliveryCount === 1 ? each.release() : wait(50))
+    await drain(queue.source().pipe(oneAtATime({ by: ({ payload }) => payload % 2 }), mergeMap(save, 3)))
+    expect(new Set(released)).toEqual(new Set(['0', '2', '4']))
+  }))
+
+it('a release leaves the waiting messages of another pipeline claimed', () =>
+  marbles(async (helpers) => {
+    const guard = oneAtATime({ by: () => 'a' })
+    const save = (each) => wait(5).then(() => each.id === 'a' && each.deliveryCount === 1 && each.release())
+    const work = (arrivals) => run(helpers.testQueue(arrivals).source().pipe(guard, mergeMap(save, 1)))
+    expect(await Promise.all([work('a|'), work('-b|')])).toMatchObject([{ released: 1 }, { released: 0 }])
+  }))
+
+it('a release leaves a later message claimed whose parts are done', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const inner = worker(1)
+    const save = (each) => wait(9).then(() => each.id === '0' && each.deliveryCount === 1 && each.release())
+    await drain(
+      queue.source().pipe(
+        mapParts((n) => [n], mergeMap(inner, 1)),
+        oneAtATime({ by: () => 'a' }),
+        mergeMap(save, 2),
+      ),
+    )
+    expect(inner.done).toEqual([0, 1, 0])
   }))

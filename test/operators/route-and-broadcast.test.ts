@@ -21,6 +21,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { failuresOf, untilAborted } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 describe('route and broadcast', () => {
@@ -247,3 +248,55 @@ describe('route and broadcast', () => {
     }),
   )
 })
+
+it.each([
+  ['broadcast.branches', () => broadcast([])],
+  ['broadcast.branches', () => broadcast({ a: rx.identity })],
+  ['broadcast.resumable', () => broadcast([rx.identity], { resumable: 'a' })],
+  ['broadcast.resumable', () => broadcast([rx.identity], { resumable: ['a', 'b'] })],
+  ['broadcast.resumable[0]', () => broadcast([rx.identity], { resumable: [7] })],
+  ['one operator or more', () => route(String, {})],
+  ['one operator or more', () => route(String, null)],
+  ['one operator or more', () => route(String, 'a')],
+])('bad branches get an error that says %s (%#)', (text, build) => {
+  expect(build).toThrow(text)
+})
+
+it('route does not take an array for the name of a branch', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const failures = await failuresOf(queue.source().pipe(route(() => ['a'], { a: mergeMap(worker(1), 1) })))
+    expect(failures[0].error.message).toContain('has no branch')
+  }))
+
+it.each([
+  ['a broker', { broker: {} }, [], 'keeps no cursors'],
+  ['parts', {}, [flatMapPayload(() => [1])], 'gets parts'],
+])('a resumable broadcast refuses %s, and releases the message', (_, options, upstream, text) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1, options)
+    await expect(
+      drain(queue.source().pipe(...upstream, broadcast([mergeMap(worker(1), 1)], { resumable: ['a'] }))),
+    ).rejects.toThrow(text)
+    expect([helpers.scheduler.now(), queue.inspect().stats.ready]).toEqual([0, 1])
+  }),
+)
+
+it.each([
+  ['completes', rx.take(1), 'complete'],
+  ['fails', rx.mergeMap(() => rx.throwError(() => 'broken')), 'broken'],
+])('a branch that %s ends the flow, and no claim is left', (_, tail, end) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const ends: unknown[] = []
+    const watch = rx.tap({ complete: () => ends.push('complete'), error: (error) => ends.push(error) })
+    const branches = {
+      0: (all) => all.pipe(mergeMap(worker(5), 1), tail),
+      1: (all) => all.pipe(mergeMap(untilAborted, 1), watch),
+    }
+    expect(
+      await run(queue.source().pipe(route(({ payload }) => payload % 2, branches))).then(() => 'complete', String),
+    ).toBe(end)
+    expect([ends, helpers.scheduler.now(), queue.inspect().stats.claimed]).toEqual([[end], 5, 0])
+  }),
+)

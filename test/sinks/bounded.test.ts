@@ -1,8 +1,8 @@
 /** `toQueue` into a queue with a bound, with round trips in virtual time. */
-import { flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, toQueue } from 'millrace'
+import { consume, flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, retryInPlace, toQueue } from 'millrace'
 import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
-import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { describe, expect, it, vi } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 const latencies = { enqueue: '-s-r', claim: '-s-r', settle: '-s-r' }
 
@@ -171,3 +171,49 @@ describe('with waitForRoom', () => {
       expect([await rows.take(), await queue.take()]).toEqual([1, 3])
     }))
 })
+
+it.each([
+  ['256 KiB', 1, 20, 'x'.repeat(100_000), 6],
+  ['ten messages', 30, 1, 'x', 20],
+])('while the target does not answer, toQueue holds two calls of %s', (_, messages, parts, row, most) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, messages)
+    const target = helpers.testQueue('', undefined, { latencies: { enqueue: { request: 50, reply: 0 } } })
+    const map = vi.fn(() => row)
+    const moving = toQueue(queue.source({ until: 'empty' }).pipe(flatMapPayload(() => upTo(parts))), target, map)
+    await wait(40)
+    expect(map.mock.calls.length).toBeLessThanOrEqual(most)
+    expect([(await moving).acked, target.inspect().stats.ready]).toEqual([messages, messages * parts])
+  }),
+)
+
+it.each([
+  [{ maxLength: 100 }, 0, 1],
+  [{ maxLength: 100 }, 1, 10],
+  [{ maxBytes: 150_000 }, 0, 1],
+  [{ maxBytes: 150_000 }, 6, 10],
+])('ten parts go to a queue with %j and %i delayed messages in %i calls', (limits, delayed, calls) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const target = helpers.testQueue('', undefined, { limits })
+    const row = 'x'.repeat(1_000)
+    for (const _ of upTo(delayed)) await target.enqueue(row, { delayMs: 9_000 })
+    await toQueue(queue.source({ until: 'empty' }).pipe(flatMapPayload(() => Array(10).fill(row))), target)
+    expect(target.backend.calls.filter((verb) => verb === 'enqueue')).toHaveLength(delayed + calls)
+  }),
+)
+
+it('a part that a full queue refuses is retried in place, and keeps its position', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const target = helpers.testQueue('', undefined, { limits: { maxLength: 2 } })
+    const save = worker(0)
+    void wait(10).then(() => consume(target.source(), save, { signal: stopAt(500) }))
+    const flow = queue.source({ until: 'empty' }).pipe(
+      flatMapPayload(() => upTo(4)),
+      retryInPlace({ times: 1, baseMs: 100 }),
+    )
+    expect(await toQueue(flow, target, quiet)).toMatchObject({ acked: 1, released: 0 })
+    await wait(5)
+    expect(save.done).toEqual(upTo(4))
+  }))

@@ -3,6 +3,8 @@ import {
   BatchError,
   batch,
   broadcast,
+  circuitBreaker,
+  drawReport,
   type FlowReport,
   flatMapPayload,
   mapBatch,
@@ -192,4 +194,61 @@ it('idle workers do not hide that one worker uses up a rateLimit', () =>
       )
     const { bottleneck } = judge(sumFigures(await Promise.all([work(), work(), work()])))
     expect(bottleneck.step?.name).toBe('rateLimit')
+  }))
+
+it.each([
+  [
+    'each error that mapBatch returns',
+    () => [
+      fours(),
+      mapBatch(() => [0, 1, 2, new Error('no')], { concurrency: 1, name: 'a', returnsErrors: true }),
+      handler('b'),
+    ],
+    { succeeded: 3, failed: 1, perSecond: 4 },
+  ],
+  ['the calls of a second handler', () => [handler('first'), handler('a')], { succeeded: 4, failed: 0 }],
+  [
+    'no success for a split that fails after an item',
+    () => [flatMapPayload((n) => [n, Promise.reject('no')], { name: 'a' }), handler('b', () => wait(9))],
+    { succeeded: 0, failed: 4 },
+  ],
+  [
+    'each member that passes a limit with keys',
+    () => [fours(), rateLimit({ name: 'a', limit: 9, perMs: 9, by: () => 1 }), handler('b')],
+    { perSecond: 4 },
+  ],
+  [
+    'each member that passes a limit',
+    () => [fours(), rateLimit({ name: 'a', limit: 9, perMs: 9 }), handler('b')],
+    { perSecond: 4 },
+  ],
+])('counts %s', (_, stepsOf, expected) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const { steps, details } = await firstSecondOf(
+      queue.source().pipe(
+        retryLater(() => 9_000),
+        ...stepsOf(),
+      ),
+    )
+    const index = steps.findIndex(({ name }) => name === 'a')
+    expect({ ...steps[index], ...details[index] }).toMatchObject(expected)
+  }),
+)
+
+it('a closed circuit limits nothing, and counts the messages that pass it', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const { steps } = await firstSecondOf(
+      queue.source().pipe(stage('a'), circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 9 }), handler('b')),
+    )
+    expect(steps.find(({ name }) => name === 'circuitBreaker')).toMatchObject({ limited: 0, perSecond: 4 })
+  }))
+
+it('the picture stacks the shares of a step, and rounds a rate of 10 or more', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0)
+    const report = await firstSecondOf(queue.source().pipe(handler('a')))
+    const steps = [{ ...report.steps[1], perSecond: 12.4, working: 0.5, limited: 0.25, heldUp: 0.1 }]
+    expect(drawReport({ ...report, steps })).toMatch(/ 12 {2}█{10}▓{5}░{2}·{3} +75/)
   }))

@@ -12,6 +12,7 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { failsFirst } from '../stages/calls.js'
 import { upTo, wait, worker } from '../stages/kit.js'
 import { fileOf, listed, sorted } from './kit.js'
 
@@ -220,4 +221,30 @@ it('an inner split that a failed part has cut short does not show that its servi
     const split = flatMapPayload(upTo, { setAside: { to: badRows } })
     await work([split, flatMapPayload(cellsOf), mergeMap(() => Promise.reject('down'), 1)])
     expect([await state(), await setAside()]).toEqual(['dead', []])
+  }))
+
+it('a deadLetter upstream of the split sets rows aside beside `when`', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside } = await fileOf(helpers, 3)
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
+    await work(
+      [deadLetter({ when: (error) => error === 'final' }), split, mergeMap(failsFirst('final', new SyntaxError()), 1)],
+      50,
+    )
+    expect(await setAside()).toEqual([0, 1])
+  }))
+
+it('an inner split may set all its rows aside', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, state, setAside } = await fileOf(helpers, 2)
+    await work(
+      [
+        flatMapPayload(upTo),
+        flatMapPayload((row) => [row], { setAside: { to: badRows, when } }),
+        parsing([0]),
+        mergeMap(worker(1), 1),
+      ],
+      50,
+    )
+    expect([await state(), await setAside()]).toEqual(['done', [0]])
   }))

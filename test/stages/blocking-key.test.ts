@@ -1,5 +1,5 @@
 /** The warning and the report name a key that blocks the others. */
-import { batch, bulkhead, concatMap, flatMapPayload, mapPayload, mergeMap, RetryAfter, run } from 'millrace'
+import { batch, bulkhead, concatMap, flatMapPayload, mapPayload, mergeMap, RetryAfter, retryLater, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from './kit.js'
@@ -138,3 +138,75 @@ describe('no key is named', () => {
     }),
   )
 })
+
+const KEYED_BROKER = { broker: { key: ({ key }) => key } }
+
+it.each([
+  [
+    'if the queue is paused',
+    TURNS,
+    9,
+    [mergeMap(hang, 4)],
+    (queue) => queue.pause().then(() => queue.enqueue(0, { key: 'ben' })),
+    9_000,
+  ],
+  [
+    'if the store cannot count',
+    TURNS,
+    9,
+    [mergeMap(hang, 4)],
+    (queue) => queue.backend.inject({ verb: 'stats', kind: 'fail-request', times: 99, error: new Error('no') }),
+    9_000,
+  ],
+  ['for a short standstill on a broker', KEYED_BROKER, 9, [mergeMap(hang, 4)], undefined, 14_000],
+  ['on a broker while a lane is free', KEYED_BROKER, 4, [mergeMap(hang, 5)], () => {}, 18_000],
+  ['on a broker whose calls keep ending', KEYED_BROKER, 40, [mergeMap(slow(2_500), 4)], () => {}, 18_000],
+  [
+    'if the other message has arrived only just now',
+    {},
+    4,
+    [mergeMap(slow(7_000), 4)],
+    (queue) => wait(6_000).then(() => queue.enqueue(0, { key: 'ben' })),
+    9_000,
+  ],
+  ['if the other key is in flight', TURNS, 4, [mergeMap(() => wait(20_000), 5)], undefined, 9_000],
+  [
+    'if the other message comes back for a retry',
+    {},
+    4,
+    [retryLater(() => 6_000), mergeMap((each) => (each.key === 'ben' ? Promise.reject('down') : hang(each)), 5)],
+    undefined,
+    9_000,
+  ],
+])('no key is named %s', (_, options, count, steps, later, ms) =>
+  marbles(async (helpers) => {
+    // A clock that starts at 0 would hide a mix-up of instants and durations.
+    await wait(20_000)
+    expect((await play(helpers, options, count, steps, later, ms)).warnings).toEqual([])
+  }),
+)
+
+it.each([
+  [
+    'if it has four of five lanes',
+    TURNS,
+    4,
+    [mergeMap(() => wait(20_000), 5)],
+    (queue) => queue.enqueueAll(['ben', 'cleo'].map((key) => ({ payload: 0, key }))),
+    /5 lanes/,
+  ],
+  ['if its part holds a single lane', TURNS, 1, [rows(2), concatMap(hang)], undefined, /only lane of .?concatMap/],
+  ['if it is at its own limit', { perKey: { concurrency: 4 } }, 9, [mergeMap(hang, 4)], undefined, /4 lanes/],
+  [
+    'if another key has the larger backlog',
+    TURNS,
+    5,
+    [mergeMap(hang, 4)],
+    (queue) => queue.enqueueAll(upTo(9).map((payload) => ({ payload, key: 'ben' }))),
+    /4 lanes/,
+  ],
+])('a key is named %s', (_, options, count, steps, later, text) =>
+  marbles(async (helpers) => {
+    expect((await play(helpers, options, count, steps, later)).warnings).toEqual([expect.stringMatching(text)])
+  }),
+)

@@ -1,5 +1,6 @@
 /** A wait for a `RetryAfter` ends, and costs neither needless calls nor the time of a stop. */
 import {
+  batch,
   broadcast,
   drain,
   filter,
@@ -8,11 +9,14 @@ import {
   mergeMap,
   pipe,
   RetryAfter,
+  rateLimit,
   retryInPlace,
   run,
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
+import { countRemembered } from '../support/remembered.js'
+import { failsFirst, recorder } from './calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
 import { rows } from './limited-api.js'
 
@@ -163,3 +167,58 @@ it.each([true, false])(
     expect(await countLooks(200)).toBeLessThan(5 * (await countLooks(50)))
   },
 )
+
+it.each([
+  [[200, 20], 201],
+  [[20, 200], 205],
+])('two lanes that are told to wait %j ms both wait until frame %i', (waits, end) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const refuse = ({ payload }) =>
+      wait(1 + 4 * payload).then(() => Promise.reject(new RetryAfter(waits[payload], { inPlace: true })))
+    const call = recorder((each) => call.calls.length > 2 || refuse(each))
+    await drain(queue.source().pipe(mergeMap(call, 2)))
+    expect(call.calls.slice(2)).toEqual([`0@${end}`, `1@${end}`])
+  }),
+)
+
+it.each([
+  ['in a resumable split', () => [flatMapPayload(() => [0, 1], { resumable: true })]],
+  ['in a rateLimit with keys', () => [rows(2), rateLimit({ limit: 9, perMs: 9, burst: 9, by: () => 'a' })]],
+  [
+    'in a shared rateLimit',
+    (backend) => [rows(2), rateLimit({ name: 'api', backend, limit: 900, perMs: 900, burst: 9 })],
+  ],
+])('a short wait does not cut a longer one %s', (_, stepsOf) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const call = recorder(failsFirst(new RetryAfter(20_000), new RetryAfter(6_000)))
+    const working = run(queue.source().pipe(...stepsOf(queue.backend), mergeMap(call, 2)), { signal: stopAt(23_000) })
+    await wait(20_000)
+    expect([call.calls.length, (await working).acked]).toEqual([2, 1])
+  }),
+)
+
+it('a batch waits for the last of the cooldowns of its keys', () =>
+  marbles(async (helpers) => {
+    const values = {
+      a: { payload: 'a', key: 'a' },
+      b: { payload: 'b', key: 'b' },
+      x: { payload: 'x', key: 'a' },
+      y: { payload: 'y', key: 'b' },
+    }
+    const source = helpers.testQueue('a--b--(xy)|', values, { perKey: {} }).source()
+    const call = recorder(failsFirst(...[50, 100].map((ms) => new RetryAfter(ms, { inPlace: true }))))
+    await run(source.pipe(batch({ size: 2, withinMs: 1 }), mergeMap(call, 3)))
+    expect(call.calls).toEqual(['a@1', 'b@4', 'a@52', 'b@105', 'x,y@105'])
+  }))
+
+it('a step forgets the cooldowns that have ended', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {} })
+    await queue.enqueueAll(upTo(9).map((payload) => ({ payload, key: `tenant ${payload}` })))
+    const errors = upTo(4).flatMap(() => [new RetryAfter(20, { inPlace: true }), undefined])
+    expect(await countRemembered('"tenant', () => drain(queue.source().pipe(mergeMap(failsFirst(...errors), 1))))).toBe(
+      0,
+    )
+  }))

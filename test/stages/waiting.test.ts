@@ -1,7 +1,9 @@
 /** Messages that wait for a lane follow one rule, wherever they wait. */
-import { batch, concatMap, drain, mapPayload, mergeMap, pipe, retryLater, route, run } from 'millrace'
+import { batch, concatMap, drain, mapPayload, merge, mergeMap, pipe, retryLater, route, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { crash } from '../marbles/handlers.js'
+import { claimedAt, recorder } from './calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
 
 const clicks = (count) => (all) => pipe(all, batch({ size: 100, withinMs: 10 }), mergeMap(count, 2))
@@ -150,3 +152,58 @@ describe('retries that cannot afford a crash', () => {
       expect(save.done.slice(0, 6)).toEqual([10, 11, 0, 1, 2, 3])
     }))
 })
+
+it.each([
+  ['drain', drain, {}],
+  ['a source that runs until it is empty', run, { until: 'empty' }],
+])('%s ends only after the retries of an ordered branch', (_, sink, options) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 8, { maxDeliveries: 3 })
+    const charge = ({ payload, attempt }) => (payload < 4 && attempt === 1 ? Promise.reject('busy') : wait(20))
+    const flow = queue.source(options).pipe(
+      retryLater(() => 5),
+      ordersAndClicks(concatMap(charge)),
+    )
+    expect(await sink(flow, quiet)).toMatchObject({ acked: 8, requeued: 4 })
+  }),
+)
+
+it('the retries of an unordered branch are not postponed', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 12, { maxDeliveries: 3 })
+    const charge = ({ payload, attempt }) => (payload < 6 && attempt === 1 ? Promise.reject('busy') : wait(20))
+    const flow = queue.source().pipe(
+      retryLater(() => 5),
+      ordersAndClicks(mergeMap(charge, 2)),
+    )
+    expect(await run(flow, { signal: stopAt(200), ...quiet })).toMatchObject({ acked: 12 })
+  }))
+
+it('messages that have lost a lease wait only for the lanes of their own branch', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    await crash(queue, 9, 1)
+    await wait(1)
+    const claimed = claimedAt(queue, 5)
+    const flow = queue.source().pipe(route(() => 'slow', { slow: concatMap(worker(10)), wide: mergeMap(worker(1), 8) }))
+    expect(await run(flow, { signal: stopAt(200) })).toMatchObject({ acked: 9 })
+    expect(await claimed).toEqual([2])
+  }))
+
+it('a pause of one merged queue releases only its own prefetched messages', () =>
+  marbles(async (helpers) => {
+    const queues = [helpers.testQueue('abc'), helpers.testQueue('---xy')]
+    const save = recorder(1_500)
+    void wait(100).then(() => queues[0].pause())
+    const flow = merge(queues.map((each) => each.source())).pipe(mergeMap(save, 1, { prefetch: 9 }))
+    expect(await run(flow, { signal: stopAt(5_000) })).toMatchObject({ released: 2 })
+    expect(save.calls).toEqual(['a@0', 'x@1500', 'y@3000'])
+  }))
+
+it('the prefetched messages of a broker start after a long wait', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3, { broker: {} })
+    expect(
+      await run(queue.source().pipe(mergeMap(worker(1_500), 1, { prefetch: 2 })), { signal: stopAt(5_000) }),
+    ).toMatchObject({ acked: 3, released: 0 })
+  }))

@@ -1,7 +1,10 @@
-import { batch, type Delivery, mergeMap, pipe } from 'millrace'
+import { batch, type Delivery, drain, forEach, mapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { takes } from '../../marbles/handlers.js'
+import { failuresOf, recorder } from '../../stages/calls.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../stages/kit.js'
 
 /** Batches of the messages `a1`, `b1`, `a2` and so on, by their letter. Emits their digits. */
 const names = (deliveries: readonly Delivery<string>[]) => deliveries.map(({ id }) => id).join('')
@@ -98,3 +101,64 @@ describe('batch', () => {
       expectObservable(queue.requeues).toBe('-b')
     }))
 })
+
+it.each([
+  ['they wait for a lane', ({ payload }) => payload % 2],
+  ['their keys are computed', ({ payload }) => wait(5).then(() => payload % 2)],
+])('hands out the last batches of a source that ends while %s', (_, by) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const deliveries = await Promise.all([queue.receive(), queue.receive(), queue.receive()])
+    const save = worker(10)
+    await run(pipe(rx.from(deliveries), batch({ size: 9, withinMs: 1_000, by }), mergeMap(save, 1)))
+    expect(save.done.toSorted()).toEqual([0, 1, 2])
+    expect(helpers.scheduler.now()).toBeLessThan(50)
+  }),
+)
+
+it.each([-1, '7'])('fails a delivery whose bytesOf returns %j', (bytes) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const failures = await failuresOf(
+      queue.source().pipe(batch({ size: 2, withinMs: 1, bytes: 9, bytesOf: () => bytes }), mergeMap(worker(1), 1)),
+    )
+    expect(failures[0].error.message).toContain('batch.bytesOf')
+  }),
+)
+
+it('weighs a whole message as it is stored, whatever a stage has made of it', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const save = recorder()
+    await drain(
+      queue.source().pipe(
+        mapPayload(() => 'long'),
+        batch({ size: 9, withinMs: 1, bytes: 2 }),
+        mergeMap(save, 1),
+      ),
+    )
+    expect(save.calls).toEqual(['long,long@0', 'long,long@0'])
+  }))
+
+it('fills only one batch ahead of a loop, however many the loop has settled', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 20)
+    const save = (all) => wait(10).then(() => Promise.all(all.map((each) => each.ack())))
+    await forEach(
+      queue.source({ until: 'empty' }).pipe(
+        mapPayload((n) => n, { concurrency: 1 }),
+        batch({ size: 2, withinMs: 1 }),
+      ),
+      save,
+    )
+    expect(seen.mostClaims).toBe(2 + 2 + 1)
+  }))
+
+it('flushes at once each time that maxClaimed is reached, also with keys', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {}, limits: { maxClaimed: 2 } })
+    await queue.enqueueAll(upTo(8).map((payload) => ({ payload, key: `${payload}` })))
+    const save = recorder(1)
+    await run(queue.source().pipe(batch({ size: 9, withinMs: 1_000 }), mergeMap(save, 1)), { signal: stopAt(15) })
+    expect(save.calls.slice(0, 3)).toEqual(['0,1@0', '2,3@1', '4,5@2'])
+  }))

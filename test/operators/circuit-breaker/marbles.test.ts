@@ -1,8 +1,20 @@
-import { batch, circuitBreaker, type Delivery, deadLetter, mergeMap, pipe, retryLater } from 'millrace'
+import {
+  batch,
+  circuitBreaker,
+  type Delivery,
+  deadLetter,
+  mergeMap,
+  pipe,
+  retryInPlace,
+  retryLater,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import { filter, map } from 'rxjs'
-import { describe, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { counts, failsAfter, takes } from '../../marbles/handlers.js'
+import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../stages/kit.js'
 
 const breaker = () => circuitBreaker({ failures: 2, windowMs: 10, halfOpenAfterMs: 20 })
 
@@ -101,3 +113,43 @@ describe('circuitBreaker', () => {
       expectSubscriptions(digits.claimsOf('1')).toBe('21ms ^!')
     }))
 })
+
+it.each([
+  [10, 'c@61'],
+  [9, 'c@15'],
+])('two failures 10 ms apart, in a window of %i ms, let the next message begin as %s', (windowMs, call) =>
+  marbles(async (helpers) => {
+    const save = recorder(failsFirst('down', 'down'))
+    const flow = helpers
+      .testQueue('a 9ms b----c')
+      .source()
+      .pipe(circuitBreaker({ failures: 2, windowMs, halfOpenAfterMs: 50 }), mergeMap(save, 1))
+    await run(flow, { signal: stopAt(100), ...quiet })
+    expect(save.calls[2]).toBe(call)
+  }),
+)
+
+it('a probe that its handler makes a dead letter closes the circuit', () =>
+  marbles(async (helpers) => {
+    const save = recorder((each) =>
+      each.id === 'a' ? Promise.reject('down') : wait(5).then(() => each.deadLetter('bad')),
+    )
+    const flow = helpers
+      .testQueue('abcd')
+      .source()
+      .pipe(circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 50 }), mergeMap(save, 2))
+    await run(flow, { signal: stopAt(100), ...quiet })
+    expect(save.calls).toEqual(['a@0', 'b@50', 'c@55', 'd@55'])
+  }))
+
+it('an open circuit releases a message without the pause of retryInPlace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const claimed = claimedAt(queue, 5)
+    const breaker = circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 500 })
+    await run(queue.source().pipe(breaker, retryInPlace({ times: 1, baseMs: 100 }), mergeMap(failsFirst('down'), 1)), {
+      signal: stopAt(20),
+      ...quiet,
+    })
+    expect(await claimed).toEqual([0])
+  }))

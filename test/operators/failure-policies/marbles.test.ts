@@ -1,8 +1,10 @@
-import { deadLetter, mergeMap, pipe, Queue, retryInPlace, retryLater } from 'millrace'
+import { deadLetter, drain, mergeMap, pipe, Queue, retryInPlace, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { failsAfter, failsOnce } from '../../marbles/handlers.js'
+import { failsFirst } from '../../stages/calls.js'
+import { numbers, quiet } from '../../stages/kit.js'
 
 describe('retryLater', () => {
   it('frees the lane at once', () =>
@@ -140,4 +142,18 @@ describe('deadLetter', () => {
       ).toBe('--|')
       expectObservable(refused.source().pipe(map(({ payload }) => payload)), '^-----!').toBe('             --a')
     }))
+})
+
+it('each of two deadLetter policies takes its own errors', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const policies = ['a', 'b'].map((final) => deadLetter({ when: (error) => error === final }))
+    expect(await drain(queue.source().pipe(...policies, mergeMap(failsFirst('a', 'b', 'c'), 1)), quiet)).toMatchObject({
+      deadLettered: 2,
+      requeued: 1,
+    })
+  }))
+
+it('deadLetter needs a queue or a condition', () => {
+  expect(() => deadLetter({ all: false })).toThrow('`to`, `when`, or both')
 })

@@ -1,9 +1,11 @@
 /** A split reads the arrays and streams that it gets, and cleans up after them. */
 import { EventEmitter, on } from 'node:events'
 import { PassThrough } from 'node:stream'
-import { drain, flatMapPayload, mergeMap, pipe, retryInPlace, run } from 'millrace'
+import { drain, flatMapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { claimedAt, failsFirst } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
 
 /** Drains one message with one attempt, and returns the messages of its failures. */
@@ -221,3 +223,57 @@ describe('cleanUp', () => {
     }),
   )
 })
+
+it.each([
+  ['null', null],
+  ['an Observable', rx.of(1)],
+  ['an instance of Object', {}],
+])('the error for a function that returns %s says so', (text, items) =>
+  marbles(async (helpers) => {
+    const [failure] = await failuresOf(
+      helpers,
+      flatMapPayload(() => items),
+      mergeMap(worker(1), 1),
+    )
+    expect(failure).toContain(`must return an iterable, but has returned ${text}`)
+  }),
+)
+
+it('a Set of promises fails its message if a later one rejects first', () =>
+  marbles(async (helpers) => {
+    const split = flatMapPayload(() => new Set([wait(5), Promise.reject('bad')]))
+    expect(await failuresOf(helpers, split, mergeMap(worker(1), 1))).toEqual(['bad'])
+  }))
+
+it.each([
+  ['the time limit', () => wait(20)],
+  ["the split's own ack", (delivery) => void delivery.ack()],
+])('no item becomes a part after %s', (_, interrupt) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    async function* items(_, delivery) {
+      yield 'early'
+      await interrupt(delivery)
+      yield 'late'
+    }
+    const save = worker(50)
+    await drain(queue.source().pipe(flatMapPayload(items, { timeoutMs: 10 }), mergeMap(save, 2)), quiet)
+    expect(save.done).toEqual(['early'])
+  }),
+)
+
+it('a resumable split closes a silent stream when a part meets a long RetryAfter', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const stream = new PassThrough({ objectMode: true })
+    stream.write('row')
+    const claimed = claimedAt(queue, 50)
+    await run(
+      queue.source().pipe(
+        flatMapPayload(() => stream, { resumable: true }),
+        mergeMap(failsFirst(new RetryAfter(20_000)), 1),
+      ),
+      { signal: stopAt(99) },
+    )
+    expect([await claimed, stream.destroyed]).toEqual([[0], true])
+  }))

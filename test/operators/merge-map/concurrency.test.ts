@@ -1,10 +1,26 @@
 /** The number of lanes follows an Observable. */
 
-import { batch, ClosedError, consume, type Delivery, InvalidOptionError, merge, mergeMap, pipe, run } from 'millrace'
+import {
+  batch,
+  ClosedError,
+  collect,
+  consume,
+  type Delivery,
+  drain,
+  InvalidOptionError,
+  mapPayload,
+  merge,
+  mergeMap,
+  mergeMapSettled,
+  pipe,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { counts, frames, takes } from '../../marbles/handlers.js'
+import { claimedAt } from '../../stages/calls.js'
+import { numbers, worker } from '../../stages/kit.js'
 import { asyncContext } from '../../support/async-context.js'
 
 describe('a concurrency that is an Observable', () => {
@@ -123,3 +139,34 @@ describe('a concurrency that is an Observable', () => {
     }),
   )
 })
+
+it.each([
+  ['still fits', [], 2],
+  ['a stage has begun', [mapPayload((n) => n, { concurrency: 1 })], 0],
+])('fewer lanes release only the prefetched messages that no longer fit, and none that %s', (_, upstream, released) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 6)
+    const lanes = helpers.cold('3----1', counts)
+    expect(await drain(queue.source().pipe(...upstream, mergeMap(worker(10), lanes, { prefetch: 3 })))).toMatchObject({
+      acked: 6,
+      released,
+    })
+  }),
+)
+
+it('a batch with a look-ahead claims nothing while there are no lanes', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const claimed = claimedAt(queue, 3)
+    const flow = queue
+      .source()
+      .pipe(batch({ size: 2, withinMs: 1, lookAhead: 9 }), mergeMap(worker(1), helpers.cold('0----1', counts)))
+    expect([(await drain(flow)).acked, await claimed]).toEqual([9, [0]])
+  }))
+
+it('with a prefetch, the flow completes only when the store has confirmed each ack', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3, { latencies: { settle: { request: 5, reply: 5 } } })
+    const ends = await collect(queue.source({ until: 'empty' }).pipe(mergeMapSettled(worker(1), 1, { prefetch: 2 })))
+    expect(ends.map(({ outcome }) => outcome)).toEqual(['acked', 'acked', 'acked'])
+  }))

@@ -1,6 +1,7 @@
 /** A handler that returns an array of promises, as `rows.map(save)` does. */
-import { batch, drain, mergeMap, pipe, run } from 'millrace'
+import { batch, collect, drain, mapPayload, mergeMap, mergeMapSettled, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { numbers, quiet, stopAt, wait, worker } from '../../stages/kit.js'
 
@@ -56,4 +57,53 @@ it('a handler that has acked by itself may leave its promises running', () =>
     const { queue } = await numbers(helpers, 3)
     const handler = mergeMap((row) => row.ack().then(() => [wait(1_000)]), 1)
     expect(await run(pipe(queue.source(), handler), { signal: stopAt(10) })).toMatchObject({ acked: 3 })
+  }))
+
+it.each([
+  ['null', () => [null, null]],
+  ['a list of errors that has not one for each member', () => [new Error('noted')]],
+  ['errors that are its payloads', (all) => all.map(({ payload }) => payload)],
+])('the handler of a batch gets no warning for %s', (_, save) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    await drain(
+      queue.source().pipe(
+        mapPayload(() => new Error('caught')),
+        batch({ size: 2, withinMs: 1 }),
+        mergeMap(save, 1),
+      ),
+    )
+    expect([seen.acks, seen.warnings]).toEqual([['0', '1'], []])
+  }),
+)
+
+it('a handler of plain values may return an object', () =>
+  marbles(async () => {
+    expect(
+      await collect(
+        pipe(
+          rx.of(1),
+          mergeMap((n) => ({ n }), 1),
+        ),
+      ),
+    ).toEqual([{ n: 1 }])
+  }))
+
+it('the end of a batch that was given up is emitted once, although its handler returns later', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    for (const id of ['0', '1']) void wait(5).then(() => queue.cancel(id))
+    const late = () => wait(50).then(() => Promise.reject('late'))
+    const flow = queue.source({ graceMs: 5 }).pipe(batch({ size: 2, withinMs: 1 }), mergeMapSettled(late, 1))
+    const ends = await collect(flow, { signal: stopAt(100), ...quiet })
+    expect(ends.map(({ delivery }) => delivery.id).toSorted()).toEqual(['0', '1'])
+  }))
+
+it('the end of a message is emitted if its handler acks it and then throws', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const flow = queue
+      .source({ until: 'empty' })
+      .pipe(mergeMapSettled((each) => each.ack().then(() => Promise.reject('late')), 1))
+    expect(await collect(flow, quiet)).toMatchObject([{ outcome: 'acked', error: 'late' }])
   }))

@@ -228,3 +228,36 @@ it.each([
 ])('refuses bad options (%#)', (options, field) => {
   expect(() => rateLimit({ ...RATE, ...options })).toThrow(field)
 })
+
+it('calls of uneven cost, and free ones, keep to a shared limit while answers get lost', () =>
+  onFleet(async (fleet) => {
+    const rate = { limit: 1_000, perMs: 1_000 }
+    const cost = ({ payload }) => [0, 3, 19, 7, 60][payload % 5]
+    await fleet.fill(upTo(250))
+    fleet.network.lostAnswers = 0.05
+    fleet.start(2, (backend) => [limited(backend, { ...rate, cost }), mergeMap((each) => fleet.call(cost(each)), 8)])
+    await wait(3_000)
+    expect(peakOf(fleet.calls, 1_000)).toBeLessThanOrEqual(1_000)
+    expect(shareOf(fleet.calls, rate, 0, 3_000)).toBeGreaterThan(0.8)
+  }))
+
+it('a RetryAfter voids the calls that its worker has booked ahead', () =>
+  onFleet(async (fleet) => {
+    await fleet.fill(upTo(60))
+    const call = () =>
+      fleet.call() ?? (fleet.calls.length === 20 && Promise.reject(new RetryAfter(5_000, { inPlace: true })))
+    fleet.start(1, (backend) => [limited(backend, { limit: 6_000, perMs: 6_000, by: () => 'a' }), mergeMap(call, 1)])
+    await wait(4_900)
+    expect(fleet.calls).toHaveLength(20)
+  }))
+
+it('the process says what to do if the store of a limit is closed too early', () =>
+  onFleet(async (fleet) => {
+    const backend = memoryBackend()
+    await fleet.fill(upTo(9))
+    fleet.start(1, () => [limited(backend), mergeMap(String, 1)])
+    await wait(100)
+    await backend.close()
+    await wait(1_000)
+    expect(fleet.warnings).toEqual([expect.stringMatching(/^MILLRACE_ERROR .*Stop the pipeline before you close it/)])
+  }))

@@ -1,10 +1,12 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import type { NewMessage, SettleCommand } from '../../../src/contract/driver.js'
+import { DEFAULT_SETTINGS, type NewMessage, type SettleCommand } from '../../../src/contract/driver.js'
 import * as requests from '../../../src/sources/redis/calls/requests.js'
+import { range } from '../../../src/testing/conformance/wait.js'
+import { infoOf } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn } from './harness.js'
+import { backendOn, Client, freshServer, inspect, stopTidying } from './harness.js'
 
 ignoreStalls()
 
@@ -30,12 +32,38 @@ describe('the fast path', () => {
     expect(requests.enqueue(batch as NewMessage[]).verb).toBe(verb)
   })
 
-  it('stores and counts headers as the general path does, which a bounded queue takes', async () => {
+  it.each([{ key: 'k' }, { priority: 2 }, { delayMs: 5 }])('takes messages that differ in %j', (option) => {
+    expect(requests.enqueue([PLAIN, { ...PLAIN, id: 'b', ...option }]).verb).toBe('fast_enqueue')
+  })
+
+  it('stores a batch with keys, delays and a bound with as many commands as a tenth of it', async () => {
+    const fresh = await freshServer()
+    const [queue, redis] = [new Client(backendOn(fresh.url)), inspect(fresh)]
+    const limits = { ...DEFAULT_SETTINGS.limits, maxLength: 1_000 }
+    await queue.driver.configure({ limits, perKey: { concurrency: null, whenFailed: 'wait' } })
+    await stopTidying(redis, queue.name)
+    async function commandsFor(count: number): Promise<number> {
+      await redis.config('RESETSTAT')
+      const batch = range(count).map((at) => ({
+        id: `${count}-${at}`,
+        key: `${count}-${at % 3}`,
+        delayMs: (at % 2) * 1e9,
+      }))
+      await queue.enqueue(...batch)
+      return Number(infoOf(await redis.info('stats')).get('total_commands_processed'))
+    }
+    expect(await commandsFor(300)).toBe(await commandsFor(30))
+  })
+
+  it('stores and counts headers as the general path does, which a queue with ageing takes', async () => {
     const backend = backendOn(server.url)
     const headers = { trace: 'é"' }
     const topic = new Topic('news', { backend })
-    const queues = [new Queue('fast', { backend }), new Queue('general', { backend, limits: { maxLength: 9 } })]
-    const groups = [await topic.group('fast'), await topic.group('general', { limits: { maxLength: 9 } })]
+    const queues = [
+      new Queue('fast', { backend }),
+      new Queue('general', { backend, ageing: { stepMs: 1_000, cap: 9 } }),
+    ]
+    const groups = [await topic.group('fast'), await topic.group('general', { ageing: { stepMs: 1_000, cap: 9 } })]
     for (const queue of queues) await queue.enqueueAll([1, 2].map((payload) => ({ payload, headers })))
     for (const payload of [1, 2]) await topic.publish(payload, { headers })
 

@@ -83,6 +83,20 @@ describe('a server whose memory is full', () => {
     expect((await queue.enqueue('b')).status).toBe('enqueued')
   })
 
+  it.each([0, 9_000])(
+    'stores no part of a batch with keys and a delay of %d ms, and still claims in turn',
+    async (delayMs) => {
+      const server = await freshServer()
+      const queue = new Client(backendOn(server.url))
+      await queue.driver.configure({ perKey: { concurrency: 1, whenFailed: 'wait' } })
+      await queue.enqueue({ id: 'a', key: 'k' }, { id: 'b', key: 'k' }, { id: 'c', key: 'l' })
+      await fillUp(server)
+      await expect(queue.enqueue({ id: 'd', key: 'k', delayMs }, { id: 'e', key: 'm' })).rejects.toThrow('OOM')
+      expect(await queue.drain()).toEqual(['a', 'c', 'b'])
+      expect(await queue.stats()).toMatchObject({ enqueuedTotal: 3, ready: 0, delayed: 0 })
+    },
+  )
+
   it('still grants, renews, settles, sweeps, lists and counts', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url), 'q')

@@ -41,7 +41,7 @@ export function claimReply(reply: Reply, grant: Grant): ClaimReply {
 
 function fastClaimReply(reply: Reply, grant: Grant): ClaimReply {
   const row = arrayIn(reply)
-  if (row.length > 5) return { ...fastClaimReply(row.slice(0, 5), grant), losses: lossesIn(row[5]) }
+  if (row[6]) return { ...fastClaimReply(row.slice(0, 6), grant), losses: lossesIn(row[6]) }
   const fence = numberIn(row[0])
   const leaseExpiresAt = numberIn(row[1])
   const ids = arrayIn(row[3])
@@ -53,7 +53,8 @@ function fastClaimReply(reply: Reply, grant: Grant): ClaimReply {
     if (claim) claims.push(claim)
   }
   if (claims.length < ids.length) return { claims, ...CLAIM_AGAIN }
-  return row[2] === null ? { claims, paused: false } : { claims, paused: false, nextDueMs: numberIn(row[2]) }
+  const granted = row[2] === null ? { claims, paused: false } : { claims, paused: false, nextDueMs: numberIn(row[2]) }
+  return row[5] === 1 ? Object.assign(granted, { limited: true }) : granted
 }
 
 /** Some granted claims are gone, so there may be more ready messages. */

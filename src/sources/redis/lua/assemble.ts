@@ -36,20 +36,21 @@ export function assemble({ heads, modules, main, constants, commands }: Parts): 
   const names = modules.map(moduleNameOf)
   const linker = new Linker(names, { ...constants, COMMANDS: commands }, Object.keys(commands))
   const before = heads.map((file) => linker.link(file, 'head'))
-  const definitions = modules.map(
-    (file, index) => `if name == '${names[index]}' then\n${linker.link(file, 'module')}\nreturn end`,
-  )
+  const definitions = modules.map((file) => {
+    const [name, text] = [moduleNameOf(file), linker.link(file, 'module')]
+    // The table has its final size at once, because Lua is slow to grow one.
+    const fields = linker.functionsOf(name).map((field) => `${field} = false`)
+    return `if name == '${name}' then modules.${name} = { ${fields.join(', ')} }\n${text}\nreturn modules.${name} end`
+  })
   const after = linker.link(main, 'main')
   linker.checkFunctions()
   return `local load_modules, modules
 ${before.join('\n')}
 function load_modules()
 if modules then return modules end
-local function define(name)
+modules = setmetatable({}, { __index = function(_, name)
 ${definitions.join('\n')}
-end
-local lazy = { __index = function(module, key) define(setmetatable(module, nil)[1]) return module[key] end }
-modules = setmetatable({}, { __index = function(all, name) all[name] = setmetatable({ name }, lazy) return all[name] end })
+end })
 return modules
 end
 ${after}`
@@ -102,6 +103,12 @@ class Linker {
     }
     if (role === 'head') for (const name of locals) this.#known.add(name)
     return edited(file.text, edits)
+  }
+
+  functionsOf(module: string): string[] {
+    return [...this.#defined]
+      .filter((name) => name.startsWith(`${module}.`))
+      .map((name) => name.slice(module.length + 1))
   }
 
   checkFunctions(): void {
@@ -161,6 +168,7 @@ function edited(text: string, edits: readonly Edit[]): string {
 
 /** A value as Lua. `null` becomes false, because a table cannot hold nil. */
 function literalOf(value: unknown): string {
+  if (value === undefined) return 'nil'
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? false)
   const fields = Object.entries(value).map(([name, field]) =>
     Array.isArray(value) ? literalOf(field) : `${name} = ${literalOf(field)}`,

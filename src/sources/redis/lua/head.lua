@@ -75,6 +75,16 @@ local function save_queue(queue, session, answers)
   if flags ~= 0 and bit.band(flags, IS_EPHEMERAL) ~= 0 then Transient.set_expiry(queue) end
 end
 
+-- The arrival of the next message: an instant later than that of each message before it. So equal delays keep the order too.
+local function next_arrival(queue, delayMs)
+  local arrivedAt = queue[LAST_ARRIVAL] + ARRIVAL_GAP
+  if arrivedAt < now then arrivedAt = now end
+  queue[LAST_ARRIVAL] = arrivedAt
+  if delayMs <= 0 then return arrivedAt end
+  -- A clock that was set back must not make delays longer.
+  return math.min(nowRoundedUp + delayMs + math.min(arrivedAt - now, 1000), NEVER)
+end
+
 -- Deletes the oldest outcomes if there are too many.
 local function trim_outcomes(queue)
   if queue[OUTCOME_ROOM] >= 0 then return end

@@ -1,10 +1,10 @@
 -- Holds ready messages back: at `maxClaimed`, at a rate, and during a cooldown. The keys of messages have gates of their
--- own, see `key-queues.lua`.
+-- own, see `store/key-index.lua`.
 --
 -- A hold says why no message can start: it has the `limit`, and the instant `endsAt`. That is `NEVER` if only a settlement,
 -- a resume or another setting can end it.
 --
--- Except in `key_for`, a `key` is that of a message here, not one of Redis.
+-- A `key` is that of a message here, not one of Redis.
 
 -- The gate of the queue: the end of its cooldown, the last turn in which a key had a message claimed, how many ready
 -- messages stand in closed key queues, and how many key queues wait for an instant.
@@ -18,56 +18,29 @@ function Gate.of(queue)
   return queue.gate
 end
 
+-- A queue without this flag has no limit of its own, and need not read its settings.
+local function has_gate(queue) return bit.band(queue[FLAGS], HAS_GATE) ~= 0 end
+
 function Gate.is_needed(settings) return settings.limits.maxClaimed or settings.rate and not settings.rate.perKey end
 
 function Gate.rate_of_queue(queue)
-  local rate = QueueStore.settings(queue).rate
+  local rate = has_gate(queue) and QueueStore.settings(queue).rate
   return rate and not rate.perKey and rate
 end
 
 -- Stands before each member that belongs to a key. The length keeps `a` apart from `ab`.
 function Gate.prefix_of(key) return pack_struct('>I4', #key) .. key end
 
--- The member of a claim among the starts of a key. It ends with the fence, which is the instant in microseconds.
-local function start_of(key, fence) return Gate.prefix_of(key) .. format(FENCE_FORMAT, fence) end
-
--- Starts up to this member do not count for a rate any more.
-local function last_old_start(key, rate) return start_of(key, math.max(0, math.floor((now - rate.perMs) * 1000))) end
-
--- The bound behind all starts of a key, because 'g' follows all hexadecimal digits.
-local function after_starts(key) return '(' .. Gate.prefix_of(key) .. 'g' end
-
-function Gate.count_starts(queue, key, rate)
-  return call('ZLEXCOUNT', QueueStore.key_for(queue, 'starts'), '(' .. last_old_start(key, rate), after_starts(key))
-end
-
--- Remembers that `count` claims start, and forgets the starts that do not count any more.
-function Gate.add_starts(queue, key, rate, fence, count)
-  local set, entries = QueueStore.key_for(queue, 'starts'), {}
-  for i = 1, count do entries[2 * i - 1], entries[2 * i] = 0, start_of(key, fence + i - 1) end
-  call('ZREMRANGEBYLEX', set, '[' .. Gate.prefix_of(key), '[' .. last_old_start(key, rate))
-  call('ZADD', set, unpack(entries))
-end
-
-function Gate.remove_start(queue, key, fence) call('ZREM', QueueStore.key_for(queue, 'starts'), start_of(key, fence)) end
-
-function Gate.remove_starts(queue, key)
-  call('ZREMRANGEBYLEX', QueueStore.key_for(queue, 'starts'), '[' .. Gate.prefix_of(key), after_starts(key))
-end
-
 -- How many messages a cooldown and a rate let start now. If none, also the hold.
 function Gate.timed_room(queue, key, cooldownEndsAt, rate)
   if cooldownEndsAt > now then return 0, { limit = 'retryAfter', endsAt = cooldownEndsAt } end
   if not rate then return NEVER end
-  local count = Gate.count_starts(queue, key, rate)
-  if count < rate.limit then return rate.limit - count end
-  local start = call('ZRANGEBYLEX', QueueStore.key_for(queue, 'starts'), '(' .. last_old_start(key, rate), after_starts(key),
-    'LIMIT', count - rate.limit, 1)[1]
-  return 0, { limit = 'rate', endsAt = math.ceil(tonumber(sub(start, -FENCE_DIGITS), 16) / 1000 + rate.perMs) }
+  return Starts.room_of(queue, key, rate)
 end
 
 -- How many messages the gate of the queue lets start now. If none, also the hold.
 function Gate.room_of(queue)
+  if not has_gate(queue) then return NEVER end
   local maxClaimed = QueueStore.settings(queue).limits.maxClaimed
   local free = maxClaimed and maxClaimed - call('ZCARD', queue[CLAIMED_KEY]) or NEVER
   if free <= 0 then return 0, { limit = 'maxClaimed', endsAt = NEVER } end
@@ -98,11 +71,11 @@ function Gate.save(queue)
   if gate.needsRecount then KeyQueues.recount(queue) end
   local isHeldBack, ready = Gate.is_held_back(queue)
   if isHeldBack then queue[MADE_READY] = false
-  elseif ready > 0 and not QueueStore.has(queue, IS_PAUSED) then queue[MADE_READY] = true end
+  elseif ready > 0 and bit.band(queue[FLAGS], IS_PAUSED) == 0 then queue[MADE_READY] = true end
   if gate.cooldownEndsAt <= now then gate.cooldownEndsAt = 0 end
-  QueueStore.set_flag(queue, HAS_GATE, gate.cooldownEndsAt > 0 or Gate.is_needed(QueueStore.settings(queue)))
+  if has_gate(queue) then QueueStore.set_flag(queue, HAS_GATE, gate.cooldownEndsAt > 0 or Gate.is_needed(QueueStore.settings(queue))) end
   local packed = pack_struct(GATE_LAYOUT, gate.cooldownEndsAt, gate.turn, gate.heldBack, gate.timedKeyQueues)
   if packed == gate.stored then return end
-  if QueueStore.has(queue, CLAIM_LIMITS) then call('HSET', queue[QUEUE_KEY], 'gate', packed)
+  if bit.band(queue[FLAGS], CLAIM_LIMITS) ~= 0 then call('HSET', queue[QUEUE_KEY], 'gate', packed)
   else call('HDEL', queue[QUEUE_KEY], 'gate') end
 end

@@ -86,7 +86,7 @@ end
 -- `record` is false if the server has evicted the message. `detail` is the result or the reason.
 function History.keep_finished(queue, id, record, kind, claim, detail)
   if not record or string.byte(record) ~= LIVE or bit.band(queue[FLAGS], IS_EPHEMERAL) ~= 0 then return end
-  local history, key = history_of(queue), Message.key_in(record)
+  local history, key = history_of(queue), KeyIndex.key_in(record)
   local field, previous = field_of(history.last + 1), call('HMGET', history.key, 'i' .. id, 'k' .. key)
   local entry = cmsgpack.pack(now, id, key, previous[1], previous[2], kind, claim and ClaimName.claimed_at(claim),
     claim and ClaimName.consumer_of(claim), detail, record)

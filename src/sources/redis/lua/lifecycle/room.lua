@@ -101,7 +101,7 @@ end
 function Room.plan_room_of_keys(queue, charge, leavingId)
   local limits, max, shares = QueueStore.settings(queue).limits, QueueStore.max_key_length(queue), shares_of(charge)
   local dropped, net, leavingKey = {}, { length = charge.length, bytes = charge.bytes }, nil
-  if leavingId then leavingKey = Message.key_in(call('HGET', queue[MESSAGES_KEY], leavingId)) end
+  if leavingId then leavingKey = KeyIndex.key_in(call('HGET', queue[MESSAGES_KEY], leavingId)) end
   local function drop_oldest_of(share)
     if limits.whenFull ~= 'dropOldest' then return false end
     share.next_oldest = share.next_oldest or oldest_first(queue, share.key)

@@ -1,5 +1,5 @@
 -- Finds the keys with the largest backlogs. `:backlogs` has each key with more than one ready message, and that number as a
--- negative score.
+-- negative score. `KeyIndex.change` writes it.
 --
 -- An earlier release does not write this set. So the key queues have the last word, and each reading corrects some scores.
 
@@ -7,18 +7,13 @@ local function backlogs_key(queue) return QueueStore.key_for(queue, 'backlogs') 
 
 local function backlog_of(key, ready) return key ~= NO_KEY and ready > 1 and ready or 0 end
 
-function Backlogs.note(queue, key, ready)
-  if backlog_of(key, ready) > 0 then call('ZADD', backlogs_key(queue), format('%d', -ready), key)
-  else call('ZREM', backlogs_key(queue), key) end
-end
-
 -- Compares the score of a key with the record of its key queue. Returns whether it has corrected the score.
 local function correct(queue, key, score, record)
   local ready = record and KeyQueues.ready_in(record) or 0
   if -tonumber(score or 0) == backlog_of(key, ready) then return false end
   -- After a delete, a full server takes every write.
   call('ZREM', backlogs_key(queue), key)
-  Backlogs.note(queue, key, ready)
+  if backlog_of(key, ready) > 0 then call('ZADD', backlogs_key(queue), -ready, key) end
   return true
 end
 

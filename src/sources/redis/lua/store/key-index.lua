@@ -1,0 +1,181 @@
+-- Stores the key queues of a queue. The ready messages of one key are its key queue.
+--
+--   :lines     a record for each key
+--   :keyed     the ready messages by key, priority and arrival
+--   :open      the key queues whose first message can start, by priority, turn and arrival
+--   :opening   the key queues that open later, or that are not needed later, by that instant
+--   :backlogs  see `backlogs.lua`
+--
+-- An entry is a ready message in its key queue: its priority and then its member. `keyQueue.front` is the first entry if the
+-- key queue is open, and '' otherwise.
+--
+-- The fast path runs this file, so rare work belongs in `lifecycle/key-queues.lua`. Each list has `MAX_PER_OPERATION` items at most.
+
+-- The names of the Redis keys, and the limits of each key queue. `QueueStore.settings` would decode all other settings too.
+function KeyIndex.of(queue)
+  if queue.keyIndex then return queue.keyIndex end
+  local prefix, texts = sub(queue[QUEUE_KEY], 1, -6), call('HMGET', queue[QUEUE_KEY], 'perKey', 'rate')
+  local perKey = texts[1] and texts[1] ~= 'null' and cjson.decode(texts[1]) or {}
+  local rate = texts[2] and texts[2] ~= 'null' and cjson.decode(texts[2])
+  queue.keyIndex = {
+    lines = prefix .. 'lines', keyed = prefix .. 'keyed', open = prefix .. 'open', backlogs = prefix .. 'backlogs',
+    concurrency = tonumber(perKey.concurrency) or NEVER,
+    maxLength = tonumber(perKey.maxLength) or false,
+    waitsForRetries = perKey.whenFailed == 'wait',
+    rate = rate and rate.perKey and rate,
+  }
+  return queue.keyIndex
+end
+
+-- The key in the `meta` of a message. Leaves the headers out, because `cjson` refuses half of a surrogate pair.
+function KeyIndex.key_in_meta(meta)
+  return meta:match('^{"key":"([^"\\]*)"') or
+    cjson.decode(meta:match('^{"key":(.-"),"headers":') or meta:match('^{"key":(.*)}$') or '""')
+end
+
+-- The key in the record of a message. Does not copy the payload.
+function KeyIndex.key_in(record)
+  local _, _, _, _, _, _, _, metaSize, _, metaAt = unpack_struct(MESSAGE_LAYOUT, record)
+  return metaSize == 0 and NO_KEY or KeyIndex.key_in_meta(sub(record, metaAt, metaAt + metaSize - 1))
+end
+
+-- Forgets the front of a key queue if an entry may come before it. Compares numbers, because Lua compares texts by the
+-- server's language.
+function KeyIndex.check_front(keyQueue, entry)
+  if keyQueue.front == '' then return end
+  local priority, arrivedAt = unpack_struct('>Hd', entry)
+  local frontPriority, frontArrivedAt = unpack_struct('>Hd', keyQueue.front)
+  if priority < frontPriority or priority == frontPriority and arrivedAt <= frontArrivedAt then keyQueue.front = '' end
+end
+
+-- The key queues of distinct keys. A key without a record gets an empty one, in the next turn.
+function KeyIndex.read(queue, keys)
+  local keyQueues = call('HMGET', KeyIndex.of(queue).lines, unpack(keys))
+  for i = 1, #keys do
+    local record = keyQueues[i] or pack_struct(KEY_QUEUE_LAYOUT, Gate.of(queue).turn + 1, 0, 0, 0, 0, 0, NEVER)
+    local turn, ready, claimed, waiting, isPaused, cooldownEndsAt, dueAt, frontAt = unpack_struct(KEY_QUEUE_LAYOUT, record)
+    keyQueues[i] = { key = keys[i], turn = turn, ready = ready, claimed = claimed, waiting = waiting,
+      cooldownEndsAt = cooldownEndsAt, dueAt = dueAt, front = sub(record, frontAt) }
+    -- A ninth field would double the size of each table.
+    if isPaused == 1 then keyQueues[i].isPaused = true end
+  end
+  return keyQueues
+end
+
+-- Why a key queue is closed although it has ready messages. nil if it is open.
+function KeyIndex.hold_on(queue, keyQueue)
+  if keyQueue.key == NO_KEY then return nil end
+  if keyQueue.isPaused then return { limit = 'pause', endsAt = NEVER } end
+  local index = queue.keyIndex
+  local taken = keyQueue.claimed + (index.waitsForRetries and keyQueue.waiting or 0)
+  if taken >= index.concurrency then return { limit = 'perKey', endsAt = NEVER } end
+  if not index.rate and keyQueue.cooldownEndsAt <= now then return nil end
+  local _, hold = Gate.timed_room(queue, keyQueue.key, keyQueue.cooldownEndsAt, index.rate)
+  return hold
+end
+
+local function front_of(queue, key)
+  local prefix = Gate.prefix_of(key)
+  local first = call('ZRANGEBYLEX', queue.keyIndex.keyed, '[' .. prefix, '(' .. prefix .. '\255\255\255', 'LIMIT', '0', '1')[1]
+  if not first then KeyQueues.recount_later(queue) end
+  return first and sub(first, #prefix + 1) or ''
+end
+
+-- Decides whether a key queue is open. Returns its front, when time changes that, and whether its record can be deleted.
+local function arrange(queue, keyQueue)
+  if keyQueue.ready > 0 then
+    local hold = KeyIndex.hold_on(queue, keyQueue)
+    if hold then return '', hold.endsAt end
+    return keyQueue.front ~= '' and keyQueue.front or front_of(queue, keyQueue.key), NEVER
+  end
+  if keyQueue.claimed + keyQueue.waiting > 0 or keyQueue.isPaused then return '', NEVER end
+  -- An empty key queue stays for as long as its cooldown or its last start counts.
+  local rate = queue.keyIndex.rate
+  local hasStarts = rate and Starts.count(queue, keyQueue.key, rate) > 0
+  local unusedAt = math.max(keyQueue.cooldownEndsAt, hasStarts and now + rate.perMs or 0)
+  if unusedAt <= now then return '', NEVER, true end
+  return '', math.ceil(unusedAt / FORGET_KEY_QUEUES_EVERY_MS) * FORGET_KEY_QUEUES_EVERY_MS
+end
+
+-- Adds one or two arguments to those of a command. Makes the list only then, because most changes need few of the commands.
+local function append(list, first, second)
+  list = list or NEW_LIST
+  local length = #list
+  list[length + 1] = first
+  if second then list[length + 2] = second end
+  return list
+end
+
+-- Calls `change` with each key queue, opens or closes it, and stores all with one command for each Redis key.
+-- `:keyed` must be up to date. `change` sets `front` to '' if another message may be the first now.
+function KeyIndex.change(queue, keyQueues, change)
+  local index, gate = queue.keyIndex, Gate.of(queue)
+  local closed, opened, backlogs, cleared, records, unused
+  for i = 1, #keyQueues do
+    local keyQueue = keyQueues[i]
+    local key, oldReady, oldFront, oldTurn = keyQueue.key, keyQueue.ready, keyQueue.front, keyQueue.turn
+    if change then change(keyQueue) end
+    local ready, turn, front, dueAt, isUnused = keyQueue.ready, keyQueue.turn, arrange(queue, keyQueue)
+    gate.heldBack = gate.heldBack + (front == '' and ready or 0) - (oldFront == '' and oldReady or 0)
+    if dueAt ~= keyQueue.dueAt then KeyQueues.schedule(queue, key, dueAt) end
+
+    -- A member of `:open` is the arrival of the front, and the key.
+    if oldFront ~= '' and oldFront ~= front then closed = append(closed, sub(oldFront, 3, 2 + ARRIVAL_SIZE) .. key) end
+    if front ~= '' and (oldFront ~= front or oldTurn ~= turn) then
+      opened = append(opened, format('%d', unpack_struct('>H', front) * MAX_TURN + turn), sub(front, 3, 2 + ARRIVAL_SIZE) .. key)
+    end
+
+    if ready ~= oldReady and key ~= NO_KEY then
+      if ready > 1 then backlogs = append(backlogs, format('%d', -ready), key)
+      elseif oldReady > 1 then cleared = append(cleared, key) end
+    end
+
+    if isUnused then
+      unused = append(unused, key)
+      if index.rate and key ~= NO_KEY then Starts.remove_all(queue, key) end
+    else
+      records = append(records, key, pack_struct(KEY_QUEUE_LAYOUT, turn, ready, keyQueue.claimed, keyQueue.waiting,
+        keyQueue.isPaused and 1 or 0, keyQueue.cooldownEndsAt, dueAt) .. front)
+    end
+  end
+  if closed then call('ZREM', index.open, unpack(closed)) end
+  if opened then call('ZADD', index.open, unpack(opened)) end
+  if cleared then call('ZREM', index.backlogs, unpack(cleared)) end
+  if backlogs then call('ZADD', index.backlogs, unpack(backlogs)) end
+  if unused then call('HDEL', index.lines, unpack(unused)) end
+  if records then call('HSET', index.lines, unpack(records)) end
+end
+
+-- Counts new ready messages. `scored` has the priority and the member of each, in the order of their arrivals.
+function KeyIndex.add_ready(queue, scored, metas)
+  local keys, shares, keyed = NEW_LIST, {}, NEW_LIST
+  for i = 1, #metas do
+    local key, priority = KeyIndex.key_in_meta(metas[i]), scored[2 * i - 1] + 0
+    local share, entry = shares[key], pack_struct('>H', priority) .. scored[2 * i]
+    if not share then
+      share = { count = 0, prefix = Gate.prefix_of(key), priority = priority, first = entry }
+      keys[#keys + 1], shares[key] = key, share
+    end
+    if priority < share.priority then share.priority, share.first = priority, entry end
+    share.count, keyed[2 * i - 1], keyed[2 * i] = share.count + 1, '0', share.prefix .. entry
+  end
+  call('ZADD', KeyIndex.of(queue).keyed, unpack(keyed))
+  KeyIndex.change(queue, KeyIndex.read(queue, keys), function(keyQueue)
+    local share = shares[keyQueue.key]
+    keyQueue.ready = keyQueue.ready + share.count
+    KeyIndex.check_front(keyQueue, share.first)
+  end)
+end
+
+-- Counts the acks of the messages with these records.
+function KeyIndex.end_claims(queue, records)
+  local keys, counts = NEW_LIST, {}
+  for i = 1, #records do
+    local key = KeyIndex.key_in(records[i])
+    if not counts[key] then keys[#keys + 1] = key end
+    counts[key] = (counts[key] or 0) + 1
+  end
+  KeyIndex.change(queue, KeyIndex.read(queue, keys), function(keyQueue)
+    keyQueue.claimed = keyQueue.claimed - counts[keyQueue.key]
+  end)
+end

@@ -75,6 +75,7 @@ const scenarios: Scenario[] = [
     row('perKey', 'sqlite', 10, 3_000, load),
     row('perKey', 'redis', 10, 4_000, load),
   ]),
+  costOf('keys in turn', 'keys without turns', 1 / 0.65, 'redis', 10_000),
   row('pipeline', 'memory', 10, 10_000, 'three stages'),
   row('pipeline', 'memory', 10, 15_000, 'timeoutMs'),
   row('pipeline', 'memory', 10, 40_000, 'a split'),
@@ -86,8 +87,14 @@ const scenarios: Scenario[] = [
     rounds: 1,
     isCold: true,
   })),
+  row('producer', 'sqlite', 1, 3_000, 'enqueueing'),
+  row('producer', 'sqlite', 100, 10_000, 'enqueueing'),
   row('producer', 'redis', 1, 1_500, 'enqueueing'),
   row('producer', 'redis', 100, 10_000, 'enqueueing'),
+  ...(['enqueueing keys', 'enqueueing under perKey'] as const).flatMap((load) => [
+    row('keyed batch', 'redis', 100, 5_000, load),
+    row('keyed message', 'redis', 1, 1_000, load),
+  ]),
   ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),
   {
     title: `heap: ${MESSAGES_THROUGH_ONE_SOURCE.name}`,
@@ -105,6 +112,7 @@ await runBench({
   packages: ['millrace', 'better-sqlite3', 'ioredis', 'pg', 'rxjs'],
   notes: [
     'Goal for the CPU per operation with 5000 lanes: at most that with 500',
+    'Goal for the server CPU of a keyed batch: at most 0.6 times that of 0.7.0',
     "The CPU is that of the contender's process; the Redis server has a column of its own",
   ],
   scenarios: chosen(scenarios, positionals),

@@ -1,7 +1,7 @@
 /** The work that a build does in a round. Only types come from `millrace` here, because the build is an argument. */
 import assert from 'node:assert/strict'
 import { randomInt } from 'node:crypto'
-import type { Backend, Delivery, HandlerOptions, PartOptions, Queue } from 'millrace'
+import type { Backend, Delivery, HandlerOptions, PartOptions, Queue, QueueOptions } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
 import type { Client } from 'pg'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
@@ -108,11 +108,13 @@ export const working: Load = ({ queue }, concurrency, count) => ({
 
 const KEYS = 50
 
-/** A queue with `perKey`, whose messages have the keys in turn, or at random. */
-export function withKeys(isRandom: boolean): Load {
+type KeySettings = Pick<QueueOptions<Payload>, 'perKey'>
+
+/** A queue, by default with `perKey`, whose messages have the keys in turn, or at random. */
+export function withKeys(isRandom: boolean, settings: KeySettings = { perKey: {} }): Load {
   const keyOf = (index: number): string => `key ${isRandom ? randomInt(KEYS) : index % KEYS}`
   return async (build, lanes, count) => {
-    const queue = new build.millrace.Queue<Payload>(`${build.queue.name}-keys`, { backend: build.backend, perKey: {} })
+    const queue = new build.millrace.Queue<Payload>(`${build.queue.name}-keys`, { backend: build.backend, ...settings })
     const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
       queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: keyOf(index) })))
     return { ...(await working({ ...build, queue }, lanes, count)), prepare: () => fill(count, enqueue) }
@@ -142,6 +144,20 @@ export const enqueueing: Load = ({ queue }, atOnce, count) => ({
       await Promise.all(Array.from({ length: Math.min(left, atOnce) }, () => queue.enqueue(PAYLOAD)))
   },
 })
+
+/** One call after the other, each with as many messages as the job has lanes. */
+export function enqueueingKeys(settings: KeySettings): Load {
+  return ({ millrace, backend, queue: { name } }, size, count) => {
+    const queue = new millrace.Queue<Payload>(`${name}-keys`, { backend, ...settings })
+    const entries = Array.from({ length: count }, (_, index) => ({ payload: PAYLOAD, key: `key ${index % KEYS}` }))
+    return {
+      prepare: () => queue.purge(),
+      async run() {
+        for (let from = 0; from < count; from += size) await queue.enqueueAll(entries.slice(from, from + size))
+      },
+    }
+  }
+}
 
 export const closures: Load = (...args) => chains((run, value) => run.do('add', async () => value + 1), ...args)
 

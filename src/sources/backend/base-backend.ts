@@ -87,10 +87,10 @@ export abstract class BaseBackend implements Backend {
     process.emitWarning(warningText(text), { type: 'MillraceWarning', code })
   }
 
-  /** Tells the objects of a queue that their calls wait for a store at work, and not for a silent one. */
-  reportProgress(queue: string): void {
+  /** Tells the objects of some queues that their calls wait for a store at work, and not for a silent one. */
+  reportProgress(queues: ReadonlySet<string>): void {
     for (const [driver, owner] of this.#owners)
-      if (queue === (driver as unknown as BaseDriver).queue) owner.onProgress?.()
+      if (queues.has((driver as unknown as BaseDriver).queue)) owner.onProgress?.()
   }
 
   closedError(): ClosedError {

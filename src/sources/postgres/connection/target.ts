@@ -67,6 +67,10 @@ export class Target {
     return this.#callersPool !== undefined
   }
 
+  get poolSize(): number {
+    return this.#callersPool?.options.max ?? POOL_SIZE
+  }
+
   /** A client outside the pool. It has not connected yet. */
   newClient(): Client {
     return new this.#clientClass(this.#config).on('error', ignore)

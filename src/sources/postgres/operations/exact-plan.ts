@@ -2,6 +2,7 @@
  * Plans an exact call: applies the inbox of each queue to its snapshot, and then runs the operations.
  */
 import { limitsDeadLetters } from '../../../contract/checks.js'
+import { isGroup } from '../../../contract/names.js'
 import { takeOver } from '../transactions/entries.js'
 import { type ExactHost, ExactSet } from '../working-set/exact-set.js'
 import type { Row } from '../working-set/rows.js'
@@ -22,6 +23,8 @@ export interface Batch {
   readonly waiter: number | undefined
   /** The operations run before the inbox is applied. */
   readonly isUrgent?: true
+  /** No other call of this process is making a group of the queue's topic. */
+  readonly mayMakeGroup?: true
   /** The call gives up if the lock is busy. */
   readonly neverWaits?: true
   /** Whether a caller in this process waits for an outcome. The reply to a `request()` does not count, because it always has a notice. */
@@ -63,6 +66,11 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
 
   get hasChanges(): boolean {
     return this.call.changes.some((change) => 'state' in change)
+  }
+
+  get makesGroup(): boolean {
+    const { exists, snapshot } = this.enter(this.queue)
+    return isGroup(this.queue) && exists && snapshot.state.explicitSettings?.codec === undefined
   }
 
   /** Whether the call may take minutes, because the server will rewrite or delete each message of a queue. */

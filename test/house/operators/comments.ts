@@ -62,7 +62,7 @@ export function updateIndex(page: string): string {
     blocks(
       `### ${name}`,
       ...entriesOf(name).map(({ text }) => text),
-      `Options and details are in the doc comment of \`${name}\`.`,
+      `Options and details are in the doc comment of \`${name}()\`.`,
     )
   const sections = blocks(...groups.flatMap(({ title, names }) => [`## ${title}`, ...names.map(sectionOf)]))
   const [written] = page.split(`## ${groups[0].title}\n`)

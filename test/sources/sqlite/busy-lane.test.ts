@@ -1,6 +1,7 @@
 /** A busy connection saves statements and checks of its files, and still notices a loss before its next commit. */
 import { renameSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { Queue } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Statements } from '../../../src/sources/sqlite/database.js'
 import { OpenFiles } from '../../../src/sources/sqlite/file/open-files.js'
@@ -20,6 +21,41 @@ it('a claim writes few counters, and does not read the oldest outcome again in t
   expect(writes.mock.calls.flat()).toContain(
     'UPDATE millrace_queues SET ready = ?,claimed = ?,readyBytes = ?,fence = ? WHERE id = ?',
   )
+})
+
+describe('an enqueue without an id', () => {
+  async function opened(): Promise<Queue<number>> {
+    const queue = new Queue<number>('q', { backend: backendOn(freshPath()) })
+    await queue.size()
+    return queue
+  }
+
+  it('reads no message', async () => {
+    const queue = await opened()
+    using reads = vi.spyOn(Statements.prototype, 'row')
+    await queue.enqueue(1)
+    expect(reads.mock.calls.join()).not.toContain('millrace_messages')
+  })
+
+  it('takes its id at once, also for the rest of its transaction', async () => {
+    const queue = await opened()
+    const id = (await queue.enqueue(1)).id.replace(/1$/, '2')
+    using _clock = stepClock(0)
+    expect(await Promise.all([queue.enqueue(2), queue.enqueue(3, { id })])).toEqual([
+      { id, status: 'enqueued' },
+      { id, status: 'duplicate' },
+    ])
+  })
+
+  it('lets the event loop run in a loop of awaited calls', async () => {
+    const queue = await opened()
+    for (const payload of [1, 2, 3]) {
+      const other = vi.fn()
+      setImmediate(other)
+      await queue.enqueue(payload)
+      expect(other).toHaveBeenCalled()
+    }
+  })
 })
 
 describe.skipIf(process.platform === 'win32')('files that are checked many times a millisecond', () => {

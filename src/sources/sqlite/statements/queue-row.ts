@@ -1,5 +1,5 @@
 /** Reads and writes the row of a queue. */
-import { COUNTERS, type Counters } from '../../lifecycle/counters.js'
+import type { Counters } from '../../lifecycle/counters.js'
 import type { Statements } from '../database.js'
 import { ChangedColumns } from './changed-columns.js'
 
@@ -19,10 +19,49 @@ export interface QueueRow extends Counters {
   counted: string | null
 }
 
-const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', 'counted', ...COUNTERS] as const
-export const SELECT_QUEUE = `SELECT ${STORED}, id FROM millrace_queues WHERE name = ?`
+/** Each transaction copies the row. On Node 20 a spread of so many fields is slow, and so is each later use of its result. */
+export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
+  return {
+    settings: row.settings,
+    isPaused: row.isPaused,
+    wakes: row.wakes,
+    cancels: row.cancels,
+    nextDueAt: row.nextDueAt,
+    gate: row.gate,
+    counted: row.counted,
+    enqueued: row.enqueued,
+    acked: row.acked,
+    forwarded: row.forwarded,
+    purged: row.purged,
+    expired: row.expired,
+    cancelled: row.cancelled,
+    dropped: row.dropped,
+    ready: row.ready,
+    delayed: row.delayed,
+    claimed: row.claimed,
+    dead: row.dead,
+    bytes: row.bytes,
+    readyBytes: row.readyBytes,
+    arrivals: row.arrivals,
+    fence: row.fence,
+    deaths: row.deaths,
+    ends: row.ends,
+    latestArrivalAt: row.latestArrivalAt,
+    forgotten: row.forgotten,
+    forgottenBefore: row.forgottenBefore,
+    missed: row.missed,
+    generation: row.generation,
+    followUpsDueAt: row.followUpsDueAt,
+    trimmed: row.trimmed,
+    id: row.id,
+  }
+}
 
-const COLUMNS = new ChangedColumns('millrace_queues', STORED, 'id = ?')
+const FIELDS = Object.keys(copyQueueRow({} as QueueRow))
+export const SELECT_QUEUE = `SELECT ${FIELDS} FROM millrace_queues WHERE name = ?`
+
+/** All fields but the last, which is the id. */
+const COLUMNS = new ChangedColumns('millrace_queues', FIELDS.slice(0, -1), 'id = ?')
 
 /** Returns whether the row has changed. Both rows have their fields in the order of `SELECT_QUEUE`. */
 export function updateQueueRow(statements: Statements, before: Readonly<QueueRow>, row: Readonly<QueueRow>): boolean {

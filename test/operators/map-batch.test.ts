@@ -1,6 +1,7 @@
 import {
   BatchError,
   batch,
+  circuitBreaker,
   drain,
   flatMapPayload,
   mapBatch,
@@ -14,8 +15,8 @@ import {
 } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { failuresOf, recorder } from '../stages/calls.js'
+import { describe, expect, it, vi } from 'vitest'
+import { failsFirst, failuresOf, never, recorder } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 const tens = () => batch({ size: 10, withinMs: 5 })
@@ -298,3 +299,37 @@ it.each([
     ).rejects.toThrow(text)
   }),
 )
+
+it.each([
+  [1, 0],
+  [2, 1],
+])('the errors of one call count once for a circuit that opens after %i failures', (failures, acked) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    void wait(20).then(() => queue.enqueue(9))
+    const map = mapBatch((all) => all.map((n) => (n < 9 ? new Error('down') : n)), {
+      concurrency: 1,
+      returnsErrors: true,
+    })
+    const flow = queue
+      .source()
+      .pipe(
+        circuitBreaker({ failures, windowMs: 99, halfOpenAfterMs: 9_000 }),
+        batch({ size: 2, withinMs: 1 }),
+        map,
+        mergeMap(worker(1), 1),
+      )
+    expect(await run(flow, { signal: stopAt(99), ...quiet })).toMatchObject({ acked })
+  }),
+)
+
+it('is not called for a batch whose members have all failed upstream', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const map = vi.fn((all) => all)
+    await drain(
+      queue.source().pipe(mapPayload(failsFirst('bad')), tens(), mapBatch(map, { concurrency: 1 }), mergeMap(never, 1)),
+      quiet,
+    )
+    expect(map).not.toHaveBeenCalled()
+  }))

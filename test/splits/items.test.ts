@@ -2,6 +2,7 @@
 import { checkpoint, flatMapPayload, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
+import { never, untilAborted } from '../stages/calls.js'
 import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
 import { fileOf } from './kit.js'
 
@@ -75,4 +76,53 @@ it('a checkpoint does not pass skipped items that turn out to have changed', () 
     const save = worker(1)
     await work([flatMapPayload(changed, { resumable: true }), mergeMap(save, 1)])
     expect(save.done).toEqual(['new', 'b', 'c'])
+  }))
+
+it('a drain acks a resumable message whose parts are all in flight', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 2)
+    expect(
+      await work([flatMapPayload(upTo, { resumable: true }), mergeMap(worker(10), 4)], 5, { drainMs: 100 }),
+    ).toMatchObject({ acked: 1 })
+  }))
+
+it('a drain reads no further item of a slow resumable split', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 9)
+    async function* slowly(count) {
+      for (const row of upTo(count)) yield wait(10).then(() => row)
+    }
+    const save = worker(1)
+    await work([flatMapPayload(slowly, { resumable: true }), mergeMap(save, 4)], 15, { drainMs: 500 })
+    expect(save.done).toEqual([0])
+  }))
+
+it('a checkpoint is stored although no part has ended', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 0)
+    const cursors: unknown[] = []
+    async function* seek(_, { cursor }) {
+      cursors.push(cursor)
+      yield checkpoint('page 2')
+      await wait(10)
+    }
+    for (const _ of upTo(2)) await work([flatMapPayload(seek, { resumable: true }), mergeMap(never, 1)], 5)
+    expect(cursors).toEqual([undefined, 'page 2'])
+  }))
+
+it('the next delivery runs exactly the gaps between the finished parts, and the rest', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 9)
+    const split = flatMapPayload(
+      async function* (count) {
+        yield* upTo(6)
+        await wait(10)
+        yield* upTo(count).slice(6)
+      },
+      { resumable: true },
+    )
+    await work([split, mergeMap((row) => [1, 2, 4].includes(row.payload) && untilAborted(row), 4)], 5)
+    const save = worker(1)
+    await work([split, mergeMap(save, 1)], 50)
+    expect([save.done, warnings]).toEqual([[1, 2, 4, 6, 7, 8], []])
   }))

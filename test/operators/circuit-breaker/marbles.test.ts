@@ -10,6 +10,7 @@ import {
   run,
 } from 'millrace'
 import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
 import { filter, map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { counts, failsAfter, takes } from '../../marbles/handlers.js'
@@ -152,4 +153,34 @@ it('an open circuit releases a message without the pause of retryInPlace', () =>
       ...quiet,
     })
     expect(await claimed).toEqual([0])
+  }))
+
+it('an RxJS operator does not see a message whose claim was on its way when the circuit opened', () =>
+  marbles(async (helpers) => {
+    const queue = helpers.testQueue('a--b', undefined, { latencies: { claim: { request: 0, reply: 4 } } })
+    const look = recorder()
+    const flow = queue
+      .source()
+      .pipe(
+        circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 500 }),
+        rx.tap(look),
+        mergeMap(failsFirst('down'), 2),
+      )
+    expect(await run(flow, { signal: stopAt(99), ...quiet })).toMatchObject({ released: 1 })
+    expect(look.calls).toHaveLength(1)
+  }))
+
+it('a probe that its handler postpones does not close the circuit', () =>
+  marbles(async (helpers) => {
+    const save = recorder((each) =>
+      each.id === 'a'
+        ? Promise.reject('down')
+        : wait(5).then(() => each.requeue({ delayMs: 500, countAttempt: false })),
+    )
+    const flow = helpers
+      .testQueue('abcd')
+      .source()
+      .pipe(circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 50 }), mergeMap(save, 2))
+    await run(flow, { signal: stopAt(100), ...quiet })
+    expect(save.calls).toEqual(['a@0', 'b@50', 'c@55', 'd@60'])
   }))

@@ -4,8 +4,8 @@ import { PassThrough } from 'node:stream'
 import { drain, flatMapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { claimedAt, failsFirst } from '../../stages/calls.js'
+import { describe, expect, it, vi } from 'vitest'
+import { claimedAt, failsFirst, never } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
 
 /** Drains one message with one attempt, and returns the messages of its failures. */
@@ -276,4 +276,32 @@ it('a resumable split closes a silent stream when a part meets a long RetryAfter
       { signal: stopAt(99) },
     )
     expect([await claimed, stream.destroyed]).toEqual([[0], true])
+  }))
+
+it('a generator is closed when one of its promises rejects', () =>
+  marbles(async (helpers) => {
+    const onClosed = vi.fn()
+    function* items() {
+      try {
+        yield Promise.reject('bad')
+      } finally {
+        onClosed()
+      }
+    }
+    expect(await failuresOf(helpers, flatMapPayload(items), mergeMap(worker(1), 1))).toEqual(['bad'])
+    expect(onClosed).toHaveBeenCalledOnce()
+  }))
+
+it('the grace ends a split that outlasts its time limit and then hangs in its finally', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    async function* items() {
+      try {
+        yield await wait(12)
+      } finally {
+        await never()
+      }
+    }
+    await drain(queue.source({ graceMs: 5 }).pipe(flatMapPayload(items, { timeoutMs: 10 }), mergeMap(never, 1)), quiet)
+    expect([helpers.scheduler.now(), queue.inspect().stats.delayed]).toEqual([15, 1])
   }))

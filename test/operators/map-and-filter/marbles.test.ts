@@ -1,7 +1,10 @@
-import { type Delivery, deadLetter, filter, mapPayload, mergeMap, pipe } from 'millrace'
+import { type Delivery, deadLetter, drain, filter, mapPayload, mergeMap, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
-import { describe, it } from 'vitest'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
 import { frames, takes } from '../../marbles/handlers.js'
+import { never } from '../../stages/calls.js'
+import { numbers, quiet, wait } from '../../stages/kit.js'
 
 describe('filter and mapPayload', () => {
   it.each([
@@ -54,3 +57,30 @@ describe('filter and mapPayload', () => {
       expectSubscriptions(queue.claimsOf('a')).toBe('^--!')
     }))
 })
+
+it('a subscriber gets the results of mapPayload in their order, and all before the end', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const deliveries = await Promise.all([queue.receive(), queue.receive(), queue.receive()])
+    const mapped = pipe(
+      rx.from(deliveries),
+      mapPayload((n) => (n === 2 ? n : wait(9 - n).then(() => n))),
+    )
+    expect((await rx.lastValueFrom(mapped.pipe(rx.toArray()))).map(({ payload }) => payload)).toEqual([0, 1, 2])
+    await queue.close({ graceMs: 0 })
+  }))
+
+it('filter claims no further message while it moves a dead letter to a slow queue', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 4)
+    const to = helpers.testQueue('', undefined, { latencies: { enqueue: { request: 9, reply: 0 } } })
+    await drain(
+      queue.source().pipe(
+        deadLetter({ to, all: true }),
+        filter(() => false, { otherwise: 'dead-letter' }),
+        mergeMap(never, 1),
+      ),
+      quiet,
+    )
+    expect([seen.mostClaims, to.inspect().stats.ready]).toEqual([1, 4])
+  }))

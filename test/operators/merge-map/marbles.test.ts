@@ -1,8 +1,10 @@
-import { concatMap, mergeMap, mergeMapSettled, pipe } from 'millrace'
+import { collect, concatMap, drain, mergeMap, mergeMapSettled, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
-import { describe, it } from 'vitest'
-import { failsAfter, takes } from '../../marbles/handlers.js'
+import { describe, expect, it } from 'vitest'
+import { failsAfter, pipelined, takes } from '../../marbles/handlers.js'
+import { claimedAt } from '../../stages/calls.js'
+import { numbers, wait, worker } from '../../stages/kit.js'
 
 describe('mergeMap and concatMap', () => {
   it('mergeMap emits results as they are ready', () =>
@@ -121,3 +123,37 @@ describe('mergeMapSettled', () => {
       expectObservable(outcomes).toBe('-(x|)', { x: 'dead-lettered' })
     }))
 })
+
+it('mergeMapSettled leaves out the fields that an end does not have', () =>
+  marbles(async (helpers) => {
+    const [end] = await collect(
+      helpers
+        .testQueue('a|')
+        .source()
+        .pipe(mergeMapSettled(() => {}, 1)),
+    )
+    expect(Object.keys(end)).toEqual(['outcome', 'delivery'])
+  }))
+
+it('a lane whose ordered result waits claims no message along with its ack', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const claimed = claimedAt(queue, 5)
+    await drain(
+      pipelined(queue)
+        .source()
+        .pipe(mergeMap(({ payload }) => wait(payload ? 1 : 9), 2, { ordered: true })),
+    )
+    expect(await claimed).toEqual([1])
+  }))
+
+it('a lane claims no message along with its ack while a loop is busy', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    const claimed = claimedAt(queue, 5)
+    for await (const _ of pipelined(queue)
+      .source({ until: 'empty' })
+      .pipe(mergeMap(worker(1), 1)))
+      await wait(9)
+    expect(await claimed).toEqual([0])
+  }))

@@ -1,11 +1,21 @@
 /** The rarer kinds of stream that a handler may return, and when their work ends. */
 
 import { Readable } from 'node:stream'
-import { batch, collect, drain, flatMapPayload, mapPayload, mergeMap, retryInPlace, run } from 'millrace'
+import {
+  batch,
+  collect,
+  drain,
+  flatMapPayload,
+  HandlerTimeoutError,
+  mapPayload,
+  mergeMap,
+  retryInPlace,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { never } from '../../stages/calls.js'
+import { failuresOf, never } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../stages/kit.js'
 
 it.each([
@@ -99,3 +109,56 @@ it.each([
     expect([helpers.scheduler.now(), queue.inspect().stats.ready]).toEqual([0, 1])
   }),
 )
+
+it.each([{}, { resumable: true }])('the time limit and the grace end a generator that hangs: %j', (options) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    async function* work() {
+      yield await never()
+    }
+    const failures = await failuresOf(
+      queue.source({ graceMs: 5 }).pipe(mergeMap(work, 1, { timeoutMs: 10, ...options })),
+    )
+    expect([failures[0].error, helpers.scheduler.now()]).toEqual([expect.any(HandlerTimeoutError), 15])
+  }),
+)
+
+it.each([
+  ['keep', [1, 2], ['0']],
+  ['discard', [], []],
+])('a generator that ends after the stop, with afterAbort: %s', (afterAbort, values, acks) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 1)
+    async function* work() {
+      await wait(10)
+      yield* [1, 2]
+    }
+    expect([
+      await collect(queue.source().pipe(mergeMap(work, 1, { afterAbort })), { signal: stopAt(5) }),
+      seen.acks,
+    ]).toEqual([values, acks])
+  }),
+)
+
+it('a resumable generator that reads its signal completes if that has not aborted', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    function* work({ signal }) {
+      signal.throwIfAborted()
+      yield 1
+    }
+    expect(await drain(queue.source().pipe(mergeMap(work, 1, { resumable: true })))).toMatchObject({
+      acked: 1,
+      released: 0,
+    })
+  }))
+
+it('the signal of a call with a time limit is the same at each read, and keeps its first reason', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const signals: AbortSignal[] = []
+    const work = (each) => signals.push(each.signal, each.signal) && wait(20)
+    await run(queue.source().pipe(mergeMap(work, 1, { timeoutMs: 10 })), { signal: stopAt(15), ...quiet })
+    expect(signals[0]).toBe(signals[1])
+    expect(signals[0].reason).toBeInstanceOf(HandlerTimeoutError)
+  }))

@@ -4,6 +4,7 @@ import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
+import { failsFirst } from '../../stages/calls.js'
 import { upTo, wait } from '../../stages/kit.js'
 import { type Fleet, onFleet, Worker } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'
@@ -260,4 +261,15 @@ it('the process says what to do if the store of a limit is closed too early', ()
     await backend.close()
     await wait(1_000)
     expect(fleet.warnings).toEqual([expect.stringMatching(/^MILLRACE_ERROR .*Stop the pipeline before you close it/)])
+  }))
+
+it('the other workers hear of a RetryAfter although its own worker makes no further call', () =>
+  onFleet(async (fleet) => {
+    await fleet.fill([1])
+    const [first] = fleet.start(1, (backend) => [limited(backend), mergeMap(failsFirst(new RetryAfter(5_000)), 1)])
+    await wait(100)
+    await first.stop()
+    await startPlain(fleet, 1)
+    await wait(4_800)
+    expect(fleet.calls).toEqual([])
   }))

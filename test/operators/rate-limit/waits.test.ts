@@ -1,10 +1,10 @@
 /** The waits of a `rateLimit`: after a `RetryAfter`, with `autoAck`, and for whole batches. */
-import { batch, drain, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
+import { batch, drain, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, retryInPlace, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { claimedAt, failsFirst, failuresOf, recorder } from '../../stages/calls.js'
-import { numbers, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
 import { countRemembered } from '../../support/remembered.js'
 
 const byKey = (options = {}) => rateLimit({ limit: 100, perMs: 100, by: () => 'a', ...options })
@@ -146,4 +146,33 @@ it('a limit forgets its idle keys when it has a thousand', () =>
         ),
       ),
     ).toBeLessThan(30)
+  }))
+
+it('calls that begin within a thousandth of the window all count', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 8)
+    const save = recorder()
+    await drain(queue.source().pipe(rateLimit({ limit: 4, perMs: 10_000, burst: 4 }), mergeMap(save, 1)))
+    expect(save.calls.slice(3, 5)).toEqual(['3@0', '4@10000'])
+  }))
+
+it('the cooldown of a key blocks a value that has passed the limit already', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const call = recorder(failsFirst(new RetryAfter(2_500)))
+    const flow = queue.source().pipe(byKey({ burst: 9 }), mergeMap(call, 1, { prefetch: 2 }))
+    await run(flow, { signal: stopAt(2_400) })
+    expect(call.calls).toEqual(['0@0'])
+  }))
+
+it('a retry in place pays for all members of its batch', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const save = recorder(failsFirst('busy'))
+    const limit = rateLimit({ limit: 4, perMs: 100, burst: 4, cost: ({ length }) => length })
+    await drain(
+      queue.source().pipe(retryInPlace({ times: 1 }), batch({ size: 3, withinMs: 1 }), limit, mergeMap(save, 1)),
+      quiet,
+    )
+    expect(save.calls).toEqual(['0,1,2@0', '0,1,2@100'])
   }))

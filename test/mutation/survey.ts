@@ -6,9 +6,9 @@ import type { Mutant } from './mutants.js'
 import type { Passed } from './runner.js'
 import type { Worker } from './worker.js'
 
-/** The tests that are about pipelines. The others would only make each survivor slower. */
+/** The quick tests that are about pipelines. The others would only make each survivor slower. */
 const TESTS =
-  /^test\/(operators|sinks|engine|stages|splits|marbles|middleware|cursors|history|transactions|broker|otel|queue|releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
+  /^test\/(operators|sinks|engine|stages|splits|marbles|middleware|cursors|history|transactions|broker|otel|queue|house\/operators|sinks\/parts\.thorough|releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
 const CACHE = '.cache/mutation'
 
 export interface Test extends Passed {

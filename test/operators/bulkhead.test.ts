@@ -285,3 +285,36 @@ it.each([
     expect(await claimed).toEqual([9])
   }),
 )
+
+it.each([
+  [1, 64],
+  [70, 70],
+])('with a concurrency of %i, a split pauses when %i of its parts wait', (concurrency, waiting) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0)
+    await queue.enqueue(500, { key: 'a' })
+    const rows = splitter()
+    await run(queue.source().pipe(flatMapPayload(rows), bulkhead({ concurrency }), mergeMap(hang, concurrency + 1)), {
+      signal: stopAt(5),
+    })
+    expect(rows.made - concurrency - waiting).toBeOneOf([0, 1])
+  }),
+)
+
+it.each([{}, { maxDeliveries: 1 }])(
+  'a file counts once for the look-ahead, and only while its parts wait: %j',
+  (options) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 12, options)
+      const claimed = claimedAt(queue, 5, 95, 185)
+      await drain(
+        queue.source().pipe(
+          flatMapPayload(() => upTo(3)),
+          modulo(1, { concurrency: 1, lookAhead: 2 }),
+          mergeMap(worker(10), 2),
+        ),
+      )
+      // The third file that waits takes the place of the free lane.
+      expect(await claimed).toEqual([3, 3, 3])
+    }),
+)

@@ -12,6 +12,7 @@ import {
   mapPayload,
   merge,
   mergeMap,
+  oneAtATime,
   pipe,
   RetryAfter,
   rateLimit,
@@ -25,6 +26,7 @@ import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { judge } from '../../src/engine/reporting/judgement.js'
 import { sumFigures } from '../../src/engine/reporting/sum.js'
+import { untilAborted } from '../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
 
 const stage = (name: string, work = (n) => n) => mapPayload(work, { concurrency: 1, name })
@@ -251,4 +253,43 @@ it('the picture stacks the shares of a step, and rounds a rate of 10 or more', (
     const report = await firstSecondOf(queue.source().pipe(handler('a')))
     const steps = [{ ...report.steps[1], perSecond: 12.4, working: 0.5, limited: 0.25, heldUp: 0.1 }]
     expect(drawReport({ ...report, steps })).toMatch(/ 12 {2}█{10}▓{5}░{2}·{3} +75/)
+  }))
+
+it.each([
+  ['rateLimit', () => rateLimit({ limit: 1, perMs: 100 }), 0.3],
+  ['oneAtATime', () => oneAtATime({ by: () => 'a' }), 0.1],
+])('%s counts as limiting only while it delays work', (name, operator, limited) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const { steps } = await firstSecondOf(
+      queue.source().pipe(
+        operator(),
+        mergeMap(() => wait(50), 2),
+      ),
+    )
+    expect(steps.find((step) => step.name === name)).toMatchObject({ limited: expect.closeTo(limited), perSecond: 3 })
+  }),
+)
+
+it.each([untilAborted, () => wait(9)])(
+  'a call that ends with the cancel of its message is neither a success nor a failure: %#',
+  (work) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      void wait(5).then(() => queue.cancel('0'))
+      expect((await firstSecondOf(queue.source().pipe(handler('a', work)))).details[1]).toMatchObject({
+        calls: 1,
+        succeeded: 0,
+        failed: 0,
+      })
+    }),
+)
+
+it('a RetryAfter of a batch counts for each member', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 4)
+    expect(
+      (await firstSecondOf(queue.source().pipe(fours(), handler('a', throwing(new RetryAfter(50)))))).details[1]
+        .refused,
+    ).toBe(4)
   }))

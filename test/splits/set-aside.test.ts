@@ -11,7 +11,7 @@ import {
   route,
 } from 'millrace'
 import { marbles } from 'millrace/testing'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { failsFirst } from '../stages/calls.js'
 import { upTo, wait, worker } from '../stages/kit.js'
 import { fileOf, listed, sorted } from './kit.js'
@@ -247,4 +247,18 @@ it('an inner split may set all its rows aside', () =>
       50,
     )
     expect([await state(), await setAside()]).toEqual(['done', [0]])
+  }))
+
+it('a row that keeps failing while later rows succeed is set aside after five calls', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside } = await fileOf(helpers, 20, { maxDeliveries: 1 })
+    const fail = vi.fn(() => Promise.reject('bad'))
+    await work(
+      [
+        flatMapPayload(upTo, { setAside: { to: badRows } }),
+        mergeMap(({ payload }) => (payload === 1 ? fail() : wait(1)), 1),
+      ],
+      99,
+    )
+    expect([await setAside(), fail.mock.calls.length]).toEqual([[1], 5])
   }))

@@ -12,10 +12,12 @@ import {
   mergeMap,
   pipe,
   RetryAfter,
+  route,
   run,
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { failsFirst, recorder } from './calls.js'
 import { numbers, stopAt, upTo, wait, worker } from './kit.js'
 import { limitedApi, payloads, rows } from './limited-api.js'
 
@@ -220,3 +222,17 @@ describe('a refused batch', () => {
       expect([claimed, (await working).acked, api.saved.length]).toEqual([[0, 1], 2, 50])
     }))
 })
+
+it('after a long RetryAfter, earlier parts still get their call, and later ones wait for the next delivery', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const lookUp = mapPayload((row) => wait([9, 1, 5][row]).then(() => row), { concurrency: 3 })
+    const save = recorder(failsFirst(new RetryAfter(20_000)))
+    const flow = queue.source().pipe(
+      flatMapPayload(() => upTo(3), { resumable: true }),
+      lookUp,
+      route(({ payload }) => (payload === 1 ? 'a' : 'b'), { a: mergeMap(save, 1), b: mergeMap(save, 2) }),
+    )
+    expect(await run(flow, { signal: stopAt(21_000) })).toMatchObject({ acked: 1, released: 1 })
+    expect(save.calls).toEqual(['1@1', '0@9', '1@20003', '2@20007'])
+  }))

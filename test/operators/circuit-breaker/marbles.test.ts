@@ -184,3 +184,14 @@ it('a probe that its handler postpones does not close the circuit', () =>
     await run(flow, { signal: stopAt(100), ...quiet })
     expect(save.calls).toEqual(['a@0', 'b@50', 'c@55', 'd@60'])
   }))
+
+it('a call that fails while the circuit is open does not delay the probe', () =>
+  marbles(async (helpers) => {
+    const save = recorder(({ id }) => id === 'c' || wait(id === 'a' ? 5 : 30).then(() => Promise.reject('down')))
+    const flow = helpers
+      .testQueue('ab 9ms c')
+      .source()
+      .pipe(circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 50 }), mergeMap(save, 2))
+    await run(flow, { signal: stopAt(100), ...quiet })
+    expect(save.calls[2]).toBe('c@55')
+  }))

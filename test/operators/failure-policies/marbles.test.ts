@@ -157,3 +157,11 @@ it('each of two deadLetter policies takes its own errors', () =>
 it('deadLetter needs a queue or a condition', () => {
   expect(() => deadLetter({ all: false })).toThrow('`to`, `when`, or both')
 })
+
+it('the queue of a deadLetter with `when` does not get a message that has used up its attempts', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+    const to = helpers.testQueue('')
+    await drain(queue.source().pipe(deadLetter({ to, when: () => false }), mergeMap(failsFirst('bad'), 1)), quiet)
+    expect([queue.inspect().stats.dead, to.inspect().stats.ready]).toEqual([1, 0])
+  }))

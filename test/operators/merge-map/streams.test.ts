@@ -9,6 +9,7 @@ import {
   HandlerTimeoutError,
   mapPayload,
   mergeMap,
+  mergeMapSettled,
   retryInPlace,
   run,
 } from 'millrace'
@@ -161,4 +162,29 @@ it('the signal of a call with a time limit is the same at each read, and keeps i
     await run(queue.source().pipe(mergeMap(work, 1, { timeoutMs: 10 })), { signal: stopAt(15), ...quiet })
     expect(signals[0]).toBe(signals[1])
     expect(signals[0].reason).toBeInstanceOf(HandlerTimeoutError)
+  }))
+
+it('a generator may pass one yield after a stop, however many it has passed before', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 1)
+    async function* work() {
+      yield* [1, 2]
+      yield wait(10).then(() => 3)
+    }
+    expect([await collect(queue.source().pipe(mergeMap(work, 1)), { signal: stopAt(5) }), seen.acks]).toEqual([
+      [1, 2, 3],
+      ['0'],
+    ])
+  }))
+
+it('a middleware sees the stop of an Observable as an abort, and the last value is kept', () =>
+  marbles(async (helpers) => {
+    const names: string[] = []
+    const { queue } = await numbers(helpers, 1, {
+      middleware: [{ work: (_, next) => next().catch(({ name }) => void names.push(name)) }],
+    })
+    const ends = await collect(queue.source().pipe(mergeMapSettled(() => rx.NEVER.pipe(rx.startWith('half')), 1)), {
+      signal: stopAt(5),
+    })
+    expect([names, ends]).toMatchObject([['AbortError'], [{ outcome: 'released', value: 'half' }]])
   }))

@@ -60,14 +60,6 @@ it('a queue with the same keys keeps the cooling message unclaimed', () =>
     expect(await claimed).toEqual([0])
   }))
 
-it('lookAhead bounds the messages that wait for their key', () =>
-  marbles(async (helpers) => {
-    const { queue } = await numbers(helpers, 20)
-    const claimed = claimedAt(queue, 5)
-    await run(queue.source().pipe(byKey({ limit: 1, lookAhead: 3 }), mergeMap(worker(1), 2)), { signal: stopAt(9) })
-    expect(await claimed).toEqual([2 + 3])
-  }))
-
 it('the default look-ahead finds another key', () =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 20)
@@ -175,4 +167,42 @@ it('a retry in place pays for all members of its batch', () =>
       quiet,
     )
     expect(save.calls).toEqual(['0,1,2@0', '0,1,2@100'])
+  }))
+
+it('lookAhead bounds the messages that wait for their key, also after some have passed', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 20)
+    const claimed = claimedAt(queue, 5, 505)
+    await run(queue.source().pipe(byKey({ limit: 1, lookAhead: 3 }), mergeMap(worker(1), 1)), { signal: stopAt(510) })
+    expect(await claimed).toEqual([4, 4])
+  }))
+
+it.each([
+  ['with', {}],
+  ['without', { by: undefined }],
+])('a cancelled message leaves its turn to the next one, %s keys', (_, options) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const save = recorder()
+    void wait(50).then(() => queue.cancel('1'))
+    await drain(queue.source().pipe(byKey({ limit: 1, ...options }), mergeMap(save, 3)))
+    expect(save.calls).toEqual(['0@0', '2@100'])
+  }),
+)
+
+it('a key does not wait for the end of its last call', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const save = recorder(500)
+    await drain(queue.source().pipe(byKey({ limit: 1 }), mergeMap(save, 3)))
+    expect(save.calls).toEqual(['0@0', '1@100', '2@200'])
+  }))
+
+it('a small cost of another pipeline does not pass a large one that waits', () =>
+  marbles(async (helpers) => {
+    const [limit, save] = [rateLimit({ limit: 9, perMs: 90, burst: 9, cost: ({ id }) => Number(id) }), recorder()]
+    await Promise.all(
+      ['2|', '-9|', '--1|'].map((arrivals) => run(helpers.testQueue(arrivals).source().pipe(limit, mergeMap(save, 1)))),
+    )
+    expect(save.calls).toEqual(['2@0', '9@90', '1@180'])
   }))

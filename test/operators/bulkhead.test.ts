@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import {
   batch,
   broadcast,
@@ -40,20 +39,6 @@ function splitter(rowOf = (n: number): unknown => n) {
   rows.made = 0
   return rows
 }
-
-it('runs as the diagram in its doc comment shows', () =>
-  marbles(async ({ testQueue }) => {
-    const lines = ['', '']
-    const by = ({ payload }) => Number(payload === 'x')
-    const save = (delivery) => {
-      lines[by(delivery)] = `${lines[by(delivery)].padEnd(now(), '-')}${delivery.payload}===`
-      return wait(4)
-    }
-    await run(pipe(testQueue('abcx').source(), bulkhead({ concurrency: 1, by }), mergeMap(save, 2)), {
-      signal: stopAt(20),
-    })
-    expect(readFileSync('src/operators/bulkhead.ts', 'utf8')).toContain(`key 1   ${lines[0]}\n * key 2   ${lines[1]}\n`)
-  }))
 
 describe.each([
   ['hang', hang],

@@ -2,7 +2,7 @@
 /** @ts-ignore The declarations keep this comment, so such a program still compiles. */
 import { Readable } from 'node:stream'
 import type { Observable } from 'rxjs'
-import { abortSignal, has } from '../contract/options.js'
+import { abortSignal, has, oneOf } from '../contract/options.js'
 import { Scope } from '../engine/consumer/scope.js'
 import { asFlow } from '../engine/flow/flow.js'
 import { FlowIterator } from '../engine/flow/iterator.js'
@@ -12,7 +12,7 @@ import { watchReaders } from '../engine/flow/stream-readers.js'
  * Makes a Node stream of a flow, in object mode. The stream settles nothing, so its reader must ack each delivery.
  *
  * A stream reads ahead, and the `credit` of the source bounds how far. An abort releases all unsettled messages. At an error, or at a
- * `destroy()` without one, the oldest of them fails instead. If a loop, a generator of `pipeline` or a helper such as `forEach` throws,
+ * `destroy()` without one, the oldest of them fails instead. If the callback of a helper such as `forEach` throws,
  * the delivery that it was working on fails. Put generators and transforms downstream of this stream.
  *
  * @example
@@ -25,17 +25,26 @@ export function toReadable(
   options?: {
     /** Destroys the stream with an `AbortError`, and releases its unsettled messages without counting an attempt. */
     readonly signal?: AbortSignal
+    /**
+     * What happens to the unsettled delivery at which a loop, a generator, `take` or `find` leaves the stream. A stream cannot tell a throw
+     * from a `break`. With `'fail'` both count an attempt, so a poison message ends. Shut down with `signal` then. Default `'release'`.
+     */
+    readonly whenLeft?: 'release' | 'fail'
   },
 ): Readable
 /** Makes a Node stream of a flow, in object mode. */
 export function toReadable(flow: Observable<unknown>): Readable
-export function toReadable(flow: Observable<unknown>, options?: { readonly signal?: AbortSignal }): Readable {
+export function toReadable(
+  flow: Observable<unknown>,
+  options?: { readonly signal?: AbortSignal; readonly whenLeft?: string },
+): Readable {
   has('a flow', 'subscribe')(flow, 'toReadable.flow')
   // Not `checkOptions`, because `flows.map(toReadable)` passes an index.
-  const signal = options?.signal
+  const { signal, whenLeft = 'release' } = options ?? {}
+  oneOf('release', 'fail')(whenLeft, 'toReadable.whenLeft')
   if (signal !== undefined) abortSignal(signal, 'toReadable.signal')
   const source = asFlow(flow)
   const values = new FlowIterator((scope) => source.read(scope), new Scope().looping(), 'stream')
   const stream = Readable.from({ [Symbol.asyncIterator]: () => values }, { signal })
-  return watchReaders(stream, (value, error) => values.blame(value, error))
+  return watchReaders(stream, (value, error) => values.blame(value, error), whenLeft === 'fail')
 }

@@ -206,6 +206,7 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
         writableOf(async () => {}),
       ),
   ],
+  ['a wrapped generator', (stream, write) => Readable.from(writing(write)(stream)).toArray()],
   ['compose', (stream, write) => stream.compose(writing(write)).toArray()],
   ['forEach', (stream, write) => stream.forEach(write)],
   ['a concurrent forEach', (stream, write) => stream.forEach(write, { concurrency: 4 })],
@@ -221,10 +222,12 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
   ],
   ['reduce', (stream, write) => stream.reduce((_, row) => write(row), 0)],
 ])('%s downstream of toReadable', (name, read) => {
+  const whenLeft = /loop|generator/.test(name) ? 'fail' : undefined
+
   it.each([3, 30])('fails only the message at which it throws, of %i', (count) =>
     marbles(async (helpers) => {
       const { queue, dead, stats } = await queueOf(helpers, count)
-      await expect(read(toReadable(queue.source()), refuseThird)).rejects.toThrow()
+      await expect(read(toReadable(queue.source(), { whenLeft }), refuseThird)).rejects.toThrow()
       await queue.enqueue(99)
       await frames(1)
       expect([await dead(), stats().claimed]).toEqual([['2'], 0])
@@ -237,7 +240,7 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
     (count) =>
       marbles(async (helpers) => {
         const { queue, stats } = await queueOf(helpers, count)
-        const reading = read(toReadable(queue.source(), { signal: stopAt(7) }), save)
+        const reading = read(toReadable(queue.source(), { whenLeft, signal: stopAt(7) }), save)
         await expect(reading).rejects.toMatchObject({ name: 'AbortError' })
         await queue.enqueue(99)
         await frames(1)
@@ -248,9 +251,9 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
 
 it.each<[string, (stream: Readable) => Promise<unknown>]>([
   [
-    'a break after the ack',
+    'a break before the ack',
     async (stream) => {
-      for await (const row of stream) if (await row.ack()) break
+      for await (const row of stream) if (!row.settled) break
     },
   ],
   ['take', (stream) => stream.take(2).toArray()],
@@ -268,6 +271,14 @@ it.each<[string, (stream: Readable) => Promise<unknown>]>([
     expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
   }),
 )
+
+it("a break after the ack fails no message that was read ahead, also with whenLeft: 'fail'", () =>
+  marbles(async (helpers) => {
+    const { queue, stats } = await queueOf(helpers, 30)
+    for await (const row of toReadable(queue.source(), { whenLeft: 'fail' })) if (await row.ack()) break
+    await frames(1)
+    expect(stats().ready).toBe(29)
+  }))
 
 it('toReadable refuses a controller in place of its signal, and takes the index of map', () =>
   marbles(({ testQueue }) => {

@@ -11,20 +11,15 @@ export type Caller = 'loop' | 'stream' | 'pipeline'
 
 /** Call it within `method`. */
 export function callerOf(method: () => unknown): Caller {
-  const frame = framesOf(method, 1)
-  if (frame.includes('node:internal/streams/pipeline')) return 'pipeline'
-  return /node:internal\/(streams\/from|webstreams\/)/.test(frame) ? 'stream' : 'loop'
-}
-
-/** Returns the nearest callers of `method` as text. */
-export function framesOf(method: (...args: never[]) => unknown, count: number): string {
   const trace: { stack?: unknown } = {}
   // A program may have turned stacks off.
   const limit = Error.stackTraceLimit
-  Reflect.set(Error, 'stackTraceLimit', count)
+  Reflect.set(Error, 'stackTraceLimit', 1)
   Error.captureStackTrace?.(trace, method)
   Reflect.set(Error, 'stackTraceLimit', limit)
-  return String(trace.stack)
+  const [, frame = ''] = String(trace.stack).split('\n', 2)
+  if (frame.includes('node:internal/streams/pipeline')) return 'pipeline'
+  return /node:internal\/(streams\/from|webstreams\/)/.test(frame) ? 'stream' : 'loop'
 }
 
 export function warnOfBarePipeline({ held }: DeliveryHandle<unknown>): void {

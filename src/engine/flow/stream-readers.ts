@@ -8,7 +8,6 @@ import { addAbortSignal, Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
 import { CancelledError, UnsettledError } from '../../contract/errors.js'
 import { deliveriesOf } from '../claims/delivery.js'
-import { framesOf } from './callers.js'
 
 /** Names the value at which a reader has failed. */
 type Blame = (value: unknown, error: unknown) => void
@@ -16,13 +15,13 @@ type AnyFunction = (...args: unknown[]) => unknown
 
 const HELPERS = ['map', 'filter', 'flatMap', 'take', 'drop', 'forEach', 'some', 'every', 'find', 'reduce'] as const
 
-export function watchReaders(stream: Readable, blame: Blame): Readable {
-  for (const name of HELPERS) if (name in stream) watchHelper(stream, name, blame)
-  watchLoops(stream, blame)
+export function watchReaders(stream: Readable, blame: Blame, blamesLoops: boolean): Readable {
+  for (const name of HELPERS) if (name in stream) watchHelper(stream, name, blame, blamesLoops)
+  if (blamesLoops) watchLoops(stream, blame)
   return stream
 }
 
-function watchHelper(stream: Readable, name: (typeof HELPERS)[number], blame: Blame): void {
+function watchHelper(stream: Readable, name: (typeof HELPERS)[number], blame: Blame, blamesLoops: boolean): void {
   const helper = stream[name] as AnyFunction
   // `reduce` puts its accumulator before the value, and its initial value before the options.
   const shift = name === 'reduce' ? 1 : 0
@@ -49,16 +48,15 @@ function watchHelper(stream: Readable, name: (typeof HELPERS)[number], blame: Bl
       endStream(error)
       destroy.call(result, error, done)
     }
-    return watchReaders(result, blame)
+    return watchReaders(result, blame, blamesLoops)
   })
 }
 
-/** A loop cannot tell its iterator whether its body has thrown. So, as in a loop over a flow, the delivery that it leaves unsettled fails. */
+/** A loop cannot tell its iterator whether its body has thrown. So a `break` fails its unsettled delivery too. */
 function watchLoops(stream: Readable, blame: Blame): void {
   const iterate = stream[Symbol.asyncIterator]
   stream[Symbol.asyncIterator] = () => {
     const iterator = iterate.call(stream)
-    if (mayLeaveAtAbort(stream)) return iterator
     const { next, return: leave } = iterator
     let latest: unknown
     iterator.next = async () => {
@@ -74,13 +72,4 @@ function watchLoops(stream: Readable, blame: Blame): void {
     }
     return iterator
   }
-}
-
-/**
- * Whether the loop that begins now feeds another stream, whose abort would look like a failure of that loop. A `pipeline` that has this
- * stream as a member destroys it first at an abort. It shows by its listener for `'finish'`, which a `Readable` never emits.
- */
-function mayLeaveAtAbort(stream: Readable): boolean {
-  if (stream.listenerCount('finish') > 0) return false
-  return /node:internal\/(streams\/(from|pipeline|operators)|webstreams\/)/.test(framesOf(mayLeaveAtAbort, 10))
 }

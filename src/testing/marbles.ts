@@ -45,7 +45,7 @@ const MAX_FRAMES = 100_000
  * something that comes neither in virtual time nor within a second of real time.
  *
  * The test and its handlers may be async functions. The next frame begins only when all promises of this one have settled.
- * Operators of RxJS such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is made within the test.
+ * RxJS operators such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is made within the test.
  * Tests that are started together run one after the other.
  *
  * Await it. If you forget that, a test of Vitest or `node:test` still waits for it, and fails with its error.

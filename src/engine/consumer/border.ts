@@ -1,20 +1,20 @@
 /**
- * A part of a flow keeps these facts about the operators of RxJS that follow it. The files in `../rxjs` work at that border.
+ * A part of a flow keeps these facts about the RxJS operators that follow it. The files in `../rxjs` work at that border.
  */
 import type { Tail } from './tail.js'
 
 export interface Border {
-  /** The next handler, or the next operators of RxJS. */
+  /** The next handler, or the next RxJS operators. */
   readonly tail: Tail | undefined
-  /** `undefined` if lanes or a stage stand before the next operator of RxJS. */
+  /** `undefined` if lanes or a stage stand before the next RxJS operator. */
   readonly outlet: Outlet | undefined
-  /** An operator of RxJS gets the messages, and not a subscriber at the end. */
+  /** An RxJS operator gets the messages, and not a subscriber at the end. */
   readonly isOperator: boolean
   /** A source has refused a subscription, because it is closed for good. */
   readonly onClosed: (() => void) | undefined
 }
 
-/** The point at which lanes or a loop read what an operator of RxJS emits. */
+/** The point at which lanes or a loop read what an RxJS operator emits. */
 export interface Outlet {
   /** False when the readers have left. */
   readonly isOpen: boolean

@@ -27,7 +27,7 @@ export class FlowMeters {
     this.#timer = every(this.#clock, everyMs, () => this.#report(), { unref: true })
   }
 
-  /** Adds a step before `next`. Operators are read from the last to the first, and those before an operator of RxJS only later. */
+  /** Adds a step before `next`. Operators are read from the last to the first, and those before an RxJS operator only later. */
   add(subject: Subject, next: Meter | Fork | undefined): Meter {
     // A limit has no end, so each subscription through one operator uses the same meter.
     const meter =

@@ -1,5 +1,5 @@
 /**
- * Shares the lanes behind an operator of RxJS among the sources before it, such as those of its `merge`.
+ * Shares the lanes behind an RxJS operator among the sources before it, such as those of its `merge`.
  *
  * Each source requests a message for each free lane, because the other queues may be empty. It cannot take a request back. So
  * this throttle lets the sources together claim as many messages as there are lanes. Each may claim one more whenever all its

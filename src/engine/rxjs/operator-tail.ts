@@ -1,5 +1,5 @@
 /**
- * Watches the operators of RxJS behind a handler. They hold results of messages that are already acked. So a stop lets these operators
+ * Watches the RxJS operators behind a handler. They hold results of messages that are already acked. So a stop lets these operators
  * finish, or warns that results are lost.
  */
 import type { Scope } from '../consumer/scope.js'

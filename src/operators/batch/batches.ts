@@ -105,7 +105,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   async return(): Promise<void> {
     await this.#source.return()
     this.#onEnd()
-    // No lane will take these members. If an operator of RxJS has seen them, the stop would keep them for its whole grace.
+    // No lane will take these members. If an RxJS operator has seen them, the stop would keep them for its whole grace.
     this.#waiting.release()
     this.#dropReleased()
   }

@@ -175,7 +175,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
       leave()
     })
     void Promise.all(claims.map((held) => held.whenOver())).then(() => {
-      // With `autoAck`, a message that an operator of RxJS has seen is acked, and will not come back.
+      // With `autoAck`, a message that an RxJS operator has seen is acked, and will not come back.
       if (!claims.some(({ options, endedAs }) => options.autoAck && endedAs === 'acked')) leave()
     })
   }

@@ -69,13 +69,14 @@ export function mapBatch<T, R>(
  * )
  * ```
  *
- * - **Holds:** two batches for each lane, plus `prefetch`. One is in the call, and the results of the other wait for
- *   the next step.
+ * - **Holds:** two batches for each lane: one in a running call, and one whose results wait for the next step.
+ *   A `prefetch` of 5 adds five batches.
  * - **Order:** the members of a batch keep their order. Batches leave in completion order, unless you set `ordered`.
- * - **Failure:** if `map` throws or returns the wrong number of results, it is called again with fewer members, until
- *   the member at fault fails alone. A `BatchError` shortens that search, and `returnsErrors` avoids it.
- * - **Stop:** in-flight messages have `drainMs` to finish. Then `batchSignal(deliveries)` aborts, and they are
- *   released.
+ * - **Failure:** if your function throws or returns the wrong number of results, it is called again with fewer members,
+ *   until the member at fault fails alone. If you know the failed members, name them in a `BatchError`. Or set
+ *   `returnsErrors: true`, and return an `Error` as the result of each.
+ * - **Stop:** in-flight messages have `drainMs` to finish. Then `batchSignal(deliveries)` aborts, and the unfinished
+ *   messages are released.
  *
  * `map` returns one result for each payload, in the order of the payloads. If `map` settles a member itself, the result
  * for that member is ignored.

@@ -73,11 +73,11 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * )
  * ```
  *
- * - **Holds:** one message for each lane of the split, and at most one for each part in the inner pipeline. As many
- *   finished messages again can wait for the next step. `prefetch` adds to that.
+ * - **Holds:** one message for each lane of the split, and at most one for each part in the inner pipeline. The same
+ *   number of finished messages can also wait for the next step. A `prefetch` of 5 adds five messages.
  * - **Order:** messages leave in completion order. The results within a message are in the order of the split.
- * - **Failure:** if `split`, a part or a downstream step fails, the message loses one attempt. The next attempt repeats
- *   all parts, unless the split is `resumable`.
+ * - **Failure:** if your split function, a part or a downstream step fails, the message loses one attempt. The next
+ *   attempt repeats all parts, unless the split is `resumable`.
  * - **Stop:** as in `flatMapPayload`. A message that has not finished within `drainMs` is released, and its results are
  *   discarded.
  *

@@ -52,8 +52,8 @@ const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATi
  *   `perKey: { concurrency: 1 }`.
  * - **Failure:** `retryInPlace` keeps the order. If a message is requeued or becomes a dead letter, the next message of
  *   its key overtakes it.
- * - **Stop:** buffered messages are released at once. If they are in flight from an upstream stage, they continue in
- *   order for `drainMs`.
+ * - **Stop:** buffered messages are released at once. If they have passed an upstream stage, they continue in order for
+ *   `drainMs`.
  *
  * A delivery passes when the last handler of its predecessor has ended. If the predecessor is a whole message, the
  * store must also have confirmed its settlement. Pipelines that use the same operator instance share its keys. The

@@ -91,10 +91,11 @@ const RULES = {
  * pipe(mails.source(), rateLimit({ name: 'mail', backend, limit: 14, perMs: 1_000 }), mergeMap(send, 8))
  * ```
  *
- * - **Holds:** no messages beyond those that the downstream lanes request. With `by`, up to `lookAhead` more.
+ * - **Holds:** no messages beyond those that the downstream lanes request. If the option `by` gives each key its own
+ *   limit, the operator buffers up to `lookAhead` more.
  * - **Order:** input order. With `by`, input order within each key.
  * - **Failure:** a repeated call counts against the limit too, whether `retryInPlace`, a `RetryAfter` or a failed batch
- *   repeats it. If `cost` or `by` throws, the attempt fails.
+ *   repeats it. If your `cost` or `by` function throws, the attempt fails.
  * - **Stop:** waiting messages are released at once. Parts and the results of upstream stages continue at the same pace
  *   for `drainMs`.
  *

@@ -41,14 +41,14 @@ import type { DeliveriesBeforeTheHandler } from './transform.js'
  * pipe(players.source(), through(pairs), mergeMap(match, 1))
  * ```
  *
- * - **Holds:** the deliveries that the generator has pulled, and has neither yielded nor settled. At 1,000, its input
- *   ends.
+ * - **Holds:** the deliveries that the generator has pulled, and has neither yielded nor settled. When it holds 1,000,
+ *   its `for await` loop ends, so that it can flush them. A new generator gets the later deliveries.
  * - **Order:** the order of the yields.
  * - **Failure:** if the generator throws, all deliveries that it holds fail, and the next delivery starts a new
  *   generator. All failure policies apply except `retryInPlace`. If the generator holds no delivery, its error fails
  *   the flow.
- * - **Stop:** the generator's input ends, and the deliveries that it yields have `drainMs` to finish. The stop waits
- *   for the generator until `graceMs` is over.
+ * - **Stop:** the generator's loop ends, and the deliveries that it yields have `drainMs` to finish. The stop waits for
+ *   the generator until `graceMs` is over.
  *
  * The generator pulls one delivery or batch at a time, and must yield or settle each delivery. A yielded array is a
  * batch. The source cannot have `autoAck`.

@@ -252,6 +252,17 @@ describe('a queue that is held back', () => {
     }),
   )
 
+  it('names the key that cools down, and does not count the backlog of a busy key with it', () =>
+    scene({ perKey: { concurrency: 1 } }, async ({ queue, send, work }) => {
+      await send(2, { key: 'ada' })
+      await send(9, { key: 'ben' })
+      work(2, ({ key }) => (key === 'ada' ? Promise.reject(new RetryAfter(5 * MINUTE)) : frames(10 * SECOND)))
+      await frames(SECOND)
+      const sentence = 'Key "ada" is held back for 5 min more, because a handler has thrown a RetryAfter.'
+      const remedy = { text: 'Wait. A resume of that key ends the cooldown at once.' }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'limited', sentence, remedy }])
+    }))
+
   it('says when a cooldown ends', () =>
     scene({}, async ({ queue, send, work }) => {
       await send(2)

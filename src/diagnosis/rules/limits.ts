@@ -55,6 +55,9 @@ function heldByStore({ queue, now, stats, hold, settings }: Facts): Finding | un
   if (!hold || hold.limit === 'rate' || hold.limit === 'pause' || stats.paused || stats.limited === 0) return undefined
   const { limit, key = '', id, until } = hold
   if (until === undefined && stats.oldestReadyAgeMs < WAIT_MS) return undefined
+  // `stats.limited` also counts the messages of other keys, which do not wait for this cooldown.
+  const coolsOneKey = limit === 'retryAfter' && settings.perKey && key !== ''
+  const subject = coolsOneKey ? `Key ${describeName(key)} is` : countIs(stats.limited, 'message')
   const { cause, text } = {
     maxClaimed: {
       cause: `limits.maxClaimed is ${settings.limits.maxClaimed}`,
@@ -64,13 +67,16 @@ function heldByStore({ queue, now, stats, hold, settings }: Facts): Finding | un
       cause: `perKey.concurrency is ${settings.perKey?.concurrency}, and key ${describeName(key)} is busy`,
       text: 'Wait, or see which message blocks the key.',
     },
-    retryAfter: { cause: 'a handler has thrown a RetryAfter', text: 'Wait. A resume ends the cooldown at once.' },
+    retryAfter: {
+      cause: 'a handler has thrown a RetryAfter',
+      text: `Wait. A resume${coolsOneKey ? ' of that key' : ''} ends the cooldown at once.`,
+    },
   }[limit]
   const end = until === undefined ? 'until another has finished' : `for ${age(now, until)} more`
   return {
     code: 'limited',
     severity: 'note',
-    sentence: `${countIs(stats.limited, 'message')} held back ${end}, because ${cause}.`,
+    sentence: `${subject} held back ${end}, because ${cause}.`,
     remedy: { text, ...(limit === 'perKey' && { action: { verb: 'why', queue, id } }) },
   }
 }

@@ -183,6 +183,20 @@ describe('the remedy of a backlog', () => {
     }),
   )
 
+  it('is still a new worker if only the report of the last one is left', () =>
+    scene({}, async ({ backend, queue, stop, work, send, find }) => {
+      await send(500)
+      const working = work({ source: pipe(queue.source(), rateLimit({ name: 'quota', limit: 2, perMs: 1_000 })) })
+      await frames(11_000)
+      const { items } = await onDriver(backend, REPORTS, (driver) => driver.list('delayed', { limit: 1 }))
+      stop.abort()
+      await working
+      await frames(100)
+      const report = JSON.parse(Buffer.from(items[0].bytes).toString())
+      await new Queue(REPORTS, { backend }).enqueue(report, { delayMs: 15_000 })
+      expect((await find('no-consumer')).remedy.text).toMatch(/^Start a worker.*"quota" holds messages back/)
+    }))
+
   it('names the ordered key that has the backlog, without reports', () =>
     scene({ perKey: { concurrency: 1 } }, async ({ work, send, flood, find }) => {
       work({ ...SILENT, concurrency: 8 })

@@ -50,15 +50,18 @@ function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): 
   return stats.limited === stats.ready && (hold.limit === 'pause' || hold.limit === 'retryAfter')
 }
 
+/** A report may come from a worker that claims nothing on purpose, or from one that has died since. */
 function noConsumer(facts: Facts): Finding {
   const { stats } = facts
+  const obstacle = reportedObstacle(facts)
   return {
     code: 'no-consumer',
     severity: stats.oldestReadyAgeMs < MINUTE_MS ? 'warning' : 'alarm',
     sentence: `No worker takes messages from this queue. ${waiting(stats)}`,
     remedy: {
-      text:
-        reportedObstacle(facts) ?? 'Start a worker for this queue, or check that yours uses this store and this name.',
+      text: obstacle
+        ? `Start a worker if none is running. The last report says: ${obstacle}`
+        : 'Start a worker for this queue, or check that yours uses this store and this name.',
     },
   }
 }

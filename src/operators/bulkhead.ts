@@ -69,11 +69,12 @@ const RULES = {
  *
  * - **Holds:** up to `lookAhead` messages beyond those that the downstream lanes request, 1,000 by default.
  *   `lookAheadBytes` bounds their size.
- * - **Order:** input order within each key. Unlike `oneAtATime`, the operator does not restore the order after a
- *   release.
- * - **Failure:** a failed delivery frees its slot, as any settled delivery does. It keeps the slot during
- *   `retryInPlace`, and while it waits in its lane after a `RetryAfter`.
- * - **Stop:** buffered messages are released at once. Parts and the results of upstream stages continue for `drainMs`.
+ * - **Order:** input order within each key. If a message returns to the queue, later messages of its key can overtake
+ *   it.
+ * - **Failure:** when an attempt fails, the message no longer counts towards its key's `concurrency`. A message still
+ *   counts while it waits in a lane to repeat a call, as with `retryInPlace` or an in-place `RetryAfter`.
+ * - **Stop:** buffered messages are released at once. If they have passed an upstream stage, or are parts of a split
+ *   message, they have `drainMs` to finish instead.
  *
  * The limit applies within this process, even if only one key has messages. Pipelines that use the same operator
  * instance share the limit. To limit whole messages across all processes, give the queue a `perKey.concurrency`. The

@@ -73,8 +73,9 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * )
  * ```
  *
- * - **Holds:** one message for each lane of the split, and at most one for each part in the inner pipeline. The same
- *   number of finished messages can also wait for the next step. A `prefetch` of 5 adds five messages.
+ * - **Holds:** the messages that it is splitting (up to `concurrency`), and each message that still has a part in the
+ *   inner pipeline. If that total peaks at ten, up to ten finished messages can also wait for the next step. A
+ *   `prefetch` of 5 adds five messages.
  * - **Order:** messages leave in completion order. The results within a message are in the order of the split.
  * - **Failure:** if your split function, a part or a downstream step fails, the message loses one attempt. The next
  *   attempt repeats all parts, unless the split is `resumable`.

@@ -112,25 +112,17 @@ describe('retries that cannot afford a crash', () => {
     }),
   )
 
-  it('in a slow branch of one lane do not stall the other branch, and lose no attempt', () =>
+  it('keep their order in a branch of one lane, and keep that lane busy', () =>
     marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 20, { maxDeliveries: 3 })
-      const count = worker<number>(1)
-      const charge = ({ payload, attempt }) => (payload < 5 && attempt < 3 ? Promise.reject('busy') : wait(400))
-      const branches = ordersAndClicks(concatMap(charge), (n) => n < 0, count)
-      const working = run(
-        pipe(
-          queue.source({ until: 'idle' }),
-          retryLater(() => 50),
-          branches,
-        ),
-        quiet,
+      const { queue } = await numbers(helpers, 8, { maxDeliveries: 3 })
+      const save = worker<number>(10)
+      const charge = (d) => (d.attempt === 1 ? wait(10).then(() => Promise.reject('busy')) : save(d))
+      const flow = queue.source().pipe(
+        retryLater(() => 5),
+        ordersAndClicks(concatMap(charge)),
       )
-      await wait(100)
-      await queue.enqueue(-1)
-      await wait(50)
-      expect(count.done).toEqual([-1])
-      expect(await working).toMatchObject({ acked: 21 })
+      await run(flow, { signal: stopAt(200), ...quiet })
+      expect(save.done).toEqual(upTo(8))
     }))
 
   it('wait only for the next lanes of their branch', () =>

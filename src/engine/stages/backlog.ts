@@ -7,13 +7,12 @@
  *
  * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead,
  * unless the branch keeps its order: there a retry may depend on an earlier message.
- * If a retry waits for each lane already, the next one is released, and the backlog stops growing. In an ordered branch that would last as
- * long as the backlog, so there the retry is postponed instead, and later messages pass it in the store.
+ * If a retry waits for each lane already, the next one is released, and the backlog stops growing. A requeue with a delay would
+ * free the other branches sooner, but would reorder the retries and leave their own branch idle.
  *
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
-import { releaseCostsDelivery } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { type Demand, lanesOf, type StepLanes } from '../consumer/demand.js'
@@ -22,8 +21,6 @@ import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import { canAffordCrash } from '../lanes/prefetch.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Handover } from './handover.js'
-
-const POSTPONE = { kind: 'requeue', delayMs: 1_000, countAttempt: false } as const
 
 export class Backlog implements ClaimThrottle {
   readonly allowsSecondClaim = true
@@ -62,9 +59,7 @@ export class Backlog implements ClaimThrottle {
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
     const isRetry = isAtRisk && !held.claim.lostLeases && !hasFewAttempts(held)
-    const isSurplus = isRetry && this.#atRisk >= branch.lanes
-    if (isSurplus && this.#mayPostpone(branch, held)) return held.revoke(POSTPONE)
-    if (isSurplus) this.#max = this.#size
+    if (isRetry && this.#atRisk >= branch.lanes) this.#max = this.#size
     if (isAtRisk && !isRetry) this.#dropBound(branch, held)
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
     this.#count(branch.put(delivery, isRetry && this.#unordered.has(branch)), isAtRisk)
@@ -83,11 +78,6 @@ export class Backlog implements ClaimThrottle {
 
   get #room(): number {
     return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
-  }
-
-  /** A drain would end without the postponed message. */
-  #mayPostpone(branch: Handover, { options, queue }: HeldClaim): boolean {
-    return !(this.#unordered.has(branch) || options.until === 'empty' || releaseCostsDelivery(queue))
   }
 
   #dropBound(branch: Handover, held: HeldClaim): void {

@@ -245,7 +245,8 @@ export type WarningCode =
    */
   | 'MILLRACE_STEP_SKIPPED'
   /**
-   * A handler has held its message for `maxLeaseMs` without progress, so its lease ends. Event: `stuck`.
+   * A handler has held its message for `maxLeaseMs` without progress, so its lease ends. Event: `stuck`. Or the `cleanUp` of a
+   * split has outlasted `timeoutMs` and `graceMs`.
    *
    * Intended: `ignoreWarnings`.
    */

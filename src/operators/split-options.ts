@@ -40,8 +40,8 @@ export interface CleanUpOption<T> {
    * It may return a promise, or an array of promises. The message is settled after the clean-up, and its last part
    * keeps its lane until then.
    *
-   * If the clean-up fails, or outlasts `timeoutMs` plus the source's `graceMs`, the process warns. The outcome of the
-   * message does not change.
+   * If the clean-up fails, the process warns, and the outcome of the message does not change. If it outlasts
+   * `timeoutMs` plus the source's `graceMs`, the process warns, and keeps waiting.
    */
   readonly cleanUp?: (payload: T, delivery: Delivery<T>) => unknown
 }

@@ -84,7 +84,9 @@ class MessageSplit<T> {
     this.#parts = new Parts(aside?.withRule(whole) ?? whole, {
       finished,
       aside,
-      cleanUp: cleanUp && (() => runCleanUp(this.#parts.splitting, () => cleanUp(payload, this.#splitting), timeoutMs)),
+      cleanUp:
+        cleanUp &&
+        (() => runCleanUp(this.#parts.splitting, () => cleanUp(payload, this.#splitting), timeoutMs, 'wait')),
       onAllDone: plan.begin?.(whole),
     })
     const seeking = finished ? entered.with(payload, { checkpoint: { cursor: finished.from } }) : entered

@@ -3,24 +3,31 @@
  */
 import { isolate } from '../../contract/background.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
+import { describeName } from '../../contract/safe-text.js'
 import { deferred } from '../async/deferred.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { allOf, hasPromises } from '../work/results.js'
 
 /**
- * Never rejects. A stop waits for the clean-up as for a handler of `held`. Like a handler that ignores its signal, the clean-up is given
- * up after `timeoutMs` and the grace.
+ * Never rejects. A stop waits for the clean-up as for a handler of `held`. After `timeoutMs` and the grace, the worker warns.
+ *
+ * A split must still `'wait'` then. Otherwise its clean-up could delete the files of the next attempt.
  */
 export async function runCleanUp(
   held: HeldClaim,
   cleanUp: () => unknown,
   timeoutMs: number | undefined,
+  whenLate: 'wait' | 'give-up',
 ): Promise<void> {
   const { queue, options, reporter, claim } = held
   const timeIsUp = deferred<never>()
-  const giveUp = (): void => timeIsUp.reject(new HandlerTimeoutError(timeoutMs as number))
+  const onLate = (): void => {
+    if (whenLate === 'give-up') return timeIsUp.reject(new HandlerTimeoutError(timeoutMs as number))
+    const message = `message ${describeName(claim.id)} still waits for its cleanUp, which has outlasted timeoutMs and graceMs. If it can hang, give it a time limit of its own.`
+    reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STUCK', message })
+  }
   const timer =
-    timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs + options.graceMs, giveUp, { unref: true })
+    timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs + options.graceMs, onLate, { unref: true })
   held.beginWork()
   try {
     await Promise.race([callAndAwait(cleanUp), timeIsUp.promise])

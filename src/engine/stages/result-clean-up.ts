@@ -17,7 +17,7 @@ export function cleanUpLater(
 ): void {
   const { workload } = delivery.root
   workload.expectCleanUp()
-  addTask(delivery.held, (owner) => runCleanUp(owner, cleanUp, timeoutMs).then(() => workload.onCleanedUp()))
+  addTask(delivery.held, (owner) => runCleanUp(owner, cleanUp, timeoutMs, 'give-up').then(() => workload.onCleanedUp()))
 }
 
 /** `mapParts` keeps the payload of a part for the whole message, so the results in it must last as long as that. */

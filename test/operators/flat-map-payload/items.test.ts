@@ -208,10 +208,20 @@ describe('cleanUp', () => {
       expect(cleanUps).toBe(1)
     }))
 
+  it('is awaited beyond timeoutMs and the grace, with a warning', () =>
+    marbles(async ({ testQueue }) => {
+      const events: string[] = []
+      const queue = testQueue('a', undefined, { onWarning: ({ code }) => events.push(code) })
+      queue.acks.subscribe(() => events.push('acked'))
+      const cleanUp = () => wait(50).then(() => events.push('clean'))
+      const split = flatMapPayload(() => [1], { cleanUp, timeoutMs: 10 })
+      await run(pipe(queue.source({ graceMs: 10 }), split, mergeMap(worker(1), 1)), { signal: stopAt(100) })
+      expect(events).toEqual(['MILLRACE_STUCK', 'clean', 'acked'])
+    }))
+
   it.each([
     ['fails', () => Promise.reject(new Error('busy')), 'Error: busy'],
     ['returns promises of which one rejects', () => [wait(1), Promise.reject(new Error('busy'))], 'Error: busy'],
-    ['hangs', () => new Promise(() => {}), 'HandlerTimeoutError'],
   ])('warns if it %s, and the message is acked', (_, cleanUp, reason) =>
     marbles(async ({ testQueue }) => {
       const warnings: unknown[] = []

@@ -8,7 +8,7 @@ import { ACTION_ROUTES } from './actions.js'
 import { Refusal } from './errors.js'
 import { DAY_MS, Gateway, LIMIT_RULES } from './gateway.js'
 import type { HttpCall } from './http-call.js'
-import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from './input/access.js'
+import { allowOrigin, checkMethod, groupOf, guardedUrlOf, requestOf, routerOf } from './input/access.js'
 import type { HttpAccess, HttpOptions, HttpServer } from './options.js'
 import { insideOf, QueueFinder, queuesRule } from './queues.js'
 import { listen } from './transport/listen.js'
@@ -53,7 +53,7 @@ export async function serve(options: HttpOptions): Promise<HttpServer> {
     const { found: route, name: queue } = findRoute(given.url)
     if (!route) throw new Refusal('NOT_FOUND', `a path is /queues/NAME/ACTION. The actions are ${ACTION_PATHS}`)
     checkMethod(httpCall, route.action, route)
-    const request = requestOf(given)
+    const request = requestOf({ url: guardedUrlOf(given.url, route), method: given.method, headers: given.headers })
     const access: HttpAccess = { request, queue, action: route.action, group: groupOf(request) }
     const listed = queues.findInList(access.queue)
     httpCall.warnings = listed && insideOf(listed).warnings

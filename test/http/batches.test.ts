@@ -229,6 +229,20 @@ it('authorize gets the same access for a batch as for its single route', async (
   expect(backend.calls).toEqual([])
 })
 
+it('an authorize that refuses the path of a single route refuses its batch', async () => {
+  const { queue } = memoryQueue()
+  const authorize = ({ request }) => !request.url.includes(`/queues/${encodeURIComponent(queue.name)}/push`)
+  const [server, board] = [await served(queue, { authorize }), opened({ authorize })]
+  const body = { messages: [{ payload: 1 }] }
+  for (const path of ['batch/push', '%62atch/push/']) {
+    expect(await server.call(path, body)).toMatchObject(refusal(403, 'FORBIDDEN'))
+    expect(await board.call(`/queues/${encodeURIComponent(queue.name)}/${path}`, body)).toMatchObject(
+      refusal(403, 'FORBIDDEN'),
+    )
+  }
+  expect((await server.call('batch/receive', { limit: 1, timeoutMs: 0 })).body).toEqual({ messages: [] })
+})
+
 it('hidePayloads refuses batch/receive', async () => {
   const { call } = opened({ hidePayloads: true })
   expect(await call('/queues/q/batch/receive', { limit: 1 })).toMatchObject(refusal(403, 'FORBIDDEN'))

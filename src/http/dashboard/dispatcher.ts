@@ -13,7 +13,7 @@ import { Refusal } from '../errors.js'
 import { Gateway } from '../gateway.js'
 import { withoutQuotes } from '../hidden-quotes.js'
 import { formatJson, type HttpCall } from '../http-call.js'
-import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from '../input/access.js'
+import { allowOrigin, checkMethod, groupOf, guardedUrlOf, requestOf, routerOf } from '../input/access.js'
 import { readArguments } from '../input/arguments.js'
 import { insideOf } from '../queues.js'
 import type { Transport } from '../transport/transport.js'
@@ -104,7 +104,7 @@ export class Dispatcher {
     const { action, changes, path } = endpoint
     checkMethod(httpCall, action, endpoint)
     if (changes) checkSite(httpCall.transport, httpCall.shared.options.allowOrigins)
-    const request = requestOf({ url: location.url, method, headers })
+    const request = requestOf({ url: guardedUrlOf(location.url, endpoint), method, headers })
     const nameBelow = (prefix: string) => (path.startsWith(`${prefix}/:name`) ? name : undefined)
     const target = nameBelow('/queues') === undefined ? undefined : targetOf(name, groupOf(request))
     const [workflow, schedules] = [nameBelow('/workflows'), nameBelow('/schedules')]

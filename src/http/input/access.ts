@@ -34,6 +34,15 @@ export function groupOf({ url }: Request): string | undefined {
   return new URL(url).searchParams.get('group') ?? undefined
 }
 
+/** Returns the URL that `authorize` sees. A batch has that of its single route, so that a rule about that path guards both. */
+export function guardedUrlOf(href: string, route: { readonly path: string }): string {
+  if (!route.path.includes('/batch/')) return href
+  const url = new URL(href)
+  // By its position, because a client may have escaped letters of `batch`.
+  url.pathname = url.pathname.replace(/\/[^/]+(\/[^/]+\/?)$/, '$1')
+  return url.href
+}
+
 /** Makes the request that `authorize` sees: without its body, and with the key of its query as a header. */
 export function requestOf({ url: href, method, headers: given }: Pick<Request, 'url' | 'method' | 'headers'>): Request {
   const url = new URL(href)

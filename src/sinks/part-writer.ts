@@ -14,16 +14,13 @@ import { type StoreCopy, storeAll, storeAlone } from '../engine/claims/copies.js
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { endedWithClaim } from '../engine/claims/end-signal.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { BurstPacer } from './burst-pacer.js'
 import { whenRoom } from './waiting-move.js'
 
 /** A call is full with so many parts, or bytes, or with the parts of so many messages. Each backend takes such a call. */
 const MAX_PARTS = 500
 const MAX_BYTES = 256 * 1024
 const MAX_MESSAGES = 10
-/** Calls with many parts may fill this share of a queue's bound. They outrun any worker, so the other parts go one by one. */
-const BURST_SHARE = 0.1
-/** They may fill more of a large bound, while they leave room for so many parts. That absorbs the pauses of a worker that keeps up. */
-const HEADROOM_PARTS = 10_000
 
 type Part = DeliveryHandle<unknown>
 
@@ -90,6 +87,7 @@ class PartWriter {
   readonly #had = new WeakSet<HeldClaim>()
   /** The messages of which a part was refused for good, or dropped at a stop. */
   readonly #failed = new WeakSet<HeldClaim>()
+  readonly #pacer: BurstPacer
   #next = new Call()
   #writing: readonly Waiting[] = []
   #isWriting = false
@@ -97,7 +95,9 @@ class PartWriter {
   constructor(
     readonly target: AnyQueue,
     readonly waitsForRoom: boolean,
-  ) {}
+  ) {
+    this.#pacer = new BurstPacer(target)
+  }
 
   /** A promise while the next call is full. */
   get room(): Promise<void> | undefined {
@@ -141,8 +141,18 @@ class PartWriter {
   /** After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. */
   async #write(parts: readonly Waiting[]): Promise<void> {
     if (this.waitsForRoom && this.target.settings?.limits.whenFull === 'reject') return this.#writeAsRoomAllows(parts)
-    const mayBurst = parts.length === 1 || (await takesBurst(this.target, parts).catch(() => false))
-    await (mayBurst ? this.#store(parts).catch(() => this.#writeEach(parts)) : this.#writeEach(parts))
+    const isWanted = (): boolean => parts.some(({ part: { held } }) => held.isHeld && !held.abortReason)
+    const rest = [...parts]
+    do {
+      const size = await this.#pacer.nextSize(
+        rest.map(({ message }) => message),
+        isWanted,
+      )
+      if (size === 0) break
+      const burst = rest.splice(0, size)
+      await this.#pacer.measure(this.#store(burst)).catch(() => this.#writeEach(burst))
+    } while (rest.length > 0 && isWanted())
+    await this.#writeEach(rest)
   }
 
   async #writeEach(parts: readonly Waiting[]): Promise<void> {
@@ -192,21 +202,4 @@ class PartWriter {
     if (!held.isHeld) stored.reject(endedWithClaim())
     return held.isHeld
   }
-}
-
-async function takesBurst(target: AnyQueue, parts: readonly Waiting[]): Promise<boolean> {
-  await target.refreshSettings()
-  const { maxLength = null, maxBytes = null } = target.settings?.limits ?? {}
-  if (maxLength !== null) {
-    const { ready, delayed, claimed } = await target.call((driver) => driver.stats())
-    if (ready + delayed + claimed + parts.length > burstBoundOf(maxLength, 1)) return false
-  }
-  if (maxBytes === null) return true
-  const usedBytes = await target.call((driver) => driver.usedBytes())
-  const bytes = parts.reduce((sum, { message }) => sum + sizeOf(message), 0)
-  return usedBytes + bytes <= burstBoundOf(maxBytes, bytes / parts.length)
-}
-
-function burstBoundOf(bound: number, perPart: number): number {
-  return Math.max(bound * BURST_SHARE, bound - HEADROOM_PARTS * perPart)
 }

@@ -48,21 +48,39 @@ describe('the parts of a split', () => {
   it('do not delay a stop while they go one by one', () =>
     marbles(async (helpers) => {
       const [{ queue }, { rows }] = [await numbers(helpers, 1), targets(helpers, { maxLength: 100 })]
-      const moving = toQueue(pipe(queue.source(), rowsOf(50)), rows, { signal: stopAt(20) })
+      const moving = toQueue(pipe(queue.source(), rowsOf(150)), rows, { signal: stopAt(20) })
       expect(await Promise.race([moving, wait(30)])).toMatchObject({ released: 1 })
     }))
 
-  it('share their calls while the queue is far from its bound', () =>
+  it.each([{ maxLength: 250 }, { maxBytes: 750 }])('share their calls while they fit into %o', (limits) =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows, enqueues }] = [await numbers(helpers, 1), targets(helpers, limits)]
+      await toQueue(pipe(queue.source({ until: 'empty' }), rowsOf(200)), rows)
+      expect((await rows.stats()).ready).toBe(200)
+      expect(enqueues()).toBeLessThan(20)
+    }),
+  )
+
+  it('share their calls once a queue without workers drops its oldest', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
-      const { rows, enqueues } = targets(helpers, { maxLength: 100, maxBytes: 1_000 })
-      const move = () => toQueue(pipe(queue.source({ until: 'empty' }), rowsOf(10)), rows)
-      await move()
-      expect(enqueues()).toBe(1)
-      await queue.enqueue(1)
-      await move()
-      expect(enqueues()).toBe(11)
+      const { rows, enqueues } = targets(helpers, { maxLength: 50, whenFull: 'dropOldest' })
+      await rows.enqueueAll(upTo(50).map((payload) => ({ payload })))
+      await toQueue(pipe(queue.source({ until: 'empty' }), rowsOf(50)), rows)
+      expect(enqueues()).toBe(2)
     }))
+
+  it.each(['reject', 'dropOldest'] as const)('of two flows all reach a worker that starts late, with %s', (whenFull) =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows, archive }] = [await numbers(helpers, 0), targets(helpers, { maxLength: 100, whenFull })]
+      const [{ queue: other }, work] = [await numbers(helpers, 1), worker<number>(1)]
+      await queue.enqueue(1)
+      const move = (files) => toQueue(pipe(files.source({ until: 'empty' }), rowsOf(100)), [rows, archive])
+      const working = wait(130).then(() => rows.work(work, { concurrency: 10, signal: stopAt(1_000) }))
+      await Promise.all([move(queue), move(other), working])
+      expect(work.done).toHaveLength(200)
+    }),
+  )
 })
 
 describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
@@ -189,9 +207,9 @@ it.each([
 
 it.each([
   [{ maxLength: 100 }, 0, 1],
-  [{ maxLength: 100 }, 1, 10],
+  [{ maxLength: 100 }, 85, 10],
   [{ maxBytes: 150_000 }, 0, 1],
-  [{ maxBytes: 150_000 }, 6, 10],
+  [{ maxBytes: 150_000 }, 135, 10],
 ])('ten parts go to a queue with %j and %i delayed messages in %i calls', (limits, delayed, calls) =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)

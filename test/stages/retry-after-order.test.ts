@@ -154,6 +154,25 @@ it.each([
   }),
 )
 
+it('an ordered stage with more lanes than its quota loses one window to repeats at most', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 24)
+    const [api, save] = [limitedApi(4), worker(1)]
+    const stage = mapPayload((n: number) => uneven(n).then(api.call), { concurrency: 8, ordered: true })
+    await run(pipe(queue.source(), stage, concatMap(save)), { signal: stopAt(7_500) })
+    expect(save.done).toEqual(upTo(24))
+  }))
+
+it("a key's repeated RetryAfter in an ordered stage does not block another key", () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {} })
+    await queue.enqueueAll(upTo(64).map((payload) => ({ payload, key: payload < 4 ? 'limited' : 'free' })))
+    const save = worker<number>(0)
+    const call = (n: number) => even(n).then(() => (n === 0 ? Promise.reject(new RetryAfter(40)) : n))
+    await run(pipe(queue.source(), mapPayload(call, ORDERED), concatMap(save)), { signal: stopAt(120) })
+    expect(save.done).toEqual(upTo(64).slice(4))
+  }))
+
 it.each([
   ['outlasts the call of a follower', 5_000, false],
   ['ends before the call of a follower', 300, false],

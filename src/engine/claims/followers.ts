@@ -35,6 +35,8 @@ export class Followers {
   readonly #returning = new Map<FollowingClaim, FollowingClaim>()
   /** By the id of a message: the deliveries whose release has cost a follower its result. */
   readonly #wasteful = new Map<string, Set<number>>()
+  /** The keys of those messages. `undefined` stands for a queue without keys. */
+  readonly #wastefulKeys = new Set<string | undefined>()
   /** A claim that is on its way may still bring later messages of these keys. Each has the time until which the store blocks only that key. */
   readonly #keys = new Map<string | undefined, number>()
   #progress: Deferred<void> | undefined
@@ -58,6 +60,11 @@ export class Followers {
   /** Whether the message must wait out this `RetryAfter` in its lane. Its count then begins anew. */
   takeWait({ claim: { id } }: FollowingClaim): boolean {
     return (this.#wasteful.get(id)?.size ?? 0) >= MAX_WASTEFUL_RELEASES && this.#wasteful.delete(id)
+  }
+
+  /** Whether a release has cost a follower of this message's key its result. */
+  hasWasted(held: FollowingClaim): boolean {
+    return this.#wastefulKeys.has(cooldownKeyOf(held))
   }
 
   onArrived(held: FollowingClaim): void {
@@ -92,7 +99,10 @@ export class Followers {
     return !this.has(cause) && cause.queue.clock.now() < (this.#keys.get(cooldownKeyOf(cause)) ?? ENDED)
   }
 
-  #countWaste({ claim: { id, deliveryCount } }: FollowingClaim): void {
+  #countWaste(cause: FollowingClaim): void {
+    const { id, deliveryCount } = cause.claim
+    if (this.#wastefulKeys.size > MAX_COUNTS) this.#wastefulKeys.clear()
+    this.#wastefulKeys.add(cooldownKeyOf(cause))
     if (this.#wasteful.size > MAX_COUNTS) this.#wasteful.clear()
     this.#wasteful.set(id, (this.#wasteful.get(id) ?? new Set<number>()).add(deliveryCount))
   }

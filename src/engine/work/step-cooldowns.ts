@@ -12,7 +12,7 @@ import type { RetryAfter } from '../../contract/errors.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import { releaseCommand } from '../claims/failure.js'
-import type { StageOrder } from '../claims/followers.js'
+import { isInOrder, type StageOrder } from '../claims/followers.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { PartClaim } from '../claims/part-claim.js'
 import { keepsRetrying } from '../claims/repeats.js'
@@ -26,11 +26,15 @@ const MAX_RESUMABLE_WAIT_MS = 5_000
  * a resumable message stays in its lane for a few waits, or until a part is done.
  */
 const PATIENCE = { deliveries: 10, waits: 3 }
+/** A key that arrives during the wait of an ordered stage is blocked for so long at most. */
+const MAX_KEYED_WAIT_MS = 5_000
 
 export class StepCooldowns {
   readonly #cooldowns = new CooldownWaits()
   /** How often this step has refused a claim, and the sum of those waits. */
   readonly #refused = new WeakMap<HeldClaim, { readonly refusals: number; readonly waitedMs: number }>()
+  #firstQueue: HeldClaim['queue'] | undefined
+  #hasSeveralQueues = false
 
   /** A handler has no `stage`. */
   constructor(readonly stage?: StageOrder) {}
@@ -40,8 +44,7 @@ export class StepCooldowns {
     const cooldownMs = cooldownMsOf(error)
     if (cooldownMs === undefined) return false
     const inPlace =
-      (error as RetryAfter).inPlace ??
-      (deliveries.some(({ root }) => root.workload.followers.takeWait(root)) || undefined)
+      (error as RetryAfter).inPlace ?? (deliveries.some((each) => this.#sparesFollowers(each, cooldownMs)) || undefined)
     const waiter = deliveries.find(({ held, root }) => inPlace ?? (held.wouldRepeatParts || keepsRetrying(root)))
     if (!waiter) return false
     const { held, root } = waiter
@@ -62,10 +65,30 @@ export class StepCooldowns {
     for (const { held, root } of deliveries) {
       if (held !== root && held.wouldRepeatParts) root.path = 'parts'
       else if (this.stage) root.enter(this.stage)
+      this.#firstQueue ??= root.queue
+      this.#hasSeveralQueues ||= root.queue !== this.#firstQueue
     }
     if (this.#cooldowns.isEmpty) return undefined
     for (const delivery of deliveries) this.#endIfResumed(delivery)
     return deliveries.some(({ held }) => this.#cooldowns.of(held).length > 0) ? this.#wait(deliveries) : undefined
+  }
+
+  /**
+   * Whether a message waits in its lane, because its release would repeat the calls of later messages. Under a quota, those repeats could
+   * use up most calls. But the wait blocks an ordered stage for all keys, so each key in the pipeline must have met that trouble.
+   */
+  #sparesFollowers({ held, root }: AnyDelivery, ms: number): boolean {
+    const { workload } = root
+    const { followers } = workload
+    if (followers.takeWait(root)) return true
+    // A function without lanes has no buffer in which later results would wait.
+    if (!held.handlers.isAtWork) return false
+    if (this.stage?.order !== 'ordered' || !isInOrder(root) || !followers.hasWasted(root) || root.isCooling)
+      return false
+    // A release would take the waiting messages along, and the results between them would overtake.
+    if (this.#cooldowns.of(root).some(({ inPlace }) => inPlace)) return true
+    if (this.#hasSeveralQueues || (cooldownKeyOf(root) !== undefined && ms > MAX_KEYED_WAIT_MS)) return false
+    return workload.claims.every((other) => followers.hasWasted(other))
   }
 
   /** The store has granted the message although it knew of the cooldown. So `resume()` has ended that. */

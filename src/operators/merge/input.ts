@@ -23,6 +23,11 @@ export interface Share {
   readonly isUrgent: boolean
 }
 
+/** Lanes wait for the guess of a burst during this share of the time at most. Otherwise a trickle from a distant store would keep them idle. */
+const GUESS_SHARE = 0.05
+/** The guesses may use their share of so long a time in advance. */
+const GUESS_CREDIT_MS = 2_000
+
 /** The inputs of one priority. */
 export interface Level {
   /** The turn that was served last. */
@@ -56,8 +61,10 @@ export class MergeInput implements ClaimThrottle {
   readonly #absent = new Map<Claimant, Timer>()
   /** When each loop has sent its last claim. */
   readonly #claimedAt = new WeakMap<Claimant, number>()
-  /** Whether each loop stays in line during its next claim, because it probably comes back for more, and soon. */
-  readonly #staysInLine = new WeakMap<Claimant, boolean>()
+  /** A loop with a backlog stays in line during its next claim, because it probably comes back for more, and soon. */
+  readonly #lastAnswers = new WeakMap<Claimant, 'backlog' | 'short' | 'slow'>()
+  /** From this instant on, the past guesses have taken no more than their share of the time. */
+  #guessesPaidAt = Number.NEGATIVE_INFINITY
 
   /** Calls `onChange` when it wants lanes, or gives some back. */
   constructor(
@@ -137,7 +144,9 @@ export class MergeInput implements ClaimThrottle {
     const tookMs = loop.clock.now() - (this.#claimedAt.get(loop) ?? Number.NEGATIVE_INFINITY)
     const isQuick = tookMs < MAX_ABSENCE_MS
     const hasBacklog = granted.length > 0 && granted.length === requested
-    if (requested > 0) this.#staysInLine.set(loop, isQuick && (hasBacklog || this.share.isUrgent))
+    if (this.#absent.has(loop) && this.#lastAnswers.get(loop) !== 'backlog')
+      this.#guessesPaidAt = Math.max(this.#guessesPaidAt, loop.clock.now()) + tookMs / GUESS_SHARE
+    if (requested > 0) this.#lastAnswers.set(loop, isQuick ? (hasBacklog ? 'backlog' : 'short') : 'slow')
     if (!(isQuick && hasBacklog) && this.#absent.has(loop)) this.#takeBack(loop)
     this.age.onAnswer(requested, granted, loop.clock.now())
     this.#requested -= requested
@@ -165,7 +174,9 @@ export class MergeInput implements ClaimThrottle {
 
   #beginAbsence(loop: Claimant): void {
     this.#claimedAt.set(loop, loop.clock.now())
-    if (!(this.#staysInLine.get(loop) ?? this.share.isUrgent)) return
+    const last = this.#lastAnswers.get(loop)
+    const mayGuess = this.share.isUrgent && this.#guessesPaidAt - loop.clock.now() < GUESS_CREDIT_MS
+    if (last === 'slow' || (last !== 'backlog' && !mayGuess)) return
     const timer = loop.clock.after(MAX_ABSENCE_MS, () => this.#takeBack(loop))
     this.#absent.set(loop, timer)
     this.#loops.set(loop, 0)

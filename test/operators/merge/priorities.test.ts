@@ -55,6 +55,16 @@ describe('priority', () => {
       expect(began[0]).toEqual(['b', 350])
     }))
 
+  it('keeps the lanes busy while urgent messages trickle in from a distant store', () =>
+    marbles(async (helpers) => {
+      const urgent = await filled(helpers, 'U', 0, { latencies: { claim: { request: 40, reply: 40 } } })
+      const bulk = await filled(helpers, 'b', 300)
+      for (const n of upTo(20)) void wait(100 * n).then(() => urgent.enqueue('U'))
+      const jobs = merge([urgent.source(), [bulk.source(), { priority: 1 }]])
+      const work = mergeMap((_, index) => wait(11 + ((index * 7) % 13)), 4)
+      expect((await run(pipe(jobs, work), { signal: stopAt(2_000) })).acked).toBeGreaterThan(170)
+    }))
+
   it('shares one level by weight', () =>
     marbles(async (helpers) => {
       const [urgent, a, b] = [

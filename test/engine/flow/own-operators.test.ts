@@ -98,6 +98,18 @@ describe.each<[string, Own]>([
   ['is the connect of RxJS', (source) => rx.connect((shared) => shared)(source)],
 ])('an operator that %s', (_, own) => keepsThePromises((rows, work) => pipe(rows, own, mergeMap(work, 4), own)))
 
+it('a side stream that an Observable wraps stays out of the sink', () =>
+  marbles(async (helpers) => {
+    const [rows, settings] = [await numbers(helpers, 3), await numbers(helpers, 1)]
+    const latest = passOn(settings.queue.source({ autoAck: true })).pipe(rx.startWith(0))
+    const flow = rows.queue.source().pipe(
+      rx.withLatestFrom(latest, (row) => row),
+      mapPayload(String, { concurrency: 1 }),
+      mergeMap(worker(1), 1),
+    )
+    expect(await drain(flow)).toMatchObject({ acked: 3 })
+  }))
+
 it('an operator that forgets its teardown leaves no consumer behind', () =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 40)

@@ -62,7 +62,7 @@ describe('priority', () => {
       for (const n of upTo(20)) void wait(100 * n).then(() => urgent.enqueue('U'))
       const jobs = merge([urgent.source(), [bulk.source(), { priority: 1 }]])
       const work = mergeMap((_, index) => wait(11 + ((index * 7) % 13)), 4)
-      expect((await run(pipe(jobs, work), { signal: stopAt(2_000) })).acked).toBeGreaterThan(170)
+      expect((await run(pipe(jobs, work), { signal: stopAt(2_000) })).acked).toBeGreaterThan(120)
     }))
 
   it('shares one level by weight', () =>

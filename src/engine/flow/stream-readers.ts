@@ -4,9 +4,10 @@
  * When a loop or a helper such as `forEach` fails, Node destroys the stream with an `AbortError`, as it does at a shutdown. No attempt
  * would count, so a poison message would never end. And the stream that `map` returns notices its own end only at the next message.
  */
-import { addAbortSignal, Readable } from 'node:stream'
+import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
 import { CancelledError, UnsettledError } from '../../contract/errors.js'
+import { cancelled, onAbort } from '../async/signals.js'
 import { deliveriesOf } from '../claims/delivery.js'
 
 /** Names the value at which a reader has failed. */
@@ -25,23 +26,37 @@ function watchHelper(stream: Readable, name: (typeof HELPERS)[number], blame: Bl
   const helper = stream[name] as AnyFunction
   // `reduce` puts its accumulator before the value, and its initial value before the options.
   const shift = name === 'reduce' ? 1 : 0
+  let inFlight = 0
+  let end: Error | undefined
+  /** Waits for the callbacks in flight. Otherwise their messages would be released before their acks. */
+  const endStream = (error?: Error | null): void => {
+    end ??= error ?? new CancelledError('idle')
+    if (inFlight === 0) stream.destroy(end)
+  }
   const watched =
     (call: AnyFunction): AnyFunction =>
     async (...args) => {
+      inFlight += 1
       try {
         return await call(...args)
       } catch (error) {
         if (!isAbortError(error)) blame(args[shift], error)
         throw error
+      } finally {
+        inFlight -= 1
+        if (end) endStream()
       }
     }
-  const endStream = (error?: Error | null): void => void stream.destroy(error ?? new CancelledError('idle'))
   Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
     const result = helper.call(stream, typeof first === 'function' ? watched(first as AnyFunction) : first, ...rest)
     // The result of the helper reports the error.
     stream.on('error', () => {})
     const signal = rest[shift]?.signal
-    if (signal) addAbortSignal(signal, stream)
+    if (signal)
+      stream.once(
+        'close',
+        onAbort(signal, () => endStream(cancelled(signal))),
+      )
     if (!(result instanceof Readable)) return (result as Promise<unknown>).finally(endStream)
     const destroy = result._destroy
     result._destroy = (error, done) => {

@@ -56,7 +56,9 @@ const RULES = {
  * claim x     ^-----! acked
  * ```
  *
- * `a`, `b` and `c` have the same key, so `c` waits although a lane is free. `x` has another key, and takes that lane.
+ * The key is the `key` with which a message was enqueued, or the result of your function in the option `by`. Here `a`,
+ * `b` and `c` have the same key, and `concurrency: 2` allows two of them at once, so `c` waits although a lane is free.
+ * `x` has another key, and takes that lane.
  *
  * ```ts
  * pipe(
@@ -67,14 +69,14 @@ const RULES = {
  * )
  * ```
  *
- * - **Holds:** up to `lookAhead` messages beyond those that the downstream lanes request, 1,000 by default.
- *   `lookAheadBytes` bounds their size.
+ * - **Holds:** the messages that the downstream lanes request, plus a buffer of those whose key is at its limit. The
+ *   option `lookAhead` limits that buffer, to 1,000 messages by default, and `lookAheadBytes` limits its bytes.
  * - **Order:** input order within each key. If a message returns to the queue, later messages of its key can overtake
  *   it.
  * - **Failure:** when an attempt fails, the message no longer counts towards its key's `concurrency`. A message still
- *   counts while it waits in a lane to repeat a call, as with `retryInPlace` or an in-place `RetryAfter`.
- * - **Stop:** buffered messages are released at once. If they have passed an upstream stage, or are parts of a split
- *   message, they have `drainMs` to finish instead.
+ *   counts while it waits in a lane to repeat a call, as with `retryInPlace`.
+ * - **Stop:** buffered messages are released at once. But if an upstream stage, such as `mapBatch`, has already worked
+ *   on them, or they are parts of a split message, they have `drainMs` to finish instead.
  *
  * The limit applies within this process, even if only one key has messages. Pipelines that use the same operator
  * instance share the limit. To limit whole messages across all processes, give the queue a `perKey.concurrency`. The

@@ -44,7 +44,8 @@ export function mapBatch<T, R>(
     >,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
- * Makes one call for each batch, and passes each member downstream alone, with its result as the payload.
+ * Calls your function once for each batch, and passes each message of the batch downstream separately, with its own
+ * result as the payload.
  *
  * ```text
  * batch({ size: 2, withinMs: 4 }), mapBatch(embed, { concurrency: 1 }), mergeMap(save, 1)
@@ -69,14 +70,16 @@ export function mapBatch<T, R>(
  * )
  * ```
  *
- * - **Holds:** two batches for each lane: one in a running call, and one whose results wait for the next step.
- *   A `prefetch` of 5 adds five batches.
- * - **Order:** the members of a batch keep their order. Batches leave in completion order, unless you set `ordered`.
+ * - **Holds:** two batches for each lane: one in a running call, and one whose results wait for the next step. With the
+ *   option `prefetch: 5`, five more batches wait for a lane.
+ * - **Order:** the members of a batch keep their order. Batches leave in completion order. With the option
+ *   `ordered: true`, they leave in input order.
  * - **Failure:** if your function throws or returns the wrong number of results, it is called again with fewer members,
- *   until the member at fault fails alone. If you know the failed members, name them in a `BatchError`. Or set
- *   `returnsErrors: true`, and return an `Error` as the result of each.
- * - **Stop:** in-flight messages have `drainMs` to finish. Then `batchSignal(deliveries)` aborts, and the unfinished
- *   messages are released.
+ *   until the member at fault fails alone. If you know the failed members, name them in a `BatchError`. Or set the
+ *   option `returnsErrors: true`, and return an `Error` in place of the result of each failed member.
+ * - **Stop:** in-flight messages have `drainMs` to finish. Then the unfinished messages are released. To abort your API
+ *   call at that moment, pass it the signal `batchSignal(deliveries)`, where `deliveries` is your function's second
+ *   argument.
  *
  * `map` returns one result for each payload, in the order of the payloads. If `map` settles a member itself, the result
  * for that member is ignored.

@@ -74,11 +74,13 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * ```
  *
  * - **Holds:** the messages that it is splitting (up to `concurrency`), and each message that still has a part in the
- *   inner pipeline. If that total peaks at ten, up to ten finished messages can also wait for the next step. A
- *   `prefetch` of 5 adds five messages.
+ *   inner pipeline. Finished messages may also wait for a slow next step. The operator stops taking new messages when
+ *   as many are waiting as it has ever had in progress at once. The option `prefetch: 5` claims five more messages,
+ *   which wait to be split.
  * - **Order:** messages leave in completion order. The results within a message are in the order of the split.
  * - **Failure:** if your split function, a part or a downstream step fails, the message loses one attempt. The next
- *   attempt repeats all parts, unless the split is `resumable`.
+ *   attempt repeats all parts. If you need no results from the parts, the option `resumable: true` lets the next
+ *   attempt skip the finished ones.
  * - **Stop:** as in `flatMapPayload`. A message that has not finished within `drainMs` is released, and its results are
  *   discarded.
  *

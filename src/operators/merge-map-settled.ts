@@ -22,7 +22,8 @@ export function mergeMapSettled<T, R, O extends MergeMapOptions & StepOptions & 
   options: unknown extends O ? never : O,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
- * Runs a handler like `mergeMap`, but emits the outcome of each delivery once the backend has confirmed it.
+ * Runs a handler like `mergeMap`, but emits how each message ended, such as `'acked'` or `'requeued'`, once the backend
+ * has stored that outcome.
  *
  * ```text
  * mergeMapSettled(save, { concurrency: 2 })
@@ -43,9 +44,12 @@ export function mergeMapSettled<T, R, O extends MergeMapOptions & StepOptions & 
  *   .subscribe(({ outcome, delivery }) => log(outcome, delivery.id))
  * ```
  *
- * - **Holds:** one message for each lane, plus `prefetch`.
- * - **Order:** outcomes are emitted in the order of the settlements, unless you set `ordered`.
- * - **Failure:** the failure policies decide, and the operator emits their outcome together with the `error`.
+ * - **Holds:** one message for each lane. With the option `prefetch: 5`, five more are claimed early and wait for a
+ *   lane.
+ * - **Order:** outcomes are emitted as the backend confirms them. With the option `ordered: true`, they are emitted in
+ *   input order.
+ * - **Failure:** if the handler throws or rejects, the operator emits `{ outcome, delivery, error }`. The `outcome`
+ *   says what the failure policies did with the message, such as `'requeued'` or `'dead-lettered'`.
  * - **Stop:** as in `mergeMap`. If a handler rejects after its signal has aborted, the outcome is `'released'`.
  */
 export function mergeMapSettled<T, R>(

@@ -41,19 +41,21 @@ const RULES = { by: notAsync, lookAhead: prefetchRule } satisfies Rules<OneAtATi
  * claim c        ^-----! acked
  * ```
  *
- * `a`, `b` and `c` have the same key, so `b` waits until `a` is acked. `x` has another key, and overtakes `b`.
+ * The key is the `key` with which a message was enqueued, or the result of your function in the option `by`. Here `a`,
+ * `b` and `c` have the same key, so `b` waits until `a` is acked. `x` has another key, and overtakes `b`.
  *
  * ```ts
  * pipe(events.source(), oneAtATime(), retryInPlace({ times: 5 }), mergeMap(apply, 16))
  * ```
  *
- * - **Holds:** up to `lookAhead` messages or parts beyond those that the downstream lanes request, 100 by default.
+ * - **Holds:** the messages or parts that the downstream lanes request, plus a buffer of those that wait for their key.
+ *   The option `lookAhead` sets the size of that buffer, 100 by default.
  * - **Order:** input order within each key, in this process. For an order across processes and attempts, give the queue
  *   `perKey: { concurrency: 1 }`.
  * - **Failure:** `retryInPlace` keeps the order. If a message is requeued or becomes a dead letter, the next message of
  *   its key overtakes it.
- * - **Stop:** buffered messages are released at once. If they have passed an upstream stage, they continue in order for
- *   `drainMs`.
+ * - **Stop:** buffered messages are released at once. But if an upstream stage, such as `mapBatch`, has already worked
+ *   on them, they continue in order for `drainMs`.
  *
  * A delivery passes when the last handler of its predecessor has ended. If the predecessor is a whole message, the
  * store must also have confirmed its settlement. Pipelines that use the same operator instance share its keys. The

@@ -85,19 +85,22 @@ const RULES = {
  * claim d              ^-! acked
  * ```
  *
- * A call starts every 4 ms. The operator delays the claims, so the other messages wait in their queue.
+ * The limit is two calls in 8 ms, so a call starts every 4 ms. The operator delays the claims, so the other messages
+ * wait in their queue.
  *
  * ```ts
  * pipe(mails.source(), rateLimit({ name: 'mail', backend, limit: 14, perMs: 1_000 }), mergeMap(send, 8))
  * ```
  *
- * - **Holds:** no messages beyond those that the downstream lanes request. If the option `by` gives each key its own
- *   limit, the operator buffers up to `lookAhead` more.
+ * - **Holds:** no messages beyond those that the downstream lanes request. With the option `by`, your function returns
+ *   a key for each message, such as its tenant, and each key has its own limit. The operator then also buffers messages
+ *   whose key is at its limit: up to the option `lookAhead`, 1,000 by default.
  * - **Order:** input order. With `by`, input order within each key.
- * - **Failure:** a repeated call counts against the limit too, whether `retryInPlace`, a `RetryAfter` or a failed batch
- *   repeats it. If your `cost` or `by` function throws, the attempt fails.
- * - **Stop:** waiting messages are released at once. Parts and the results of upstream stages continue at the same pace
- *   for `drainMs`.
+ * - **Failure:** each repeat of a call counts against the limit too, for example when `retryInPlace` retries it, or
+ *   when a failed batch is retried in smaller pieces. If your function in the option `by` or `cost` throws, the attempt
+ *   fails. (`cost` returns how much of the limit a message uses.)
+ * - **Stop:** waiting messages are released at once. But if an upstream stage, such as `mapBatch`, has already worked
+ *   on them, or they are parts of a split message, they continue at the same pace for `drainMs`.
  *
  * Pipelines that use the same operator instance share one limit, and take turns. For one limit across all processes,
  * pass a `name` and a `backend`.

@@ -41,14 +41,15 @@ import type { DeliveriesBeforeTheHandler } from './transform.js'
  * pipe(players.source(), through(pairs), mergeMap(match, 1))
  * ```
  *
- * - **Holds:** the deliveries that the generator has pulled, and has neither yielded nor settled. When it holds 1,000,
- *   its `for await` loop ends, so that it can flush them. A new generator gets the later deliveries.
+ * - **Holds:** the deliveries that the generator has pulled, and has neither yielded nor settled. At the limit of
+ *   1,000, Millrace ends the input of the `for await` loop, so that your code after the loop can yield them. Millrace
+ *   then calls your generator function again for the later deliveries.
  * - **Order:** the order of the yields.
  * - **Failure:** if the generator throws, all deliveries that it holds fail, and the next delivery starts a new
- *   generator. All failure policies apply except `retryInPlace`. If the generator holds no delivery, its error fails
- *   the flow.
- * - **Stop:** the generator's loop ends, and the deliveries that it yields have `drainMs` to finish. The stop waits for
- *   the generator until `graceMs` is over.
+ *   generator. All failure policies apply except `retryInPlace`. If the generator throws while it holds no delivery,
+ *   the whole pipeline ends with that error.
+ * - **Stop:** the `for await` loop ends, and the deliveries that the generator then yields have `drainMs` to finish. If
+ *   the generator is still running after that time, the stop waits up to the shutdown's `graceMs` for it.
  *
  * The generator pulls one delivery or batch at a time, and must yield or settle each delivery. A yielded array is a
  * batch. The source cannot have `autoAck`.

@@ -275,7 +275,8 @@ it.each<[string, (stream: Readable) => Promise<unknown>]>([
 it('the signal of a stream helper lets its callback in flight ack', () =>
   marbles(async (helpers) => {
     const { queue, stats } = await queueOf(helpers, 3)
-    const reading = toReadable(queue.source()).forEach((row) => frames(10).then(row.ack), { signal: stopAt(5) })
+    const ackLater: Write = (row) => frames(10).then(row.ack)
+    const reading = toReadable(queue.source()).forEach(ackLater, { signal: stopAt(5) })
     await expect(reading).rejects.toMatchObject({ name: 'AbortError' })
     await frames(1)
     expect(stats()).toMatchObject({ ackedTotal: 1, ready: 2, claimed: 0 })

@@ -62,9 +62,11 @@ describe('batch/push', () => {
       expect(await call('batch/push', body)).toMatchObject(refusal(400, 'INVALID_OPTION'))
     expect(await push(101)).toMatchObject(refusal(413, 'LIMIT'))
     expect(await push(2, 'x'.repeat(1_000))).toMatchObject(refusal(413, 'LIMIT'))
-    expect(await push(3)).toMatchObject(refusal(429, 'QUEUE_FULL'))
+    expect(await push(3)).toMatchObject(refusal(413, 'LIMIT'))
     expect(await push(0)).toEqual({ status: 200, body: { results: [] } })
     await expectStats(queue, { enqueuedTotal: 0 })
+    await push(1)
+    expect(await push(2)).toMatchObject(refusal(429, 'QUEUE_FULL'))
   })
 
   it('publishes to each group of a topic', async () => {

@@ -1,9 +1,10 @@
 /**
  * Stores all messages of a batch, or none. The queue does not say which payload it has refused, so this file finds that one.
  */
-import { LimitError, PayloadError, SchemaError } from '../../contract/errors.js'
+import { LimitError, PayloadError, QueueFullError, SchemaError } from '../../contract/errors.js'
 import type { Enqueued, Entry } from '../../contract/queue.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
+import { isTransientRefusal } from '../../engine/store/room.js'
 import { enqueue } from '../../queue/enqueue.js'
 import { Topic } from '../../topic.js'
 import { Refusal } from '../errors.js'
@@ -18,6 +19,8 @@ export async function pushBatch(context: Context, batch: Batch<Push>): Promise<u
     httpCall.confirm({ results: await store(context, entries) })
   } catch (error) {
     if (payloadFaultOf(error)) await checkPushBatch(open, batch)
+    // Status 429 would make the client repeat a batch that can never fit.
+    if (error instanceof QueueFullError && !isTransientRefusal(error)) throw new Refusal('LIMIT', error.message)
     throw error
   }
 }

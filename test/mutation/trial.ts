@@ -22,7 +22,7 @@ export async function judge(worker: Worker, mutant: number, tests: readonly Test
     // Each play loads its file again. So the longer a mutant survives, the more tests of that file run together.
     const next = left.slice(0, 8 + 4 * (tests.length - left.length))
     const group = next.filter((test) => test.file === file).sort((one, other) => one.index - other.index)
-    const limits = Object.fromEntries(group.map((test) => [test.index, limitOf(test, 5)]))
+    const limits = Object.fromEntries(group.map((test) => [test.index, firstLimitOf(test)]))
     const reply = await worker.play({ file, mutant, limits })
     if (!reply) return { outcome: 'undecided', test: left[0] }
     const played = reply.failure ? group.slice(0, reply.passed.length + 1) : group
@@ -40,7 +40,7 @@ async function confirm(worker: Worker, mutant: number, test: Test): Promise<Verd
   const control = (await playControl(worker, test)) ?? (await playControl(worker, test))
   // The limit follows the control, and so the speed that the machine has now.
   const reply =
-    control && (await worker.play({ file: test.file, mutant, limits: { [test.index]: limitOf(control, 20) } }))
+    control && (await worker.play({ file: test.file, mutant, limits: { [test.index]: finalLimitOf(control) } }))
   if (!reply) return 'undecided'
   if (!reply.failure) return 'survived'
   return reply.failure.hangs ? 'hung' : 'caught'
@@ -48,13 +48,18 @@ async function confirm(worker: Worker, mutant: number, test: Test): Promise<Verd
 
 /** Plays a test without a mutant. If it fails, replaces the process and fulfils with `undefined`. */
 async function playControl(worker: Worker, test: Test): Promise<Cost | undefined> {
-  const reply = await worker.play({ file: test.file, limits: { [test.index]: limitOf(test, 20) } })
+  const reply = await worker.play({ file: test.file, limits: { [test.index]: finalLimitOf(test) } })
   if (reply && !reply.failure) return reply.passed[0]
   await worker.reset()
   return undefined
 }
 
 /** `marbles` reports a deadlock by itself after a second, which saves a new process. */
-function limitOf({ ms, steps }: Cost, factor: number): Cost {
-  return { ms: 1_000 + factor * (ms + 50), steps: factor * (steps + 50_000) }
+function firstLimitOf({ ms, steps }: Cost): Cost {
+  return { ms: 1_250 + 5 * ms, steps: 250_000 + 5 * steps }
+}
+
+/** A mutant that only wastes work must stay below this limit. */
+function finalLimitOf({ ms, steps }: Cost): Cost {
+  return { ms: 3_000 + 20 * ms, steps: 20_000_000 + 20 * steps }
 }

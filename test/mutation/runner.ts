@@ -10,19 +10,15 @@ import { type RunnerTask, type RunnerTestFile, TestRunner, vi } from 'vitest'
 import { gate, tick } from '../support/wait.js'
 import { Switches } from './switches.js'
 
-export interface Cost {
-  readonly ms: number
-  readonly steps: number
-}
-
 export interface Request {
   readonly file: string
   readonly mutant?: number
-  /** The tests to run, by their index in the file, each with the cost at which it hangs. A survey has none, and runs all tests. */
-  readonly limits?: Record<number, Cost>
+  /** The tests to run, by their index in the file, each with the milliseconds after which it hangs. A survey has none, and runs all tests. */
+  readonly limits?: Record<number, number>
 }
 
-export interface Passed extends Cost {
+export interface Passed {
+  readonly ms: number
   readonly index: number
   readonly title: string
   readonly reached: readonly number[]
@@ -37,11 +33,11 @@ export interface Reply {
 }
 
 const BEAT_MS = 10
-/** Ends a loop while the file loads, before any test has set its limit. */
-const MAX_STEPS_OF_FILE = 1_000_000
 // Tests replace these functions with fakes.
 const { setInterval, clearInterval } = globalThis
+const { cpuUsage } = process
 const now = performance.now.bind(performance)
+const cpuMs = (): number => cpuUsage().user / 1_000
 const switches = new Switches()
 
 /** Plays one request. */
@@ -54,6 +50,7 @@ class Play extends TestRunner {
   readonly #reachedByFile = new Set<number>()
   #startedAt = 0
   #msLeft = Number.POSITIVE_INFINITY
+  #maxCpuMs = Number.POSITIVE_INFINITY
 
   constructor(host: TestRunner, request: Request) {
     super(host.config)
@@ -67,9 +64,7 @@ class Play extends TestRunner {
     const { file, mutant, limits } = this.#request
     switches.mutant = mutant
     switches.reached = limits ? undefined : this.#reachedByFile
-    switches.steps = 0
-    switches.maxSteps = limits ? MAX_STEPS_OF_FILE : Number.POSITIVE_INFINITY
-    switches.onEndlessLoop = () => this.#onHang()
+    switches.isOverdue = () => this.#isOverdue()
     const timeIsUp = gate()
     // Counts beats instead of reading a clock, so a stall of the machine costs only one beat.
     const watchdog = setInterval(() => {
@@ -104,8 +99,7 @@ class Play extends TestRunner {
     if (test.mode !== 'run') return
     const limit = this.#request.limits?.[this.#tests.indexOf(test)]
     this.#startedAt = now()
-    switches.steps = 0
-    if (limit) [this.#msLeft, switches.maxSteps] = [limit.ms, limit.steps]
+    if (limit) [this.#msLeft, this.#maxCpuMs] = [limit, cpuMs() + limit]
     else switches.reached = new Set(this.#reachedByFile)
   }
 
@@ -115,13 +109,19 @@ class Play extends TestRunner {
     // Node reports the test's unhandled rejections in this tick.
     await tick()
     if (this.#failure) return
-    const { steps, reached = [] } = switches
+    const { reached = [] } = switches
     const index = this.#tests.indexOf(test)
-    this.#passed.push({ index, title: test.name, ms: now() - this.#startedAt, steps, reached: [...reached] })
+    this.#passed.push({ index, title: test.name, ms: now() - this.#startedAt, reached: [...reached] })
   }
 
   #check({ name, result }: RunnerTask): void {
     if (result?.errors?.[0]) this.fail(`${name}: ${result.errors[0].message}`)
+  }
+
+  #isOverdue(): boolean {
+    if (cpuMs() <= this.#maxCpuMs) return false
+    this.#onHang()
+    return true
   }
 
   #onHang(): void {

@@ -25,18 +25,14 @@ export class Switches {
   mutant: number | undefined
   /** Collects the reached mutants during a survey. */
   reached: Set<number> | undefined
-  /** No timer can end a loop that blocks the event loop, so the switches count how often they are reached. */
-  steps = 0
-  maxSteps = Number.POSITIVE_INFINITY
-  onEndlessLoop = (): void => {}
+  /** No timer can end a loop that blocks the event loop, so the switches ask this function now and then. */
+  isOverdue = (): boolean => false
+  #steps = 0
 
   isOn(id: number): boolean {
     this.reached?.add(id)
-    this.steps += 1
-    if (this.steps <= this.maxSteps) return id === this.mutant
-    this.steps = 0
-    this.onEndlessLoop()
-    throw new Error('the mutant loops for ever')
+    if (++this.#steps % 10_000 === 0 && this.isOverdue()) throw new Error('the mutant loops for ever')
+    return id === this.mutant
   }
 
   force(id: number, forced: boolean | undefined, value: unknown): unknown {

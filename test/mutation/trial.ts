@@ -4,7 +4,7 @@
  * One failure proves nothing: an earlier mutant may have damaged the process, or the machine may be slow. So the test must then pass
  * without the mutant, and fail with it once more.
  */
-import type { Cost } from './runner.js'
+import type { Passed } from './runner.js'
 import type { Test } from './survey.js'
 import type { Worker } from './worker.js'
 
@@ -47,7 +47,7 @@ async function confirm(worker: Worker, mutant: number, test: Test): Promise<Verd
 }
 
 /** Plays a test without a mutant. If it fails, replaces the process and fulfils with `undefined`. */
-async function playControl(worker: Worker, test: Test): Promise<Cost | undefined> {
+async function playControl(worker: Worker, test: Test): Promise<Passed | undefined> {
   const reply = await worker.play({ file: test.file, limits: { [test.index]: finalLimitOf(test) } })
   if (reply && !reply.failure) return reply.passed[0]
   await worker.reset()
@@ -55,11 +55,11 @@ async function playControl(worker: Worker, test: Test): Promise<Cost | undefined
 }
 
 /** `marbles` reports a deadlock by itself after a second, which saves a new process. */
-function firstLimitOf({ ms, steps }: Cost): Cost {
-  return { ms: 1_250 + 5 * ms, steps: 250_000 + 5 * steps }
+function firstLimitOf({ ms }: Passed): number {
+  return 1_250 + 5 * ms
 }
 
 /** A mutant that only wastes work must stay below this limit. */
-function finalLimitOf({ ms, steps }: Cost): Cost {
-  return { ms: 3_000 + 20 * ms, steps: 20_000_000 + 20 * steps }
+function finalLimitOf({ ms }: Passed): number {
+  return 3_000 + 20 * ms
 }

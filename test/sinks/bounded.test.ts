@@ -235,3 +235,11 @@ it('a part that a full queue refuses is retried in place, and keeps its position
     await wait(5)
     expect(save.done).toEqual(upTo(4))
   }))
+
+it('with waitForRoom, parts go one by one to a small queue that drops its oldest', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const target = helpers.testQueue('', undefined, { limits: { maxLength: 10, whenFull: 'dropOldest' } })
+    await toQueue(queue.source({ until: 'empty' }).pipe(flatMapPayload(() => upTo(5))), target, { waitForRoom: true })
+    expect(target.backend.calls.filter((verb) => verb === 'enqueue')).toHaveLength(5)
+  }))

@@ -3,6 +3,7 @@ import {
   circuitBreaker,
   type Delivery,
   deadLetter,
+  mapPayload,
   mergeMap,
   pipe,
   retryInPlace,
@@ -155,21 +156,6 @@ it('an open circuit releases a message without the pause of retryInPlace', () =>
     expect(await claimed).toEqual([0])
   }))
 
-it('an RxJS operator does not see a message whose claim was on its way when the circuit opened', () =>
-  marbles(async (helpers) => {
-    const queue = helpers.testQueue('a--b', undefined, { latencies: { claim: { request: 0, reply: 4 } } })
-    const look = recorder()
-    const flow = queue
-      .source()
-      .pipe(
-        circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 500 }),
-        rx.tap(look),
-        mergeMap(failsFirst('down'), 2),
-      )
-    expect(await run(flow, { signal: stopAt(99), ...quiet })).toMatchObject({ released: 1 })
-    expect(look.calls).toHaveLength(1)
-  }))
-
 it('a probe that its handler postpones does not close the circuit', () =>
   marbles(async (helpers) => {
     const save = recorder((each) =>
@@ -194,4 +180,21 @@ it('a call that fails while the circuit is open does not delay the probe', () =>
       .pipe(circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 50 }), mergeMap(save, 2))
     await run(flow, { signal: stopAt(100), ...quiet })
     expect(save.calls[2]).toBe('c@55')
+  }))
+
+it('an RxJS operator does not see a message that was upstream when the circuit opened', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const look = recorder()
+    const slowSecond = mapPayload((n) => wait(9 * n))
+    const flow = queue
+      .source()
+      .pipe(
+        slowSecond,
+        circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 500 }),
+        rx.tap(look),
+        mergeMap(failsFirst('down'), 2),
+      )
+    expect(await run(flow, { signal: stopAt(99), ...quiet })).toMatchObject({ released: 1 })
+    expect(look.calls).toHaveLength(1)
   }))

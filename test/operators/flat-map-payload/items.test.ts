@@ -315,3 +315,15 @@ it('the grace ends a split that outlasts its time limit and then hangs in its fi
     await drain(queue.source({ graceMs: 5 }).pipe(flatMapPayload(items, { timeoutMs: 10 }), mergeMap(never, 1)), quiet)
     expect([helpers.scheduler.now(), queue.inspect().stats.delayed]).toEqual([15, 1])
   }))
+
+it('a split without items keeps its lane until the store has the ack', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 3, { latencies: { settle: { request: 5, reply: 0 } } })
+    await drain(
+      queue.source().pipe(
+        flatMapPayload(() => []),
+        mergeMap(never, 1),
+      ),
+    )
+    expect(seen.mostClaims).toBe(1)
+  }))

@@ -20,7 +20,7 @@ export async function pushBatch(context: Context, batch: Batch<Push>): Promise<u
   } catch (error) {
     if (payloadFaultOf(error)) await checkPushBatch(open, batch)
     // Status 429 would make the client repeat a batch that can never fit.
-    if (error instanceof QueueFullError && !isTransientRefusal(error)) throw new Refusal('LIMIT', error.message)
+    if (!isTransientRefusal(error) && error instanceof QueueFullError) throw new Refusal('LIMIT', error.message)
     throw error
   }
 }

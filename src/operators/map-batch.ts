@@ -88,6 +88,11 @@ export function mapBatch<T, R>(
   map: MapAll<T, R>,
   options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
+/** A stage with one call for each batch, and a fixed number of lanes. */
+export function mapBatch<T, R>(
+  map: MapAll<T, R>,
+  options: MapBatchOptions,
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
 export function mapBatch<T>(
   map: MapAll<T, unknown>,
   options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<unknown>,

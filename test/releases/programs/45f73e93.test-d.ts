@@ -88,3 +88,10 @@ it('a program may call the function by of its options', () => {
   expectTypeOf(orderKey).returns.toEqualTypeOf<string | number | undefined>()
   expectTypeOf(batchKey).returns.resolves.toEqualTypeOf<string | number | undefined>()
 })
+
+it('a wrapper takes its types from an operator', () => {
+  const handling: typeof mergeMap = (handler, n, options) => mergeMap(handler, n, { ...options, timeoutMs: 9 })
+  const mapping: typeof mapBatch = (map, options) => mapBatch(map, options)
+  expectTypeOf(handling(({ payload }: Delivery<string>) => payload.length, 2)).returns.toEqualTypeOf<Flow<number>>()
+  expectTypeOf<Parameters<typeof mapping>[1]['concurrency']>().toEqualTypeOf<number>()
+})

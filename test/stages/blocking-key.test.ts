@@ -12,7 +12,7 @@ const rows = (concurrency: number) => flatMapPayload(() => upTo(100), { concurre
 
 /** Anna has `count` messages. Half a second later, Ben enqueues one. */
 async function play(
-  { testQueue }: MarbleHelpers,
+  { testQueue, scheduler }: MarbleHelpers,
   options,
   count: number,
   steps,
@@ -20,8 +20,11 @@ async function play(
   ms = 9_000,
 ) {
   const warnings: string[] = []
+  const startedAt = scheduler.now()
+  const warnedAt: number[] = []
   const bottlenecks: object[] = []
-  const onWarning = ({ code, message }) => code === 'MILLRACE_BLOCKED' && warnings.push(message)
+  const onWarning = ({ code, message }) =>
+    code === 'MILLRACE_BLOCKED' && warnings.push(message) && warnedAt.push(scheduler.now() - startedAt)
   const queue = testQueue<number>('', undefined, {
     ...options,
     onWarning,
@@ -37,7 +40,7 @@ async function play(
     reportEveryMs: 8_900,
     ...quiet,
   })
-  return { warnings, bottleneck: bottlenecks[0] }
+  return { warnings, warnedAt, bottleneck: bottlenecks[0], queue }
 }
 
 describe('a key is named', () => {
@@ -208,5 +211,43 @@ it.each([
 ])('a key is named %s', (_, options, count, steps, later, text) =>
   marbles(async (helpers) => {
     expect((await play(helpers, options, count, steps, later)).warnings).toEqual([expect.stringMatching(text)])
+  }),
+)
+
+const benAt = (ms: number) => (queue) => wait(ms - 500).then(() => queue.enqueue(0, { key: 'ben' }))
+const benLeaves = (queue) =>
+  queue
+    .enqueue(0, { key: 'ben', id: 'b' })
+    .then(() => wait(4_000))
+    .then(() => queue.cancel('b'))
+
+// A sample is taken each second. The second sample shows that the calls are slow, and causes the first look into the store.
+it.each([
+  ['3 s after a look has found another key', TURNS, 9, hang, benAt(500), [5_000]],
+  ['5 s later if the first look has missed that key', TURNS, 9, hang, benAt(2_500), [10_000]],
+  ['never if that key leaves in time', TURNS, 9, hang, benLeaves, []],
+  ['after a standstill of 15 s on a broker', KEYED_BROKER, 9, hang, benAt(500), [16_000]],
+  ['when a message arrives that has waited for 3 s', {}, 20, slow(900), benAt(500), [4_500]],
+  ['never if that message has waited less', {}, 20, slow(900), benAt(501), []],
+])('the warning comes %s', (_, options, count, work, later, expected) =>
+  marbles(async (helpers) => {
+    await wait(20_000)
+    expect((await play(helpers, options, count, [mergeMap(work, 4)], later, 18_000)).warnedAt).toEqual(expected)
+  }),
+)
+
+it.each([
+  ['whose calls are quick', {}, 50, mergeMap(slow(900), 4), 0, 0],
+  ['who leaves a lane free', {}, 4, mergeMap(hang, 5), 0, 0],
+  ['without a backlog', {}, 4, mergeMap(hang, 4), 2, 0],
+  ['at the limit of the key', { perKey: { concurrency: 4 } }, 9, mergeMap(hang, 4), 2, 0],
+  ['with a backlog of one page', {}, 9, mergeMap(hang, 4), 2, 2],
+  ['with three pages, of which the second is read only once,', {}, 54, mergeMap(hang, 4), 2, 5],
+  ['whose backlog still moves', {}, 70, mergeMap(({ payload }) => wait(payload ? 900 : 20_000), 4), 2, 2],
+])('a lone tenant %s causes few reads of the store', (_, options, count, handler, counts, listings) =>
+  marbles(async (helpers) => {
+    const { queue, warnings } = await play(helpers, options, count, [handler], () => {}, 7_500)
+    const reads = ['stats', 'list'].map((read) => queue.backend.calls.filter((verb) => verb === read).length)
+    expect([reads, warnings]).toEqual([[counts, listings], []])
   }),
 )

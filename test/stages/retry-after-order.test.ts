@@ -7,6 +7,7 @@ import {
   flatMapPayload,
   mapBatch,
   mapPayload,
+  merge,
   mergeMap,
   oneAtATime,
   pipe,
@@ -229,3 +230,27 @@ it('the recipe for strict order keeps it through an outage, with two workers and
     },
     { maxFrames: 700_000 },
   ))
+
+it.each([
+  ['waits in its lane', {}, 6_000, '01010'],
+  ['of a key waits in its lane for 5 s', { perKey: {} }, 5_000, '01010'],
+  ['of a key is released for a longer wait', { perKey: {} }, 5_001, '010101'],
+  ['of a key is released while another key is in flight', { perKey: {} }, 100, '010101', 'another key'],
+  ['is released if the stage serves another queue', {}, 100, '010101', 'another queue'],
+  ['is released three times at most', { perKey: {} }, 5_001, '010101010', undefined, 4],
+])('once its release has wasted a later result, a message %s', (_, settings, ms, expected, company, refusals = 2) =>
+  marbles(async (helpers) => {
+    const [{ queue }, { queue: other }] = [await numbers(helpers, 0, settings), await numbers(helpers, 0)]
+    await { 'another key': queue, 'another queue': other }[company]?.enqueue(9, { key: 'b' })
+    await queue.enqueueAll(upTo(2).map((payload) => ({ payload, key: 'a' })))
+    const calls: number[] = []
+    const call = async (n: number) => {
+      calls.push(n)
+      await wait(n === 0 ? 5 : 1)
+      if (n === 0 && calls.filter((each) => each === 0).length <= refusals) throw new RetryAfter(ms)
+    }
+    const flow = pipe(merge([other.source(), queue.source()]), mapPayload(call, ORDERED), concatMap(worker(500)))
+    await run(flow, { signal: stopAt(25_000) })
+    expect(calls.filter((n) => n < 9).join('')).toBe(expected)
+  }),
+)

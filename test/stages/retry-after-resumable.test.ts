@@ -25,6 +25,7 @@ const LONG_MS = 10_000
 const IDLE = { until: 'idle' } as const
 const rowsOf = (file: number) => upTo(25).map((row) => `${file}.${row}`)
 const split = (concurrency = 1) => flatMapPayload(rowsOf, { resumable: true, concurrency })
+const oneRow = () => flatMapPayload(() => ['row'], { resumable: true })
 const inBatches = (save = worker(1)) => [batch({ size: 100, withinMs: 200 }), mergeMap(save, 1)]
 
 /** Refuses each call with a row from `from` on of file 0, until the test opens it. */
@@ -236,3 +237,44 @@ it('after a long RetryAfter, earlier parts still get their call, and later ones 
     expect(await run(flow, { signal: stopAt(21_000) })).toMatchObject({ acked: 1, released: 1 })
     expect(save.calls).toEqual(['1@1', '0@9', '1@20003', '2@20007'])
   }))
+
+it.each([
+  [
+    'stays for three waits in its tenth delivery if a release repeats a stage',
+    [mapPayload(String, { concurrency: 1 }), oneRow()],
+    [10, 10, 10, 10, 11],
+  ],
+  [
+    'does so if a release repeats a stage of its part',
+    [oneRow(), mapPayload(String, { concurrency: 1 })],
+    [10, 10, 10, 10, 11],
+  ],
+  ['is always released if that repeats no call', [oneRow()], [10, 11, 12, 13, 14]],
+])('a message without a finished part %s', (_, steps, expected) =>
+  marbles(async (helpers) => {
+    const [{ queue }, deliveries] = [await numbers(helpers, 1), []]
+    const call = ({ deliveryCount }) => deliveries.push(deliveryCount) < 14 && Promise.reject(new RetryAfter(5_001))
+    await run(queue.source(IDLE).pipe(...steps, mergeMap(call, 1)))
+    expect(deliveries.slice(9)).toEqual(expected)
+  }),
+)
+
+it.each([
+  [6_000, 9_000],
+  [9_000, 6_000],
+])('after waits of %i and %i ms in two branches, the store keeps the longer one', (...waits) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const calls = waits.map((ms) => recorder(failsFirst(new RetryAfter(ms))))
+    await run(
+      pipe(
+        queue.source(IDLE),
+        broadcast(
+          calls.map((call) => concatMap(call)),
+          { resumable: ['a', 'b'] },
+        ),
+      ),
+    )
+    expect(calls.map((call) => call.calls.join())).toEqual(['0@0,0@9001', '0@0,0@9001'])
+  }),
+)

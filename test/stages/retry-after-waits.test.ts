@@ -222,3 +222,22 @@ it('a step forgets the cooldowns that have ended', () =>
       0,
     )
   }))
+
+it.each([
+  [499, 0],
+  [500, 1],
+])('two waits in place of %i ms cause %i releases under a maxLeaseMs of a second', (ms, released) =>
+  marbles(async (helpers) => {
+    const [{ queue }, error] = [await numbers(helpers, 1), new RetryAfter(ms, { inPlace: true })]
+    const source = queue.source({ until: 'idle', leaseMs: 1_000, maxLeaseMs: 1_000 })
+    expect(await run(source.pipe(mergeMap(failsFirst(error, error), 1)))).toMatchObject({ acked: 1, released })
+  }),
+)
+
+it('waits in place after a RetryAfter of 0 grow by half from 10 ms', () =>
+  marbles(async (helpers) => {
+    const [{ queue }, error] = [await numbers(helpers, 1), new RetryAfter(0, { inPlace: true })]
+    const call = recorder(failsFirst(error, error, error))
+    await run(queue.source({ until: 'idle' }).pipe(mergeMap(call, 1)))
+    expect(call.calls).toEqual(['0@0', `0@${1 + 10}`, `0@${12 + 15}`, `0@${28 + 23}`])
+  }))

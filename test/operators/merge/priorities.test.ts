@@ -151,3 +151,34 @@ it.each([
 ])('refuses the options %j and %j', (ofSource, settings) => {
   expect(() => merge([[rx.NEVER, ofSource]], settings)).toThrow(InvalidOptionError)
 })
+
+it('an urgent merge within a merge keeps the lanes at the start of a burst', () =>
+  marbles(async (helpers) => {
+    const [bulk, urgent] = [
+      await filled(helpers, 'b', 8),
+      await filled(helpers, 'U', 0, { latencies: { claim: '--s--r' } }),
+    ]
+    const began: string[] = []
+    const work = ({ payload }, index: number) => began.push(payload) && wait(index < 4 ? 100 + index - now() : 100)
+    void wait(50).then(() => urgent.enqueueAll(upTo(4).map(() => ({ payload: 'U' }))))
+    await run(merge([[bulk.source(), { priority: 1 }], merge([urgent.source()])]).pipe(mergeMap(work, 4)), {
+      signal: stopAt(150),
+    })
+    expect(began.join('')).toBe('bbbbUUUU')
+  }))
+
+it.each([
+  ['before', 1_025, 'bbbUU'],
+  ['after', 1_015, 'bUUbb'],
+])(
+  'with ageing, bulk of frame 1,000 with two steps of 10 ms comes %s urgent messages that were enqueued at %i',
+  (_, at, order) =>
+    marbles(async (helpers) => {
+      await wait(1_000)
+      const [bulk, urgent, work] = [await filled(helpers, 'b', 3), await filled(helpers, 'U', 0), worker<string>(50)]
+      void wait(at - 1_000).then(() => urgent.enqueueAll(upTo(2).map(() => ({ payload: 'U' }))))
+      const jobs = merge([[bulk.source(), { priority: 2 }], urgent.source()], { ageing: { stepMs: 10 } })
+      await run(jobs.pipe(mergeMap(work, 1)), { signal: stopAt(300) })
+      expect(work.done.join('')).toBe(order)
+    }),
+)

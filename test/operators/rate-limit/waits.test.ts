@@ -206,3 +206,55 @@ it('a small cost of another pipeline does not pass a large one that waits', () =
     )
     expect(save.calls).toEqual(['2@0', '9@90', '1@180'])
   }))
+
+it.each([
+  ['20 ms late keeps the pace', 'a 119ms (bc)|', ['a@0', 'b@120', 'c@200']],
+  ['later begins a new pace', 'a 120ms (bc)|', ['a@0', 'b@121', 'c@221']],
+])('a message that comes %s', (_, arrivals, calls) =>
+  marbles(async ({ testQueue }) => {
+    const save = recorder()
+    await run(
+      testQueue(arrivals)
+        .source()
+        .pipe(rateLimit({ limit: 10, perMs: 1_000 }), mergeMap(save, 1)),
+    )
+    expect(save.calls).toEqual(calls)
+  }),
+)
+
+it.each([
+  [9, 10_009],
+  [10, 10_000],
+])('after two calls %i ms apart, a window of ten seconds has room at %i', (gapMs, at) =>
+  marbles(async (helpers) => {
+    const [{ queue }, save] = [await numbers(helpers, 3), recorder(gapMs)]
+    await drain(queue.source().pipe(rateLimit({ limit: 2, perMs: 10_000, burst: 2 }), mergeMap(save, 1)))
+    expect(save.calls[2]).toBe(`2@${at}`)
+  }),
+)
+
+it.each([
+  [10, []],
+  [11, ['MILLRACE_ERROR']],
+])('a cost of %i times the limit of a second warns with %j', (cost, warnings) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 1)
+    await drain(queue.source().pipe(rateLimit({ limit: 1, perMs: 1_000, cost: () => cost }), mergeMap(String, 1)))
+    expect(seen.warnings).toEqual(warnings)
+  }),
+)
+
+it('a delivery that has failed upstream takes no turn', () =>
+  marbles(async (helpers) => {
+    const [{ queue }, save] = [await numbers(helpers, 2, { maxDeliveries: 1 }), recorder()]
+    const parse = mapPayload((n) => JSON.parse(['{', '1'][n]))
+    await drain(queue.source().pipe(parse, rateLimit({ limit: 1, perMs: 100 }), mergeMap(save, 1)), quiet)
+    expect(save.calls).toEqual(['1@0'])
+  }))
+
+it('an ordinary error does not cool its key', () =>
+  marbles(async (helpers) => {
+    const [{ queue }, save] = [await numbers(helpers, 2, { maxDeliveries: 1 }), recorder(failsFirst(new Error('bad')))]
+    await drain(queue.source().pipe(byKey(), mergeMap(save, 1)), quiet)
+    expect(save.calls).toEqual(['0@0', '1@1'])
+  }))

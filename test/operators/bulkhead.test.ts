@@ -303,3 +303,23 @@ it.each([{}, { maxDeliveries: 1 }])(
       expect(await claimed).toEqual([3, 3, 3])
     }),
 )
+
+it.each([
+  ['an unchanged payload', (n) => n, 0],
+  ['a text', () => 'abc', 3],
+  ['an object with null', () => ({ a: null, b: ['xy'] }), 8 + 8 + 8 + 2],
+  ['a buffer', () => new Uint8Array(5), 5],
+])('lookAheadBytes counts %s and its stored byte exactly', (_, map, bytes) =>
+  marbles(async ({ testQueue }) => {
+    const claimsWith = async (lookAheadBytes: number) => {
+      const queue = testQueue('')
+      for (const n of upTo(9)) void wait(n).then(() => queue.enqueue(n))
+      const flow = queue
+        .source()
+        .pipe(mapPayload(map), bulkhead({ concurrency: 1, by: () => 'a', lookAheadBytes }), mergeMap(hang, 2))
+      return (await run(flow, { signal: stopAt(10) })).released
+    }
+    // One message is in flight. Beyond the bound, each of the two lanes has requested one more.
+    expect([await claimsWith(3 * (bytes + 1) - 1), await claimsWith(3 * (bytes + 1))]).toEqual([1 + 2 + 2, 1 + 3 + 2])
+  }),
+)

@@ -262,3 +262,19 @@ it('a row that keeps failing while later rows succeed is set aside after five ca
     )
     expect([await setAside(), fail.mock.calls.length]).toEqual([[1], 5])
   }))
+
+it('the error of setAside.max counts the row that is too many', () =>
+  marbles(async (helpers) => {
+    const [{ badRows, work }, onFailure] = [await fileOf(helpers, 9), vi.fn()]
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, max: 2, when: () => true } })
+    await work([split, mergeMap(() => Promise.reject('bad'), 1)], 99, { onFailure })
+    expect(onFailure.mock.lastCall[0].error).toMatchObject({ limit: 'setAside.max', maximum: 2, value: 3 })
+  }))
+
+it('an outage in the last attempt ends when more than 100 rows have failed', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, state } = await fileOf(helpers, 110, { maxDeliveries: 1 })
+    const fail = vi.fn(() => Promise.reject('down'))
+    await work([flatMapPayload(upTo, { setAside: { to: badRows } }), mergeMap(fail, 1)], 99)
+    expect([fail.mock.calls.length, await state()]).toEqual([101, 'dead'])
+  }))

@@ -3,6 +3,7 @@ import {
   circuitBreaker,
   type Delivery,
   deadLetter,
+  flatMapPayload,
   mapPayload,
   mergeMap,
   pipe,
@@ -197,4 +198,61 @@ it('an RxJS operator does not see a message that was upstream when the circuit o
       )
     expect(await run(flow, { signal: stopAt(99), ...quiet })).toMatchObject({ released: 1 })
     expect(look.calls).toHaveLength(1)
+  }))
+
+it('the failures that have opened the circuit do not count after it has closed', () =>
+  marbles(async ({ testQueue }) => {
+    const save = recorder(failsFirst('down', 'down', undefined, 'down'))
+    const circuit = circuitBreaker({ failures: 2, windowMs: 500, halfOpenAfterMs: 20 })
+    await run(
+      testQueue('(abcde)')
+        .source()
+        .pipe(
+          circuit,
+          retryLater(() => 500),
+          mergeMap(save, 1),
+        ),
+      { signal: stopAt(99), ...quiet },
+    )
+    expect(save.calls).toEqual(['a@0', 'b@1', 'c@22', 'd@23', 'e@24'])
+  }))
+
+it('the source whose message has opened a shared circuit emits the events until it closes', () =>
+  marbles(async ({ testQueue }) => {
+    const [circuit, events] = [circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 5 }), []]
+    const work = (arrivals: string, index: number) => {
+      const source = testQueue(arrivals).source()
+      source.events.subscribe(({ type }) => type.startsWith('circuit') && events.push(`${index} ${type}`))
+      return run(
+        source.pipe(
+          circuit,
+          retryLater(() => 500),
+          mergeMap(failsFor('abd'), 1),
+        ),
+        { signal: stopAt(99), ...quiet },
+      )
+    }
+    await Promise.all(['a', '20ms (bcd)'].map(work))
+    expect(events).toEqual(['0 circuit-opened', '0 circuit-opened', '0 circuit-closed', '1 circuit-opened'])
+  }))
+
+it('a probe that an empty split ends does not close the circuit after an earlier probe has failed downstream', () =>
+  marbles(async ({ testQueue }) => {
+    const check = flatMapPayload(async (id) => (id === 'a' ? Promise.reject('down') : [id].filter(() => id !== 'c')), {
+      concurrency: 2,
+    })
+    const save = recorder(failsFirst('down'))
+    const circuit = circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs: 20 })
+    await run(
+      testQueue('a-(bcde)')
+        .source()
+        .pipe(
+          circuit,
+          retryLater(() => 500),
+          check,
+          mergeMap(save, 2),
+        ),
+      { signal: stopAt(99), ...quiet },
+    )
+    expect(save.calls).toEqual(['b@20', 'd@41', 'e@42'])
   }))

@@ -112,7 +112,24 @@ describe('retries that cannot afford a crash', () => {
     }),
   )
 
-  it('keep their order in a branch of one lane, and keep that lane busy', () =>
+  it('in a congested branch of one lane do not stall the other branch, and lose no attempt', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 20, { maxDeliveries: 3 })
+      const count = worker<number>(1)
+      const charge = ({ payload, attempt }) => (payload < 5 && attempt < 3 ? Promise.reject('busy') : wait(400))
+      const flow = queue.source({ until: 'idle' }).pipe(
+        retryLater(() => 50),
+        ordersAndClicks(concatMap(charge), (n) => n < 0, count),
+      )
+      const working = run(flow, quiet)
+      await wait(1_250)
+      await queue.enqueue(-1)
+      await wait(50)
+      expect(count.done).toEqual([-1])
+      expect(await working).toMatchObject({ acked: 21 })
+    }))
+
+  it('keep their order in a quick branch of one lane, and keep that lane busy', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 8, { maxDeliveries: 3 })
       const save = worker<number>(10)

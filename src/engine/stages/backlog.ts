@@ -7,12 +7,15 @@
  *
  * A retry does not drop the bound, because all other branches would then wait for this branch's backlog. It passes that backlog instead,
  * unless the branch keeps its order: there a retry may depend on an earlier message.
- * If a retry waits for each lane already, the next one is released, and the backlog stops growing. A requeue with a delay would
- * free the other branches sooner, but would reorder the retries and leave their own branch idle.
+ * If a retry waits for each lane already, the next one is released, and the backlog stops growing. In an ordered branch that would last as
+ * long as the backlog, so a *congested* branch postpones the retry instead, and later messages pass it in the store. A branch is
+ * congested from a wait that outlasts that delay until a message finds a free lane. In a quicker branch, the delay would leave the lane idle.
  *
  * On a queue with few attempts no message can afford a crash. There the bound is the lanes of the widest branch, whose messages a crash
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
+import type { Clock } from '../../contract/clock.js'
+import { releaseCostsDelivery } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { type Demand, lanesOf, type StepLanes } from '../consumer/demand.js'
@@ -21,6 +24,8 @@ import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import { canAffordCrash } from '../lanes/prefetch.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Handover } from './handover.js'
+
+const POSTPONE = { kind: 'requeue', delayMs: 1_000, countAttempt: false } as const
 
 export class Backlog implements ClaimThrottle {
   readonly allowsSecondClaim = true
@@ -35,6 +40,7 @@ export class Backlog implements ClaimThrottle {
   readonly #consumers = new WeakSet<Reporter>()
   readonly #steps: StepLanes[] = []
   readonly #unordered = new Set<Handover>()
+  readonly #congested = new Set<Handover>()
 
   /** `step` is the first stage or handler of the branch. */
   addBranch(branch: Handover, { step, lanes = 1 }: Demand): void {
@@ -59,10 +65,20 @@ export class Backlog implements ClaimThrottle {
     const mustWait = branch.room <= 0
     const isAtRisk = mustWait && !canAffordCrash(held)
     const isRetry = isAtRisk && !held.claim.lostLeases && !hasFewAttempts(held)
-    if (isRetry && this.#atRisk >= branch.lanes) this.#max = this.#size
+    const isSurplus = isRetry && this.#atRisk >= branch.lanes
+    if (isSurplus && this.#mayPostpone(branch, held)) return held.revoke(POSTPONE)
+    if (isSurplus) this.#max = this.#size
     if (isAtRisk && !isRetry) this.#dropBound(branch, held)
     if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
-    this.#count(branch.put(delivery, isRetry && this.#unordered.has(branch)), isAtRisk)
+    const waiting = branch.put(delivery, isRetry && this.#unordered.has(branch))
+    if (!this.#unordered.has(branch)) this.#watchCongestion(branch, waiting, held.queue.clock)
+    this.#count(waiting, isAtRisk)
+  }
+
+  #watchCongestion(branch: Handover, waiting: Promise<void> | undefined, clock: Clock): void {
+    if (waiting === undefined) return void this.#congested.delete(branch)
+    const since = clock.now()
+    void waiting.then(() => clock.now() - since >= POSTPONE.delayMs && this.#congested.add(branch))
   }
 
   #count(waiting: Promise<void> | undefined, isAtRisk: boolean): void {
@@ -78,6 +94,11 @@ export class Backlog implements ClaimThrottle {
 
   get #room(): number {
     return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
+  }
+
+  /** A drain would end without the postponed message. */
+  #mayPostpone(branch: Handover, { options, queue }: HeldClaim): boolean {
+    return this.#congested.has(branch) && options.until !== 'empty' && !releaseCostsDelivery(queue)
   }
 
   #dropBound(branch: Handover, held: HeldClaim): void {

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Redis } from 'ioredis'
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { RequestToken } from '../../../src/contract/driver.js'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { scaled } from '../../support/scale.js'
@@ -27,7 +27,8 @@ const sides = await Promise.all(
 /** Each script reads the time from a key, because the records hold instants. The hashes of those scripts, by port. */
 const hashes = new Map<number | undefined, unknown>()
 const send = Redis.prototype.callBuffer as (...args: unknown[]) => Promise<unknown>
-const sending = vi.spyOn(Redis.prototype, 'callBuffer').mockImplementation(async function (this: Redis, ...all) {
+
+async function sendWithClock(this: Redis, ...all) {
   const [command, script, ...args] = all as string[]
   if (command !== 'eval' && command !== 'evalsha') return send.apply(this, all)
   if (command === 'eval') {
@@ -35,6 +36,11 @@ const sending = vi.spyOn(Redis.prototype, 'callBuffer').mockImplementation(async
     hashes.set(this.options.port, await this.script('LOAD', withClock))
   }
   return send.call(this, 'evalsha', hashes.get(this.options.port) ?? script, ...args)
+}
+
+beforeEach(() => {
+  const sending = vi.spyOn(Redis.prototype, 'callBuffer').mockImplementation(sendWithClock)
+  return () => sending.mockRestore()
 })
 
 afterAll(async () => {
@@ -43,7 +49,6 @@ afterAll(async () => {
     admin.disconnect()
     await server.stop()
   }
-  sending.mockRestore()
 })
 
 async function contentOf(admin: Redis, key: string): Promise<unknown> {

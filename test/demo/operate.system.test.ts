@@ -14,6 +14,7 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''
   child.stdout.on('data', (text) => (output += text))
+  child.stderr.pipe(process.stderr)
   await expect.poll(() => output, WAITING).toContain('#key=')
   const [, base, key] = /^(http:.*)#key=(.*)$/m.exec(output)
   const call = async (path, body) => {

@@ -26,7 +26,7 @@ export function toReadable(
     /** Destroys the stream with an `AbortError`, and releases its unsettled messages without counting an attempt. */
     readonly signal?: AbortSignal
     /**
-     * What happens to the unsettled delivery at which a loop, a generator, `take` or `find` leaves the stream. A stream cannot tell a throw
+     * Settles the unsettled delivery at which a loop, a generator, `take` or `find` leaves the stream. A stream cannot tell a throw
      * from a `break`. With `'fail'` both count an attempt, so a poison message ends. Shut down with `signal` then. Default `'release'`.
      */
     readonly whenLeft?: 'release' | 'fail'

@@ -59,7 +59,7 @@ export class ForeignSubscription<T = unknown> {
       if (latest && !hasTeardown(latest.input, this.#linksFrom(latest.output))) this.subscriber.add(latest.input)
       // If the source of `pipe` feeds the operator, a candidate is a side stream, as in `withLatestFrom`.
       const hasInput = this.source !== undefined && this.#fed.size > 0
-      // Of several candidates, the last one without a handler is most likely the source.
+      // The last candidate without a handler is most likely the source.
       const ranked = this.#candidates.toReversed().sort((a, b) => Number(a.flow.isHandled) - Number(b.flow.isHandled))
       for (const candidate of ranked) {
         const unfed = this.#linksFrom(candidate.output).filter((link) => !this.#fed.has(link))

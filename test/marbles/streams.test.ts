@@ -220,6 +220,7 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
           await write(row)
         }),
   ],
+  ['a concurrent forEach after filter', (stream, write) => stream.filter(Boolean).forEach(write, { concurrency: 4 })],
   ['reduce', (stream, write) => stream.reduce((_, row) => write(row), 0)],
 ])('%s downstream of toReadable', (name, read) => {
   const whenLeft = /loop|generator/.test(name) ? 'fail' : undefined
@@ -271,6 +272,36 @@ it.each<[string, (stream: Readable) => Promise<unknown>]>([
     expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
   }),
 )
+
+describe.each<[string, (stream: Readable) => Promise<Delivery<number>>]>([
+  ['find', (stream) => stream.find(Boolean)],
+  ['find after map', async (stream) => (await stream.map((row) => ({ row })).find(Boolean)).row],
+  ['take after filter', async (stream) => (await stream.filter(Boolean).take(1).toArray())[0]],
+  [
+    'a loop over filter',
+    async (stream) => {
+      for await (const row of stream.filter(Boolean)) return row
+    },
+  ],
+])('the delivery with which %s leaves an idle stream', (_, first) => {
+  it('can still be acked, and then the source stops', () =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, 1)
+      await save(await first(toReadable(queue.source())))
+      await frames(1)
+      await queue.enqueue(99)
+      await frames(1)
+      expect(stats()).toMatchObject({ ackedTotal: 1, ready: 1, claimed: 0 })
+    }))
+
+  it('is released after the grace if nobody settles it', () =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, 1)
+      await first(toReadable(queue.source({ graceMs: 20 })))
+      await frames(41)
+      expect(stats()).toMatchObject({ ready: 1, claimed: 0 })
+    }))
+})
 
 it('the signal of a stream helper lets its callback in flight ack', () =>
   marbles(async (helpers) => {

@@ -36,13 +36,6 @@ type WithoutErrors<R> = R extends Error ? ('stack' extends keyof R ? never : R) 
 
 const RULES = { ...stageRules, returnsErrors: boolean } satisfies Rules<MapBatchOptions & ReturnsErrorsOption>
 
-/** A stage with one call for each batch, which returns a result or an `Error` for each payload. */
-export function mapBatch<T, R>(
-  map: MapAll<T, R>,
-  options: StageOptions<MapBatchOptions> & { readonly returnsErrors: true } & ResultCleanUpOption<
-      NoInfer<WithoutErrors<Awaited<R>>>
-    >,
-): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
 /**
  * Calls your function once for each batch, and passes each message of the batch downstream separately, with its own
  * result as the payload.
@@ -84,6 +77,20 @@ export function mapBatch<T, R>(
  * `map` returns one result for each payload, in the order of the payloads. If `map` settles a member itself, the result
  * for that member is ignored.
  */
+export function mapBatch<T, R>(
+  map: MapAll<T, R>,
+  options: StageOptions<MapBatchOptions> & { readonly returnsErrors?: false } & ResultCleanUpOption<
+      NoInfer<Awaited<R>>
+    >,
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
+/** A stage with one call for each batch, which returns a result or an `Error` for each payload. */
+export function mapBatch<T, R>(
+  map: MapAll<T, R>,
+  options: StageOptions<MapBatchOptions> & { readonly returnsErrors: true } & ResultCleanUpOption<
+      NoInfer<WithoutErrors<Awaited<R>>>
+    >,
+): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
+/** A stage with one call for each batch, whose `returnsErrors` is known only at run time. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
   options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,

@@ -37,3 +37,9 @@ it('cleanUp gets one result', () => {
     }),
   )
 })
+
+it('the errors stay in the type if the options may lack returnsErrors', () => {
+  type Loaded = Flow<Delivery<Contact | RangeError>>
+  expectTypeOf(pipe(batches, mapBatch(loadMany, JSON.parse('{}')))).toEqualTypeOf<Loaded>()
+  expectTypeOf(pipe(batches, mapBatch(loadMany, { returnsErrors: Boolean(1) }))).toEqualTypeOf<Loaded>()
+})

@@ -130,7 +130,7 @@ export type WarningCode =
    */
   | 'MILLRACE_OLD_FORMAT'
   /**
-   * An operator of RxJS gets only one message at a time. Event: `held-back`.
+   * An RxJS operator gets only one message at a time. Event: `held-back`.
    *
    * Intended: if your code acks by hand, give the source `credit: 1`. Otherwise use `ignoreWarnings`.
    */

@@ -1,5 +1,5 @@
 /** An operator that is written with `new Observable` belongs to its pipeline. An independent pipeline inside an Observable does not. */
-import { collect, type Delivery, drain, handle, mapPayload, merge, mergeMap, pipe, route, run } from 'millrace'
+import { collect, type Delivery, drain, filter, handle, mapPayload, merge, mergeMap, pipe, route, run } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -109,6 +109,40 @@ it('a side stream that an Observable wraps stays out of the sink', () =>
     )
     expect(await drain(flow)).toMatchObject({ acked: 3 })
   }))
+
+describe.each<[string, (rows: () => Rows) => Rows]>([
+  ['defer', (rows) => rx.defer(rows)],
+  ['switchMap', (rows) => rx.timer(1).pipe(rx.switchMap(rows))],
+  ['the second part of concat', (rows) => rx.concat(rx.timer(1).pipe(rx.ignoreElements()), rows())],
+])('an operator on a source inside %s', (_, wrap) => {
+  it.each<[string, number, Own, string[]]>([
+    ['warns if its direct call leaves claims at the stop', 40, passOn, ['MILLRACE_ERROR']],
+    ['does not warn if the source is idle', 0, passOn, []],
+    ['does not warn if pipe has applied it', 40, (rows) => pipe(rows, passOn), []],
+  ])('%s', (_, count, apply, warnings) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, count)
+      const rows = wrap(() => apply(queue.source()))
+      await run(pipe(rows, mergeMap(worker(10), 4)), { signal: stopAt(15), drainMs: 100 })
+      await wait(10)
+      expect([seen.warnings, queue.inspect().stats.claimed]).toEqual([warnings, 0])
+    }),
+  )
+})
+
+it('a composed operator loses no message at any instant of a stop', () => {
+  const parseNumbers = (source: rx.Observable<Delivery<string>>) =>
+    pipe(
+      source,
+      mapPayload(Number),
+      filter(({ payload }) => Number.isFinite(payload), { otherwise: 'ack' }),
+    )
+  return cancelSweep({
+    arrivals: '1b-3',
+    frames: 8,
+    scenario: (source) => pipe(source, parseNumbers, mergeMap(worker(2), 2)),
+  })
+})
 
 it('an operator that forgets its teardown leaves no consumer behind', () =>
   marbles(async (helpers) => {

@@ -74,9 +74,8 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * ```
  *
  * - **Holds:** the messages that it is splitting (up to `concurrency`), and each message that still has a part in the
- *   inner pipeline. Finished messages may also wait for a slow next step. The operator stops taking new messages when
- *   as many are waiting as it has ever had in progress at once. The option `prefetch: 5` claims five more messages,
- *   which wait to be split.
+ *   inner pipeline. If the next step is slow, finished messages wait for it, and the operator pauses splitting once
+ *   they pile up. The option `prefetch: 5` claims five more messages, which wait to be split.
  * - **Order:** messages leave in completion order. The results within a message are in the order of the split.
  * - **Failure:** if your split function, a part or a downstream step fails, the message loses one attempt. The next
  *   attempt repeats all parts. If you need no results from the parts, the option `resumable: true` lets the next

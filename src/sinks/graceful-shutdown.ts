@@ -29,8 +29,9 @@ export function gracefulShutdown(
   const [stop, kill] = [new AbortController(), new AbortController()]
   let stoppedAt: number | undefined
   const onSignal = (): void => {
-    stoppedAt ??= REAL_CLOCK.now()
-    if (!stop.signal.aborted || REAL_CLOCK.now() < stoppedAt + ECHO_MS) return stop.abort()
+    const now = REAL_CLOCK.now()
+    stoppedAt ??= now
+    if (now < stoppedAt + ECHO_MS) return stop.abort()
     for (const name of SIGNALS) process.off(name, onSignal)
     kill.abort()
   }

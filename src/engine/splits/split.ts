@@ -170,16 +170,17 @@ class MessageSplit<T> {
   /** A resumable message can still repeat its work for ever. `claims/repeats.ts` warns of the other messages. */
   #warnIfStopRepeats(): void {
     const { held, root } = this.#whole
-    const { isHalted, count, hasDonePart, live } = this.#parts
+    const { isHalted, hasVerdict, count, hasDonePart, live } = this.#parts
     if (!root.isResumable || !isHalted) return
-    if (held !== root && count >= MANY_PARTS)
+    // An inner split that the drain has finished is halted too, but loses nothing.
+    if (held !== root && count >= MANY_PARTS && (hasVerdict || held.abortReason))
       this.#warn(
         'loses many finished inner parts at this stop. To keep them, let the resumable outer split yield them.',
       )
     else if (
       this.#hasSkipped &&
       !hasDonePart &&
-      live.size <= 1 &&
+      ![...live].some(({ isItem }) => isItem) &&
       root.queue.clock.now() - this.#beganAt >= SLOW_CATCH_UP_MS
     )
       this.#warn(

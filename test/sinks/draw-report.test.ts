@@ -7,7 +7,9 @@ const COUNTS = { succeeded: 7, failed: 0, refused: 0, repeated: 0, batchSize: 1 
 
 /** The lines between the legend and the sentence. */
 const linesOf = (steps, details?, step?) =>
-  drawReport({ steps, details, bottleneck: { step, sentence: 'Slow.', remedy: '' } }).split('\n').slice(1, -1)
+  drawReport({ steps, details, bottleneck: { step, sentence: 'Slow.', remedy: '' } })
+    .split('\n')
+    .slice(1, -1)
 
 it('stacks the shares in the bar, and counts limited time as busy', () => {
   expect(linesOf([{ ...SAVE, working: 0.3, limited: 0.2, heldUp: 0.1 }])).toEqual([
@@ -30,7 +32,12 @@ it.each([0, 1])('marks only step %i of two equal steps', (index) => {
 
 it.each([
   ['a step without trouble', 'handler', [COUNTS], []],
-  ['failures and batches', 'handler', [{ ...COUNTS, failed: 2, batchSize: 3 }], ['save: 7 succeeded, 2 failed, batches of 3']],
+  [
+    'failures and batches',
+    'handler',
+    [{ ...COUNTS, failed: 2, batchSize: 3 }],
+    ['save: 7 succeeded, 2 failed, batches of 3'],
+  ],
   ['a limit without keys', 'limit', [COUNTS], []],
   ['waiting keys', 'limit', [{ waitingKeys: [{ key: 'acme', count: 4 }] }], ['Keys that wait in save: "acme" (4)']],
   ['a report whose steps were filtered', 'handler', [{ ...COUNTS, failed: 2 }, COUNTS], []],

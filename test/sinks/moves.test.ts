@@ -7,8 +7,18 @@ import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
 import { intercepted } from '../support/intercepted.js'
 
 const EMPTY = { until: 'empty' } as const
-const rowsOf = (queue, count: number) => pipe(queue.source(EMPTY), flatMapPayload(() => upTo(count)))
-const payloadsIn = (queue) => collect(pipe(queue.source(EMPTY), mergeMap(({ payload }) => payload, 1)))
+const rowsOf = (queue, count: number) =>
+  pipe(
+    queue.source(EMPTY),
+    flatMapPayload(() => upTo(count)),
+  )
+const payloadsIn = (queue) =>
+  collect(
+    pipe(
+      queue.source(EMPTY),
+      mergeMap(({ payload }) => payload, 1),
+    ),
+  )
 
 /** A queue that notes the size of each call. `answer` takes the place of the call. */
 function target(answer = (send, _size) => send(), options = {}) {
@@ -25,11 +35,11 @@ it('each queue of a list encodes the payload itself if one of them stores no JSO
     expect(await Promise.all(queues.map(payloadsIn))).toEqual([[0], ['#0']])
   }))
 
-it('a call takes the parts of ten messages at most', () =>
+it('a call is full with the first part of its tenth message', () =>
   marbles(async (helpers) => {
     const [{ queue }, { to, sizes }] = [await numbers(helpers, 25), target((send) => wait(10).then(send))]
     await toQueue(rowsOf(queue, 2), to)
-    expect([Math.max(...sizes), await to.size()]).toEqual([2 * 10, 50])
+    expect([Math.max(...sizes), await to.size()]).toEqual([2 * 9 + 1, 50])
   }))
 
 it('map gets the next part only when each queue of a list has taken the last', () =>
@@ -46,8 +56,19 @@ it('middleware learns which parts of one call an earlier attempt has stored', ()
     const enqueue = ({ entries }, next) => next(entries).then(([{ status }]) => void statuses.push(status))
     const [{ queue }, { to, sizes }] = [await numbers(helpers, 1), target(undefined, { middleware: [{ enqueue }] })]
     const map = ({ payload, attempt }) => (payload === 1 && attempt === 1 ? Promise.reject('down') : payload)
-    await toQueue(pipe(queue.source({ until: 'idle' }), flatMapPayload(() => [0, 1])), to, map, quiet)
-    expect([sizes, statuses]).toEqual([[1, 2], ['enqueued', 'duplicate', 'enqueued']])
+    await toQueue(
+      pipe(
+        queue.source({ until: 'idle' }),
+        flatMapPayload(() => [0, 1]),
+      ),
+      to,
+      map,
+      quiet,
+    )
+    expect([sizes, statuses]).toEqual([
+      [1, 2],
+      ['enqueued', 'duplicate', 'enqueued'],
+    ])
   }))
 
 it('the calls follow a bound that another process has set meanwhile', () =>
@@ -83,15 +104,17 @@ describe('with waitForRoom', () => {
   it.each([
     ['its own', (queue) => queue.backend],
     ['another', () => memoryBackend()],
-  ])('a message that is cancelled while it waits for a queue on %s backend is not moved, and does not fail', (_, backendOf) =>
-    marbles(async (helpers) => {
-      const [{ queue }, onFailure] = [await numbers(helpers, 1), vi.fn()]
-      const to = new Queue('next', { backend: backendOf(queue), limits: { maxLength: 1 } })
-      await to.enqueue(9)
-      void wait(20).then(() => queue.cancel('0'))
-      void wait(20_000).then(() => to.purge())
-      await toQueue(queue.source(), to, { waitForRoom, onFailure, signal: stopAt(21_000) })
-      expect([(await queue.explain('0')).state, await to.size(), onFailure.mock.calls]).toEqual(['cancelled', 0, []])
-    }),
+  ])(
+    'a message that is cancelled while it waits for a queue on %s backend is not moved, and does not fail',
+    (_, backendOf) =>
+      marbles(async (helpers) => {
+        const [{ queue }, onFailure] = [await numbers(helpers, 1), vi.fn()]
+        const to = new Queue('next', { backend: backendOf(queue), limits: { maxLength: 1 } })
+        await to.enqueue(9)
+        void wait(20).then(() => queue.cancel('0'))
+        void wait(20_000).then(() => to.purge())
+        await toQueue(queue.source(), to, { waitForRoom, onFailure, signal: stopAt(21_000) })
+        expect([(await queue.explain('0')).state, await to.size(), onFailure.mock.calls]).toEqual(['cancelled', 0, []])
+      }),
   )
 })

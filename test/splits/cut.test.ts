@@ -37,7 +37,7 @@ describe('a cut', () => {
   ])('at 100 ms, after cooldowns until %j, settles with %j', (ends, command) => {
     const [cut, settle] = [new Cut(), vi.fn()]
     for (const until of ends) cut.add(part(0, 1), { until })
-    cut.verdict.settle({ settle, queue: { clock: { now: () => 100 } } })
+    void cut.verdict.settle({ settle, queue: { clock: { now: () => 100 } } })
     expect(settle.mock.calls).toEqual([[command]])
   })
 })
@@ -62,7 +62,12 @@ it('a later branch of a broadcast goes on after the refusal of an earlier one', 
   marbles(async (helpers) => {
     const { work } = await fileOf(helpers, 0)
     const save = recorder()
-    const after = (ms, call) => (all) => pipe(all, mapPayload(() => wait(ms), { concurrency: 1 }), mergeMap(call, 1))
+    const after = (ms, call) => (all) =>
+      pipe(
+        all,
+        mapPayload(() => wait(ms), { concurrency: 1 }),
+        mergeMap(call, 1),
+      )
     await work([broadcast([after(1, refusesFirst()), after(5, save)], { resumable: ['a', 'b'] })], 50)
     expect(save.calls).toEqual(['0@5'])
   }))
@@ -78,7 +83,10 @@ it.each([
       await refusesFirst()()
     }
     const save = recorder(10)
-    await work([flatMapPayload(pages, { resumable }), mapPayload((row) => row, { concurrency: 4 }), mergeMap(save, 1)], 50)
+    await work(
+      [flatMapPayload(pages, { resumable }), mapPayload((row) => row, { concurrency: 4 }), mergeMap(save, 1)],
+      50,
+    )
     expect(save.calls).toEqual(calls)
   }),
 )
@@ -92,11 +100,13 @@ it.each([
   ['a promise', 1, async () => ['row']],
   ['an async generator', 1, generator],
   ['a Web Stream', 1, () => ReadableStream.from(['row'])],
-])('only an async split may have cost quota: after a refusal of the first row of %s, %i claims stay', (_, claims, items) =>
-  marbles(async (helpers) => {
-    const { files, work } = await fileOf(helpers, 0)
-    const claimed = claimedAt(files, 5)
-    await work([flatMapPayload(items), mergeMap(refusesFirst(), 1)], 9)
-    expect(await claimed).toEqual([claims])
-  }),
+])(
+  'only an async split may have cost quota: after a refusal of the first row of %s, %i claims stay',
+  (_, claims, items) =>
+    marbles(async (helpers) => {
+      const { files, work } = await fileOf(helpers, 0)
+      const claimed = claimedAt(files, 5)
+      await work([flatMapPayload(items), mergeMap(refusesFirst(), 1)], 9)
+      expect(await claimed).toEqual([claims])
+    }),
 )

@@ -116,7 +116,9 @@ describe('the result of a split message', () => {
   it('may exceed 16 MiB if the resultCodec shrinks it', () =>
     marbles(async (helpers) => {
       const encode = (results) => json().encode(results.map(({ length }) => length))
-      const { files, work } = await fileOf(helpers, 17, { resultCodec: { name: 'sizes', encode, decode: json().decode } })
+      const { files, work } = await fileOf(helpers, 17, {
+        resultCodec: { name: 'sizes', encode, decode: json().decode },
+      })
       const bytes = new Uint8Array(2 ** 20)
       await work([rows, mergeMap(async () => bytes, 1, { storeResult: true })], 5)
       expect((await files.outcome('file')).result).toEqual(Array(17).fill(2 ** 20))
@@ -150,7 +152,9 @@ describe('the warning of a stop', () => {
   it('does not come for inner parts that the drain finishes', () =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 1_000)
-      const { acked } = await work([...inner, mergeMap(({ payload }) => payload === 0 && wait(9), 1)], 5, { drainMs: 99 })
+      const { acked } = await work([...inner, mergeMap(({ payload }) => payload === 0 && wait(9), 1)], 5, {
+        drainMs: 99,
+      })
       expect([acked, warnings]).toEqual([1, []])
     }))
 
@@ -193,7 +197,9 @@ describe('broadcast', () => {
   it('cannot resume the parts of a split, and releases their message at once', () =>
     marbles(async (helpers) => {
       const { work, state } = await fileOf(helpers, 1)
-      await expect(work([rows, broadcast(branches, { resumable: ['a', 'b'] })])).rejects.toThrow('broadcast() gets parts')
+      await expect(work([rows, broadcast(branches, { resumable: ['a', 'b'] })])).rejects.toThrow(
+        'broadcast() gets parts',
+      )
       expect([await state(), helpers.scheduler.now()]).toEqual(['ready', 0])
     }))
 

@@ -44,7 +44,10 @@ it.each([
 
 describe('a silent stream', () => {
   it.each([
-    ['a Node stream', (cancel) => new Readable({ read() {}, destroy: (error, done) => cancel().then(() => done(error)) })],
+    [
+      'a Node stream',
+      (cancel) => new Readable({ read() {}, destroy: (error, done) => cancel().then(() => done(error)) }),
+    ],
     ['a Web Stream', (cancel) => new ReadableStream({ cancel })],
   ])('of a resumable split is closed when a drain begins, and its file is released after that: %s', (_, streamOf) =>
     marbles(async (helpers) => {

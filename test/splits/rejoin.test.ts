@@ -15,7 +15,12 @@ it.each([
 ])('the result of an item precedes those of its inner parts, with branches of %i and %i ms', (pageMs, lineMs) =>
   marbles(async (helpers) => {
     const [{ work }, save] = [await fileOf(helpers, 0), worker(1)]
-    const lines = (pages) => pipe(pages, flatMapPayload((page) => [`${page}1`, `${page}2`]), after(lineMs))
+    const lines = (pages) =>
+      pipe(
+        pages,
+        flatMapPayload((page) => [`${page}1`, `${page}2`]),
+        after(lineMs),
+      )
     await work([mapParts(() => ['a', 'b'], broadcast([after(pageMs), lines])), mergeMap(save, 1)], 50)
     expect(save.done[0].parts).toEqual(['a', 'a1', 'a2', 'b', 'b1', 'b2'])
   }),
@@ -24,8 +29,16 @@ it.each([
 it('an item that is set aside leaves no result, however deep its finished parts are', () =>
   marbles(async (helpers) => {
     const [{ badRows, work }, save] = [await fileOf(helpers, 2), worker(1)]
-    const check = mapPayload((word) => (word === 0.5 ? wait(5).then(() => Promise.reject('bad')) : word), { concurrency: 4 })
-    const words = (pages) => pipe(pages, flatMapPayload((page) => [page, page + 0.5]), flatMapPayload((line) => [line]), check)
+    const check = mapPayload((word) => (word === 0.5 ? wait(5).then(() => Promise.reject('bad')) : word), {
+      concurrency: 4,
+    })
+    const words = (pages) =>
+      pipe(
+        pages,
+        flatMapPayload((page) => [page, page + 0.5]),
+        flatMapPayload((line) => [line]),
+        check,
+      )
     await work([mapParts(upTo, words, { setAside: { to: badRows, when: () => true } }), mergeMap(save, 1)], 50)
     expect(save.done[0].parts).toEqual([1, 1.5])
   }))
@@ -34,7 +47,13 @@ it('one finished message pauses the split if only one was ever open', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 9)
     const claimed = claimedAt(queue, 5, 15, 25)
-    await drain(pipe(queue.source(), mapParts(() => [], after(1)), mergeMap(worker(10), 1)))
+    await drain(
+      pipe(
+        queue.source(),
+        mapParts(() => [], after(1)),
+        mergeMap(worker(10), 1),
+      ),
+    )
     expect(await claimed).toEqual([2, 2, 2])
   }))
 

@@ -27,8 +27,14 @@ it.each([
   [[0], [0, 1, 5]],
   [[5], [5]],
   [[3, 4, 5], [3]],
-  [[1, 2, 3], [1, 3, 2]],
-  [[0, 1, 3, 5], [0, 2, 1, 1, 1]],
+  [
+    [1, 2, 3],
+    [1, 3, 2],
+  ],
+  [
+    [0, 1, 3, 5],
+    [0, 2, 1, 1, 1],
+  ],
 ])('with the unfinished rows %j of six, the runs are %j', (open, runs) =>
   marbles(async (helpers) => {
     const file = await fileOf(helpers, 0)

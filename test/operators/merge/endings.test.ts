@@ -1,0 +1,42 @@
+import { getEventListeners } from 'node:events'
+import { CancelledError, ClosedError, merge, mergeMap, run } from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it, vi } from 'vitest'
+import { never } from '../../stages/calls.js'
+import { wait } from '../../stages/kit.js'
+
+describe('merge', () => {
+  it('names the place of a wrong source in its pair', () => {
+    expect(() => merge([rx.EMPTY, [7, { weight: 2 }]])).toThrow('merge.sources[1][0] must be an Observable')
+  })
+
+  it('opens no source if its signal has aborted', () =>
+    marbles(async ({ testQueue }) => {
+      const [closed, subscribe] = [testQueue(''), vi.fn()]
+      const jobs = merge([new rx.Observable(subscribe), closed.source()], { signal: AbortSignal.abort() })
+      await closed.close()
+      await expect(run(jobs.pipe(mergeMap(never, 1)))).rejects.toThrow(CancelledError)
+      expect(subscribe).not.toHaveBeenCalled()
+    }))
+
+  it('stops the sources that it has opened when a later one is closed', () =>
+    marbles(async ({ testQueue }) => {
+      const [{ signal }, closed] = [new AbortController(), testQueue('')]
+      const jobs = merge([testQueue('').source({ signal }), closed.source()])
+      await closed.close()
+      await expect(rx.lastValueFrom(jobs)).rejects.toThrow(ClosedError)
+      await wait(1)
+      expect(getEventListeners(signal, 'abort')).toEqual([])
+    }))
+
+  it('stops its sources and forgets its signal when a loop is left', () =>
+    marbles(async ({ testQueue }) => {
+      const [{ signal }, other] = [new AbortController(), new rx.Subject()]
+      for await (const delivery of merge([testQueue('a').source(), other], { signal })) {
+        await delivery.ack()
+        break
+      }
+      expect([other.observed, getEventListeners(signal, 'abort')]).toEqual([false, []])
+    }))
+})

@@ -1,5 +1,5 @@
 /** Batches that cannot fill, because a limit holds messages back or the source ends. */
-import { batch, drain, mapPayload, merge, mergeMap, run } from 'millrace'
+import { batch, type Delivery, drain, mapPayload, merge, mergeMap, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -108,7 +108,7 @@ it('batches with an async key complete with their source, before their members a
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)
     const batches = rx.of(await queue.receive()).pipe(batch({ size: 9, withinMs: 500, by: async () => 'key' }))
-    const members = []
+    const members: Delivery<number>[] = []
     for await (const each of batches) members.push(...each)
     expect([members.length, helpers.scheduler.now()]).toEqual([1, 0])
     await members[0].ack()

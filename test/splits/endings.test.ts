@@ -113,6 +113,14 @@ describe('the result of a split message', () => {
       expect([state, result]).toEqual(['done', undefined])
     }))
 
+  it('is given up with the first part beyond 16 MiB, and the message is still acked', () =>
+    marbles(async (helpers) => {
+      const [{ work, state }, onFailure, bytes] = [await fileOf(helpers, 20), vi.fn(), new Uint8Array(2 ** 20)]
+      await work([rows, mergeMap(async () => bytes, 1, { storeResult: true })], 5, { onFailure })
+      expect(onFailure.mock.calls).toMatchObject([[{ error: { limit: 'maxResultBytes', value: 17 * 2 ** 20 } }]])
+      expect(await state()).toBe('done')
+    }))
+
   it('may exceed 16 MiB if the resultCodec shrinks it', () =>
     marbles(async (helpers) => {
       const encode = (results) => json().encode(results.map(({ length }) => length))

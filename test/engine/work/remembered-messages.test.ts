@@ -1,0 +1,51 @@
+/** A step remembers the members of failed batches, and the messages that it has worked on. Both memories have a bound. */
+import { describe, expect, it } from 'vitest'
+import { Outcomes } from '../../../src/engine/reporting/outcomes.js'
+import { CountedCall } from '../../../src/engine/work/counted-call.js'
+import { FailedBatches } from '../../../src/engine/work/failed-batches.js'
+import { upTo } from '../../stages/kit.js'
+
+const members = (ids: Iterable<unknown>, deliveryCount = 1) =>
+  [...ids].map((id) => ({ queue: 'orders', id, policies: {}, held: { claim: { id, deliveryCount } } }))
+
+describe('the members of failed batches', () => {
+  it.each([
+    [['abcde'], 'abcde', 'abc de'],
+    [['abcd'], 'xyzab', 'xyz ab'],
+    [['abcd'], 'xayz', 'xa yz'],
+    [['abcdef', 'ab'], 'cadef', 'c a def'],
+  ])('%j that come back as %s run in the groups %s', (failed, ids, expected) => {
+    const batches = new FailedBatches()
+    for (const each of failed) batches.add(members(each))
+    const groups = batches.groupsOf(members(ids))
+    expect(groups.map((group) => group.map(({ id }) => id).join('')).join(' ')).toBe(expected)
+  })
+
+  it('are forgotten beyond the latest 10,000', () => {
+    const batches = new FailedBatches()
+    batches.add(members(upTo(10_001)))
+    expect([0, 1, 10_000].map((id) => batches.hasAny(members([id])))).toEqual([false, true, true])
+  })
+})
+
+describe('a report', () => {
+  /** Returns the number of repeats in each call of one step. */
+  function repeatsOf(...calls) {
+    const timer = { meter: { outcomes: new Outcomes() }, beginCall() {} }
+    return calls.map((deliveries) => {
+      new CountedCall(timer, deliveries, undefined, { isRetry: false })
+      return timer.meter.outcomes.read(0).repeated
+    })
+  }
+
+  it('counts no repeat for a new message that has the id of an old one', () => {
+    expect(repeatsOf(...[1, 2, 1, 2].map((count) => members('a', count)))).toEqual([0, 1, 0, 1])
+  })
+
+  it.each([
+    [10_000, 1],
+    [20_000, 0],
+  ])('counts a redelivery after %i other messages as %i repeats', (others, repeats) => {
+    expect(repeatsOf(members('a'), members(upTo(others)), members('a', 2))).toEqual([0, 0, repeats])
+  })
+})

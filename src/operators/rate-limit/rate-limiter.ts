@@ -99,8 +99,8 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
 
   /** Whether no value could pass now, even if the source had one and a lane were free. Sets the alarm for the end of that time. */
   #holdsBack(): boolean {
-    if (this.#end && this.#turns.size === 0) return false
     if (this.#turns.size > 0) return true
+    if (this.#end) return false
     const now = this.#clock.now()
     const dueAt = this.#quota.dueAt(now)
     if (dueAt > now) this.#alarm.setTo(dueAt)

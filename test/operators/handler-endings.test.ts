@@ -1,5 +1,5 @@
 /** How `handle` and the lanes of a handler end. */
-import { drain, handle, mapPayload, mergeMap, mergeMapSettled, run } from 'millrace'
+import { drain, forEach, handle, mapPayload, mergeMap, mergeMapSettled, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
@@ -101,4 +101,19 @@ describe('a handler of plain values', () => {
       expect(seen.warnings).toEqual(warnings)
     }),
   )
+
+  it('warns of a kill while a result waits because the loop is busy', () =>
+    marbles(async (helpers) => {
+      const [{ queue, seen }, second] = [await numbers(helpers, 3), vi.fn()]
+      const flow = queue.source().pipe(
+        mergeMapSettled(() => wait(1), 3),
+        mergeMap(second, 1),
+      )
+      await forEach(flow, () => wait(50), { killSignal: stopAt(10) })
+      expect([seen.acks, second.mock.calls.length, seen.warnings]).toEqual([
+        ['0', '1', '2'],
+        2,
+        ['MILLRACE_RESULTS_CUT'],
+      ])
+    }))
 })

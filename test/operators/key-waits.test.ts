@@ -242,3 +242,21 @@ describe('oneAtATime', () => {
       expect(save.calls).toEqual(['0@0', '1@0', '2@0', '3@0'])
     }))
 })
+
+it.each([0, 1, 2, 3, 4, 5, 6, 7])(
+  'an unsubscribe %i ticks after a stage has returned leaves no message waiting for its key',
+  (ticks) =>
+    marbles(async (helpers) => {
+      const queue = await queueOf(helpers, 'a1 a2@5')
+      const leave = async () => {
+        for (let tick = 0; tick < ticks; tick++) await undefined
+        subscription.unsubscribe()
+      }
+      const stage = mapPayload((id) => id === 'a2' && void leave(), { concurrency: 1 })
+      const subscription = queue
+        .source({ drainMs: 99 })
+        .pipe(stage, bulkhead({ concurrency: 1 }), mergeMap(recorder(50), 2))
+        .subscribe()
+      expect(await claimedAt(queue, 6, 51)).toEqual([1, 0])
+    }),
+)

@@ -129,3 +129,16 @@ it('a generator that hangs at its end gets only the rest of the grace, and leave
     await run(queue.source().pipe(hanging, save), { signal: stopAt(5), graceMs: 20, killSignal })
     expect([helpers.scheduler.now(), getEventListeners(killSignal, 'abort')]).toEqual([25, []])
   }))
+
+it('the flow goes on if the generator throws the abort of a delivery that it has kept', () =>
+  marbles(async (helpers) => {
+    const [{ queue, seen }, rows] = [await numbers(helpers, 3), []]
+    void wait(5).then(() => queue.cancel('0'))
+    const keepsFirst = passIf(async (row) => {
+      rows.push(row)
+      if (row.id === '1') await row.ack().then(() => untilAborted(rows[0]))
+      return row.id === '2'
+    })
+    await drain(queue.source().pipe(keepsFirst, save))
+    expect(seen.acks).toEqual(['1', '2'])
+  }))

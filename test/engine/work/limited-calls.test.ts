@@ -1,10 +1,12 @@
 /** Calls that wait for a `rateLimit` or after a `RetryAfter`: when they begin, and whether their message keeps its lane. */
 import {
+  BackendUnavailableError,
   batch,
   circuitBreaker,
   drain,
   filter,
   flatMapPayload,
+  json,
   mapParts,
   mapPayload,
   mergeMap,
@@ -248,3 +250,16 @@ it.each([
     expect(seen).toEqual({ calls, saved })
   }),
 )
+
+it('the outage of a codec in a handler cools down the queue, and not the key of a rateLimit', () =>
+  marbles(async ({ testQueue }) => {
+    const encode = () => Promise.reject(new BackendUnavailableError('the key service is down'))
+    const [queue, target] = [
+      testQueue('a'),
+      testQueue('', undefined, { codec: { name: 'own', encode, decode: json().decode } }),
+    ]
+    const claimed = claimedAt(queue, 25)
+    const send = recorder(() => target.enqueue('b'))
+    await run(queue.source().pipe(byKey(), mergeMap(send, 1)), { signal: stopAt(1_500) })
+    expect([await claimed, send.calls]).toEqual([[0], ['a@0', 'a@1000']])
+  }))

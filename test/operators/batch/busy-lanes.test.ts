@@ -1,5 +1,5 @@
 /** The claims that `batch` makes, keeps and releases while its reader is busy. */
-import { batch, forEach, mapPayload, mergeMap, run } from 'millrace'
+import { batch, forEach, mapPayload, mergeMap, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -134,3 +134,20 @@ describe('with heavy payloads, batch claims again', () => {
       expect(await claimed).toEqual([2, 1, 2])
     }))
 })
+
+it.each([
+  [false, 6],
+  [true, 3],
+])(
+  'downstream of a rateLimit with autoAck: %s, a lane that is busy with 3 messages takes %i from the queue',
+  (autoAck, taken) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 30)
+      const ready = wait(40).then(() => queue.inspect().stats.ready)
+      const flow = queue
+        .source({ autoAck })
+        .pipe(rateLimit({ limit: 100, perMs: 100 }), batch({ size: 3, withinMs: 9 }), mergeMap(worker(50), 1))
+      await run(flow, { signal: stopAt(45) })
+      expect(await ready).toBe(30 - taken)
+    }),
+)

@@ -1,5 +1,5 @@
 /** A circuit in a pipeline with several steps. */
-import { circuitBreaker, filter, flatMapPayload, mapPayload, mergeMap, retryLater, run } from 'millrace'
+import { batch, circuitBreaker, filter, flatMapPayload, mapPayload, mergeMap, retryLater, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
@@ -96,3 +96,15 @@ it.each([
     expect(scheduler.actions.map(({ delay }) => delay)).toEqual([])
   }),
 )
+
+it('a message that reaches an open circuit is released at once, and does not wait in a downstream batch', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('ab')
+    const claimed = claimedAt(queue, 10, 12)
+    const slowB = mapPayload((id) => (id === 'b' ? wait(10) : id))
+    const flow = queue
+      .source()
+      .pipe(slowB, breaker(500), noRetry, batch({ size: 2, withinMs: 5 }), mergeMap(failsFirst('down'), 1))
+    await run(flow, { signal: stopAt(50), ...quiet })
+    expect(await claimed).toEqual([1, 0])
+  }))

@@ -10,8 +10,8 @@ const STRAY = {
   type: 'backend-warning',
   code: 'MILLRACE_ERROR',
   message:
-    'a sink has stopped without waiting for the messages of this source, because a custom Observable hides the source from the sink. ' +
-    'Apply your operator directly to the source, as in pipe(queue.source(), operator)',
+    'a sink has stopped without waiting for the messages of this source, because share() or a custom Observable hides the source from the sink. ' +
+    'Apply that operator directly to the source, as in pipe(queue.source(), operator)',
 } as const
 
 let isSinkStopping = false

@@ -6,7 +6,7 @@ import { abortSignal, has, oneOf } from '../contract/options.js'
 import { Scope } from '../engine/consumer/scope.js'
 import { asFlow } from '../engine/flow/flow.js'
 import { FlowIterator } from '../engine/flow/iterator.js'
-import { watchReaders } from '../engine/flow/stream-readers.js'
+import { StreamReaders } from '../engine/flow/stream-readers.js'
 
 /**
  * Makes a Node stream of a flow, in object mode. The stream settles nothing, so its reader must ack each delivery.
@@ -46,5 +46,5 @@ export function toReadable(
   const source = asFlow(flow)
   const values = new FlowIterator((scope) => source.read(scope), new Scope().looping(), 'stream')
   const stream = Readable.from({ [Symbol.asyncIterator]: () => values }, { signal })
-  return watchReaders(stream, (value, error) => values.blame(value, error), whenLeft === 'fail')
+  return new StreamReaders(stream, (deliveries, error) => values.blame(deliveries, error), whenLeft === 'fail').watch()
 }

@@ -303,6 +303,61 @@ describe.each<[string, (stream: Readable) => Promise<Delivery<number>>]>([
     }))
 })
 
+describe('a chain of stream helpers', () => {
+  const saved = (stream: Readable) => stream.map((row) => save(row).then(() => ({ id: row.id })))
+  const wrapped = (stream: Readable) => stream.map((row) => ({ row }))
+  const refuse = () => Promise.reject(new Error('refused'))
+  const write = ({ row }) => (row.id === '2' ? refuse() : save(row))
+  const closing = () => {
+    const writer = writableOf(async () => writer.destroy())
+    return writer
+  }
+
+  it.each<[string, (stream: Readable) => Promise<unknown>, string[]]>([
+    ['only the wrapped message of a callback', (stream) => wrapped(stream).forEach(write, { concurrency: 4 }), ['2']],
+    ['only the wrapped message of a writer', (stream) => pipeline(wrapped(stream), writableOf(write)), ['2']],
+    ['the message of a writer after take', (stream) => pipeline(stream.take(99), writableOf(refuse)), ['0']],
+    ['no message if a callback throws after the ack', (stream) => saved(stream).forEach(refuse), []],
+    ['no message if a writer fails after the ack', (stream) => pipeline(saved(stream), writableOf(refuse)), []],
+    ['no message if a writer closes', (stream) => pipeline(wrapped(stream), closing()), []],
+    [
+      'no message if a callback throws the reason of the signal',
+      (stream) => {
+        const stop = new AbortController()
+        void frames(2).then(() => stop.abort('SIGTERM'))
+        const work = () => frames(5).then(() => stop.signal.throwIfAborted())
+        return stream.forEach(work, { signal: stop.signal })
+      },
+      [],
+    ],
+  ])('fails %s', (_, read, failed) =>
+    marbles(async (helpers) => {
+      const { queue, dead, stats } = await queueOf(helpers, 30)
+      await expect(read(toReadable(queue.source()))).rejects.toBeDefined()
+      await frames(20)
+      expect([await dead(), stats().claimed]).toEqual([failed, 0])
+    }),
+  )
+
+  it('lets a callback in flight ack at the signal of an earlier helper', () =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, 1)
+      const rows = toReadable(queue.source()).map((row) => row, { signal: stopAt(2) })
+      await expect(rows.forEach(save)).rejects.toMatchObject({ name: 'AbortError' })
+      expect(stats()).toMatchObject({ ackedTotal: 1, claimed: 0 })
+    }))
+
+  it('passes on all results of take, although their messages are acked long before', () =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, 3)
+      const ids = saved(toReadable(queue.source())).take(3)
+      expect(await ids.map(({ id }) => frames(50).then(() => id)).toArray()).toEqual(['0', '1', '2'])
+      await queue.enqueue(99)
+      await frames(1)
+      expect(stats()).toMatchObject({ ackedTotal: 3, ready: 1 })
+    }))
+})
+
 it('the signal of a stream helper lets its callback in flight ack', () =>
   marbles(async (helpers) => {
     const { queue, stats } = await queueOf(helpers, 3)

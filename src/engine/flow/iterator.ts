@@ -2,7 +2,7 @@ import { isAbortError } from 'abort-controller-x'
 import { UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
 import { YoungSet } from '../async/young-set.js'
-import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
+import { type Deliveries, type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
 import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
 import { type Caller, warnOfBarePipeline } from './callers.js'
@@ -19,7 +19,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   #isDone = false
   /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
-  #blamed: { readonly value: unknown; readonly error: unknown } | undefined
+  #blamed: { readonly deliveries: Deliveries; readonly error: unknown } | undefined
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
@@ -65,9 +65,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     throw error
   }
 
-  /** A reader of the stream has failed at this value, and the end of the stream will follow. */
-  blame(value: unknown, error: unknown): void {
-    this.#blamed ??= { value, error }
+  /** A reader of the stream has failed at these deliveries, and the end of the stream will follow. */
+  blame(deliveries: Deliveries, error: unknown): void {
+    this.#blamed ??= { deliveries, error }
   }
 
   #give(delivery: DeliveryHandle<unknown>): void {
@@ -92,8 +92,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async #giveBack(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
     const unsettled = [...this.#given].filter(({ settled }) => !settled)
     const blamed = this.#blamed
-    const named = deliveriesOf(blamed?.value)
-    const culprit = (blamed ?? errorOf) && unsettled.find((delivery) => named.length === 0 || named.includes(delivery))
+    const culprit = blamed ? unsettled.find((each) => blamed.deliveries.includes(each)) : errorOf && unsettled[0]
     const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
     this.#leave()
     // A stop would release the message before its policies have decided.

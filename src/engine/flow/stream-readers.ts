@@ -7,139 +7,155 @@
 import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
 import { waitAtMost } from '../../contract/clock.js'
-import { CancelledError, UnsettledError } from '../../contract/errors.js'
+import { UnsettledError } from '../../contract/errors.js'
 import { cancelled, onAbort } from '../async/signals.js'
-import { deliveriesOf } from '../claims/delivery.js'
-import type { HeldClaim } from '../claims/held-claim.js'
+import { type AnyDelivery, type Deliveries, deliveriesOf } from '../claims/delivery.js'
 
-/** Names the value at which a reader has failed. */
-type Blame = (value: unknown, error: unknown) => void
+/** Names the deliveries at which a reader has failed. */
+type Blame = (deliveries: Deliveries, error: unknown) => void
 type AnyFunction = (...args: unknown[]) => unknown
 
 const HELPERS = ['map', 'filter', 'flatMap', 'take', 'drop', 'forEach', 'some', 'every', 'find', 'reduce'] as const
 
-type Helper = (typeof HELPERS)[number]
-
-/** How the reader of each stream has ended. `'left'` is an end without an error, as with `find` or a `break`. */
-const ends = new WeakMap<Readable, 'left' | 'failed'>()
-
-/** The first end counts, because a helper that has failed then leaves its stream too. */
-function noteEnd(stream: Readable, end: 'left' | 'failed'): void {
-  if (!ends.has(stream)) ends.set(stream, end)
-}
-
-export function watchReaders(stream: Readable, blame: Blame, blamesLoops: boolean): Readable {
-  for (const name of HELPERS) if (name in stream) watchHelper(stream, name, blame, blamesLoops)
-  watchLoops(stream, blamesLoops ? blame : undefined)
-  return stream
-}
-
-function watchHelper(stream: Readable, name: Helper, blame: Blame, blamesLoops: boolean): void {
-  const helper = stream[name] as AnyFunction
-  // `reduce` puts its accumulator before the value, and its initial value before the options.
-  const shift = name === 'reduce' ? 1 : 0
-  Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
-    const call = new HelperCall(stream, blame, blamesLoops)
-    const callback = typeof first === 'function' ? call.watch(first as AnyFunction, shift) : first
-    const result = helper.call(stream, callback, ...rest)
-    // The result of the helper reports the error.
-    stream.on('error', () => {})
-    const signal = rest[shift]?.signal
-    const forgetSignal = onAbort(signal, () => call.endStream(cancelled(signal)))
-    stream.once('close', forgetSignal)
-    if (!(result instanceof Readable)) return call.endAfter(result as Promise<unknown>)
-    const destroy = result._destroy
-    result._destroy = (error, done) => {
-      if (ends.get(result) === 'left') void call.onLeft()
-      else call.endStream(error)
-      destroy.call(result, error, done)
-    }
-    return watchReaders(result, blame, blamesLoops)
-  })
-}
-
-/** One call of a helper. It ends the stream that the helper reads. */
-class HelperCall {
-  /** The claims of the deliveries that the callback has received, until they end. */
-  readonly #claims = new Set<HeldClaim>()
+/** Watches the stream of a flow, which is the *root*, and all streams that helpers derive from the root. */
+export class StreamReaders {
+  /** The deliveries from which a callback has made an object, such as `{ delivery, row }`. */
+  readonly #origins = new WeakMap<object, Deliveries>()
+  /** The deliveries that callbacks have received. */
+  readonly #received = new Set<AnyDelivery>()
   #inFlight = 0
-  #end: Error | undefined
+  /** `'left'`: a reader has left without an error, as with `find` or a `break`. */
+  #state: 'reading' | 'left' | 'ending' = 'reading'
+  #aborted: AbortSignal | undefined
 
   constructor(
-    readonly stream: Readable,
+    readonly root: Readable,
     readonly blame: Blame,
     readonly blamesLoops: boolean,
   ) {}
 
-  watch(callback: AnyFunction, valueIndex: number): AnyFunction {
+  watch(stream: Readable = this.root): Readable {
+    for (const name of HELPERS) if (name in stream) this.#watchHelper(stream, name)
+    this.#watchLoops(stream)
+    return stream
+  }
+
+  #watchHelper(stream: Readable, name: (typeof HELPERS)[number]): void {
+    const helper = stream[name] as AnyFunction
+    // `reduce` puts its accumulator before the value, and its initial value before the options.
+    const shift = name === 'reduce' ? 1 : 0
+    Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
+      const callback = typeof first === 'function' ? this.#watchCallback(first as AnyFunction, shift) : first
+      const result = helper.call(stream, callback, ...rest)
+      // The result of the helper reports the error.
+      stream.on('error', () => {})
+      const signal = rest[shift]?.signal
+      const forgetSignal = onAbort(signal, () => this.#end(signal))
+      stream.once('close', forgetSignal)
+      return result instanceof Readable ? this.#watchDerived(result) : this.#endAfter(result as Promise<unknown>)
+    })
+  }
+
+  #watchCallback(callback: AnyFunction, valueIndex: number): AnyFunction {
     return async (...args) => {
+      const deliveries = this.#trace(args[valueIndex])
+      addUntilOver(this.#received, deliveries)
       this.#inFlight += 1
-      for (const { held } of deliveriesOf(args[valueIndex])) {
-        this.#claims.add(held)
-        void held.whenOver().then(() => this.#claims.delete(held))
-      }
       try {
-        return await callback(...args)
+        const result = await callback(...args)
+        if (typeof result === 'object' && result !== null) this.#origins.set(result, deliveries)
+        return result
       } catch (error) {
-        noteEnd(this.stream, 'failed')
-        if (!isAbortError(error)) this.blame(args[valueIndex], error)
+        this.#onError(deliveries, error)
         throw error
       } finally {
         this.#inFlight -= 1
-        if (this.#end) this.endStream()
+        if (this.#state === 'ending') this.#end()
       }
     }
   }
 
-  async endAfter(reading: Promise<unknown>): Promise<unknown> {
+  /** A writer that fails destroys this stream. It has worked on the oldest unsettled delivery that the stream has emitted. */
+  #watchDerived(stream: Readable): Readable {
+    const emitted = new Set<AnyDelivery>()
+    const { push, _destroy: destroy } = stream
+    stream.push = (value) => {
+      addUntilOver(emitted, this.#trace(value))
+      return push.call(stream, value)
+    }
+    stream._destroy = (error: NodeJS.ErrnoException | null, done) => {
+      if (error && error.code !== 'ERR_STREAM_PREMATURE_CLOSE') this.#onError([...emitted], error)
+      if (this.#state !== 'left' || (error && !isAbortError(error))) this.#end()
+      destroy.call(stream, error, done)
+    }
+    return this.watch(stream)
+  }
+
+  /** A loop cannot tell its iterator whether its body has thrown. So with `blamesLoops`, a `break` fails its unsettled delivery too. */
+  #watchLoops(stream: Readable): void {
+    const iterate = stream[Symbol.asyncIterator]
+    stream[Symbol.asyncIterator] = () => {
+      const iterator = iterate.call(stream)
+      const { next, return: leave } = iterator
+      let latest: unknown
+      if (this.blamesLoops)
+        iterator.next = async () => {
+          latest = undefined
+          const result = await next.call(iterator)
+          latest = result.value
+          return result
+        }
+      iterator.return = async (value) => {
+        const left = this.#trace(latest).find(({ settled }) => !settled)
+        if (left && !stream.destroyed) this.#onError([left], new UnsettledError(left.id))
+        if (stream !== this.root) void this.#onLeft()
+        return leave?.call(iterator, value) ?? { done: true, value: undefined }
+      }
+      return iterator
+    }
+  }
+
+  #trace(value: unknown): Deliveries {
+    const deliveries = deliveriesOf(value)
+    return deliveries.length > 0 ? deliveries : (this.#origins.get(value as object) ?? [])
+  }
+
+  /** After an abort, the error may be the reason of the signal, which can be any value. */
+  #onError(deliveries: Deliveries, error: unknown): void {
+    if (this.#state !== 'ending' && !isAbortError(error)) this.blame(deliveries, error)
+  }
+
+  async #endAfter(reading: Promise<unknown>): Promise<unknown> {
     try {
       const result = await reading
-      void this.onLeft()
+      void this.#onLeft()
       return result
     } catch (error) {
-      this.endStream()
+      this.#end()
       throw error
     }
   }
 
   /** The reader may have taken deliveries along, such as the result of `find`. It has the grace to settle them. */
-  async onLeft(): Promise<void> {
-    if (!this.blamesLoops) {
-      noteEnd(this.stream, 'left')
-      await Promise.all(
-        [...this.#claims].map((held) => waitAtMost(held.queue.clock, held.options.graceMs, held.whenOver())),
-      )
-    }
-    this.endStream()
+  async #onLeft(): Promise<void> {
+    if (this.#state !== 'reading') return
+    this.#state = 'left'
+    const claims = this.blamesLoops ? [] : [...this.#received].map(({ held }) => held)
+    await Promise.all(claims.map((held) => waitAtMost(held.queue.clock, held.options.graceMs, held.whenOver())))
+    this.#end()
   }
 
-  /** Waits for the callbacks in flight. Otherwise their messages would be released before their acks. */
-  endStream(error?: Error | null): void {
-    noteEnd(this.stream, 'failed')
-    this.#end ??= error ?? new CancelledError('idle')
-    if (this.#inFlight === 0) this.stream.destroy(this.#end)
+  /** Waits for the callbacks in flight, so that they can still ack. Node itself may destroy the root sooner, if another message comes. */
+  #end(signal?: AbortSignal): void {
+    this.#state = 'ending'
+    this.#aborted ??= signal
+    if (this.#inFlight === 0) this.root.destroy(cancelled(this.#aborted))
   }
 }
 
-/** A loop cannot tell its iterator whether its body has thrown. So with `blame`, a `break` fails its unsettled delivery too. */
-function watchLoops(stream: Readable, blame: Blame | undefined): void {
-  const iterate = stream[Symbol.asyncIterator]
-  stream[Symbol.asyncIterator] = () => {
-    const iterator = iterate.call(stream)
-    const { next, return: leave } = iterator
-    let latest: unknown
-    iterator.next = async () => {
-      latest = undefined
-      const result = await next.call(iterator)
-      latest = result.value
-      return result
-    }
-    iterator.return = async (value) => {
-      const left = deliveriesOf(latest).find(({ settled }) => !settled)
-      if (!blame) noteEnd(stream, 'left')
-      else if (left && !stream.destroyed) blame(latest, new UnsettledError(left.id))
-      return leave?.call(iterator, value) ?? { done: true, value: undefined }
-    }
-    return iterator
+function addUntilOver(set: Set<AnyDelivery>, deliveries: Deliveries): void {
+  for (const delivery of deliveries) {
+    set.add(delivery)
+    void delivery.held.whenOver().then(() => set.delete(delivery))
   }
 }

@@ -1,5 +1,5 @@
 /** User code may change the array of its batch. The batch still has all its members. */
-import { batch, drain, handle, mapBatch, mergeMap, RetryAfter, retryInPlace, through } from 'millrace'
+import { batch, type Delivery, drain, handle, mapBatch, mergeMap, RetryAfter, retryInPlace, through } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -37,7 +37,7 @@ it('a generator may reuse the array that it has yielded', () =>
     const { queue } = await numbers(helpers, 4)
     const saved: string[] = []
     const pairs = through(async function* (rows) {
-      const pair = []
+      const pair: Delivery<unknown>[] = []
       for await (const row of rows) {
         if (pair.push(row) < 2) continue
         yield pair

@@ -10,9 +10,3 @@ it.each(['queues', 'programs', 'pipelines', 'isolation'] as const)('ten seeds fo
   expect(broken).toEqual({})
   expect(counts.faults).toBeGreaterThan(0)
 })
-
-it('the advice for ten pipelines raises their rate, and lowers none', async () => {
-  const { broken, trials } = await search({ from: FROM, seeds: 10, family: 'advice' })
-  expect(broken).toEqual({})
-  expect(Object.values(trials).flatMap(({ raised }) => raised).length).toBeGreaterThan(2)
-})

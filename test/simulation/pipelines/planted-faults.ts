@@ -158,7 +158,7 @@ export const PIPELINE_FAULTS = {
   'blocking-key-has-no-name': {
     family: 'flaws',
     file: 'src/engine/lanes/key-watch.ts',
-    changes: { '() => this.#warn(first)': '() => {}' },
+    changes: { '(verb) => this.#warn(first, verb)': '() => {}' },
     rule: 'without a bulkhead, a warning names the key that blocks the others',
   },
 } as const

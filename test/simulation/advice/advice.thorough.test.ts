@@ -11,3 +11,9 @@ it('the advice for the first 80 pipelines nearly always raises their rate, and l
   expect(raised.length).toBeGreaterThan(35)
   expect(Object.keys(trials).length).toBeGreaterThan(5)
 })
+
+it('the advice for ten later pipelines raises their rate, and lowers none', async () => {
+  const { broken, trials } = await search({ from: 301, seeds: 10, family: 'advice' })
+  expect(broken).toEqual({})
+  expect(Object.values(trials).flatMap(({ raised }) => raised).length).toBeGreaterThan(2)
+})

@@ -90,7 +90,7 @@ export function mapBatch<T, R>(
       NoInfer<WithoutErrors<Awaited<R>>>
     >,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<WithoutErrors<Awaited<R>>>>
-/** A stage with one call for each batch, whose `returnsErrors` is known only at run time. */
+/** A stage with one call for each batch. If `returnsErrors` has the type `boolean`, the type of the results keeps its errors. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
   options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,

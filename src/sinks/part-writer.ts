@@ -196,9 +196,9 @@ class PartWriter {
     if (held.endedAs !== 'acked') this.#failed.add(root)
   }
 
-  /** Drops a part whose claim has ended. Also drops those behind a failed part, which the next attempt stores in their order. */
+  /** Drops a part whose claim has ended or was cancelled. Also drops those behind a failed part, which the next attempt stores in their order. */
   #keepOrDrop({ part: { held, root }, stored }: Waiting): boolean {
-    if (this.#failed.has(root)) held.release()
+    if (root.isCancelled || this.#failed.has(root)) held.release()
     if (!held.isHeld) stored.reject(endedWithClaim())
     return held.isHeld
   }

@@ -1,6 +1,6 @@
 /**
  * The operator `through`. `through/generator-stage.ts` runs one subscription, and `through/generator-call.ts` keeps the deliveries of one
- * call of the user's function.
+ * call of the user's function. `through/culprit.ts` finds the row for which a generator has thrown.
  */
 import type { Observable } from 'rxjs'
 import { checkArguments } from '../contract/arguments.js'
@@ -57,6 +57,12 @@ import type { DeliveriesBeforeTheHandler } from './transform.js'
  * **The end of the input.** The input also ends if no more deliveries can arrive until the held ones are settled. The
  * generator must then yield those deliveries, or they fail with `UnsettledError`. The next delivery starts a new
  * generator.
+ *
+ * **A bad row.** Downstream of a split with `setAside`, a generator may throw for one row while it holds others. Millrace
+ * then tries the latest row in two fresh generators, whose yields and settlements do not count: alone, and after one
+ * other row. If both throw the same error, settle nothing, and do not read that other row again, only the latest row
+ * fails. The other rows go to the next generator, in their order. To fail a whole group for certain, call `fail` on
+ * each member.
  *
  * **An early `return`** from within the loop releases the held deliveries, and completes the flow.
  */

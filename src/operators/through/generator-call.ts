@@ -6,11 +6,12 @@
  * The generator works on its *current* deliveries, so they have the grace of a handler. An abort releases a *kept* delivery at once.
  */
 import { describeValue, PipelineError, UnsettledError } from '../../contract/errors.js'
-import { type AnyDelivery, type Deliveries, deliveriesOf } from '../../engine/claims/delivery.js'
+import { type AnyDelivery, type Deliveries, deliveriesOf, withOnly } from '../../engine/claims/delivery.js'
 import { requeueRefused } from '../../engine/claims/failure.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Upstream } from '../../engine/stages/upstream.js'
+import { canBeSetAside, findCulprit, type Generate } from './culprit.js'
 
 export class GeneratorCall {
   /** The generator has ended, or has outlasted a grace. */
@@ -19,6 +20,10 @@ export class GeneratorCall {
   /** Each delivery as it has come, without the policies downstream. */
   readonly #deliveries = new Map<HeldClaim, AnyDelivery>()
   #current: Deliveries = []
+  /** The value that the generator has received last, until it pulls again. */
+  #latest: unknown
+  /** The batch in which a delivery has come. */
+  readonly #batches = new WeakMap<HeldClaim, unknown>()
   /** An abort has reached the generator's deliveries since it received the latest. */
   #wasAborted = false
 
@@ -34,8 +39,10 @@ export class GeneratorCall {
   /** Returns the value for the generator, or `undefined` if no work may begin on it. */
   receive<V>(value: V): V | undefined {
     this.#wasAborted = false
+    this.#latest = value
     const entered = deliveriesOf(value).flatMap((delivery) => this.#enter(delivery) ?? [])
     this.#current = [...entered]
+    if (Array.isArray(value)) for (const { held } of entered) this.#batches.set(held, value)
     return (Array.isArray(value) && entered.length > 0 ? entered : entered[0]) as V | undefined
   }
 
@@ -47,19 +54,31 @@ export class GeneratorCall {
         `the generator of through() must yield deliveries, but has yielded ${describeValue(value)}. To change a payload, use mapPayload`,
       )
     const passed = yielded.filter(({ settled }) => !settled).map(({ held }) => this.#pass(held))
-    this.keepCurrent()
+    this.#keepCurrent()
     return passed.filter(({ held }) => held.isHeld)
   }
 
-  keepCurrent(): void {
-    const current = this.#current
-    this.#current = []
-    for (const { held, root } of current) {
-      root.ackWatch?.finishLater()
-      if (held.isSettled) this.#deliveries.delete(held)
-      else if (this.#deliveries.has(held)) this.#releaseAtAbort(held)
-      held.endWork()
+  /** The generator asks for its next value. */
+  onPull(): void {
+    this.#latest = undefined
+    this.#keepCurrent()
+  }
+
+  /** If one row has caused this error, takes the other rows from the generator. Returns them as the values in which they have come. */
+  async takeInnocent<V>(error: unknown, generate: (values: AsyncIterable<V>) => AsyncIterable<unknown>): Promise<V[]> {
+    const held = this.#unsettled
+    const suspects = deliveriesOf(this.#latest).filter((each) => held.includes(each))
+    const takesBatches = Array.isArray(this.#latest)
+    const onTrial: Generate = (rows) => generate((takesBatches ? inBatchesOfOne(rows) : rows) as AsyncIterable<V>)
+    const culprit = await findCulprit(onTrial, error, suspects, held)
+    if (!culprit) return []
+    const innocent = this.#unsettled.filter((each) => each !== culprit && canBeSetAside(each.held))
+    for (const { held } of innocent) {
+      this.#deliveries.delete(held)
+      held.park()
     }
+    const values = new Set(innocent.map((each) => this.#batches.get(each.held) ?? each))
+    return [...values].map((value) => withOnly(value as V, innocent))
   }
 
   /** Returns false if the error belongs to no delivery and to no abort. */
@@ -78,8 +97,23 @@ export class GeneratorCall {
     this.isOver = true
     releaseNewestFirst([...this.#deliveries.keys()].filter(({ isSettled }) => !isSettled))
     this.#deliveries.clear()
-    this.keepCurrent()
+    this.#keepCurrent()
     this.onChange()
+  }
+
+  get #unsettled(): Deliveries {
+    return [...this.#deliveries.values()].filter(({ settled }) => !settled)
+  }
+
+  #keepCurrent(): void {
+    const current = this.#current
+    this.#current = []
+    for (const { held, root } of current) {
+      root.ackWatch?.finishLater()
+      if (held.isSettled) this.#deliveries.delete(held)
+      else if (this.#deliveries.has(held)) this.#releaseAtAbort(held)
+      held.endWork()
+    }
   }
 
   #enter(delivery: AnyDelivery): AnyDelivery | undefined {
@@ -114,9 +148,15 @@ export class GeneratorCall {
   }
 
   #failAll(errorOf: (id: string) => unknown): number {
-    const unsettled = [...this.#deliveries.values()].filter(({ settled }) => !settled)
+    const unsettled = this.#unsettled
+    // Otherwise the end of the call could release a delivery whose failure is still being prepared.
+    this.#deliveries.clear()
     for (const { id, held, fail } of unsettled.map((delivery) => this.upstream.withPolicies(delivery)))
       fail(errorOf(id)).catch((refusal) => requeueRefused(held, refusal))
     return unsettled.length
   }
+}
+
+async function* inBatchesOfOne(deliveries: AsyncIterable<AnyDelivery>): AsyncGenerator<Deliveries> {
+  for await (const delivery of deliveries) yield [delivery]
 }

@@ -29,8 +29,8 @@ export class GeneratorStage<V> implements Feeder {
   #changed: Deferred<void> | undefined
   /** The state of the one call of `source.next()`. */
   #read: 'none' | 'pending' | 'dry' = 'none'
-  /** The value that has arrived, until the generator takes it. */
-  #next: V | undefined
+  /** The values that wait for the generator: the one that has arrived, or the good rows of a call that has thrown. */
+  #waiting: V[] = []
   /** No more values come: the source has ended, the generator has returned, or the readers have left. */
   #end: { readonly error?: unknown } | undefined
   /** How many yielded deliveries are not settled yet. */
@@ -113,7 +113,10 @@ export class GeneratorStage<V> implements Feeder {
       if (call.hasInputEnded) call.failDropped()
       else if (!call.isOver) this.#close({})
     } catch (error) {
-      if (!call.tryFail(error)) throw error
+      const innocent = await call.takeInnocent(error, this.generate)
+      this.#waiting.unshift(...innocent)
+      if (this.#end) this.#releaseWaiting()
+      if (!call.tryFail(error) && innocent.length === 0) throw error
     }
   }
 
@@ -123,9 +126,9 @@ export class GeneratorStage<V> implements Feeder {
       await this.#until(() => this.#next ?? this.#end ?? (call.isOver || (this.#read === 'dry' && call.size > 0)))
       if (!this.#next || call.isOver) break
       const value = call.receive(this.#next)
-      this.#next = undefined
+      this.#waiting.shift()
       if (value) yield value
-      call.keepCurrent()
+      call.onPull()
     }
     call.hasInputEnded = true
   }
@@ -134,6 +137,10 @@ export class GeneratorStage<V> implements Feeder {
     this.#inFlight += deliveries.length
     for (const { held } of deliveries) void held.whenOver().then(() => --this.#inFlight === 0 && this.#wake())
     if (deliveries[0]) void (isBatch ? this.handover.putBatch(deliveries) : this.handover.put(deliveries[0]))
+  }
+
+  get #next(): V | undefined {
+    return this.#waiting[0]
   }
 
   get #mayResume(): boolean {
@@ -151,7 +158,7 @@ export class GeneratorStage<V> implements Feeder {
     const { done, value } = await this.source.next()
     if (!done && deliveriesOf(value).length === 0) assertDelivery(value, 'through')
     this.#read = 'none'
-    this.#next = value
+    if (!done) this.#waiting.push(value)
     if (done || this.#end) this.#close({})
     else this.#wake()
   }
@@ -163,7 +170,7 @@ export class GeneratorStage<V> implements Feeder {
     if (this.#read === 'pending' && this.#upstream.isExhausted) this.#read = 'dry'
     // Only a read shows the end of a stopped source, and a generator that hangs makes none.
     if (this.scope.wasStopped && this.#upstream.isEnding) {
-      if (!deliveriesOf(this.#next).some(({ held }) => held.isHeld)) this.#next = undefined
+      this.#waiting = this.#waiting.filter((value) => deliveriesOf(value).some(({ held }) => held.isHeld))
       this.#request()
     }
     this.#wake()
@@ -172,9 +179,13 @@ export class GeneratorStage<V> implements Feeder {
   /** Ends the input. An error replaces an earlier end that had none. */
   #close(end: { readonly error?: unknown }): void {
     this.#end = { ...end, ...this.#end }
-    releaseNewestFirst(deliveriesOf(this.#next).map(({ held }) => held))
-    this.#next = undefined
+    this.#releaseWaiting()
     this.#wake()
+  }
+
+  #releaseWaiting(): void {
+    const deliveries = this.#waiting.splice(0).flatMap(deliveriesOf)
+    releaseNewestFirst(deliveries.map(({ held }) => held))
   }
 
   #leave(end: { readonly error?: unknown }): Promise<unknown> {

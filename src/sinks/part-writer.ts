@@ -1,8 +1,8 @@
 /**
  * Stores the parts that `toQueue` moves: one call to a queue is on its way, and meanwhile the next parts gather for the next call.
  *
- * A part leaves its lane when it waits here, but stays unsettled until it is stored. So `map` still gets one part at a time, and
- * the other queue gets the parts in their order.
+ * A part leaves its lane when it waits here, but stays unsettled until it is stored. So with one lane `map` still gets one part
+ * at a time, and the other queue gets the parts in their order.
  */
 import { inBackground } from '../contract/background.js'
 import { sizeOf } from '../contract/ceilings.js'
@@ -51,8 +51,8 @@ class Call {
 /** The writers of one `toQueue`, one for each of its queues. */
 export class PartWriters {
   readonly #writers = new Map<AnyQueue, PartWriter>()
-  /** The part in the lane, and for each writer that has it, a promise of room for the next. */
-  #inLane: { readonly held: HeldClaim; readonly rooms: unknown[]; readonly left: Deferred<void> } | undefined
+  /** For each part in a lane, a promise of room for the next from each writer that has the part. */
+  readonly #inLanes = new WeakMap<HeldClaim, { readonly rooms: unknown[]; readonly left: Deferred<void> }>()
 
   constructor(
     readonly queues: number,
@@ -61,8 +61,10 @@ export class PartWriters {
 
   /** Fulfils when all writers have this part, and have room for the next. `undefined` for a whole message. */
   whenLeft({ held }: Part): Promise<void> | undefined {
-    this.#inLane = held.parent && { held, rooms: [], left: deferred() }
-    return this.#inLane?.left.promise
+    if (!held.parent) return undefined
+    const left = deferred()
+    this.#inLanes.set(held, { rooms: [], left })
+    return left.promise
   }
 
   /** `undefined` for a whole message. */
@@ -76,9 +78,8 @@ export class PartWriters {
     // The part runs again after a refusal, and the writer waits for its end.
     if (writer.hasHad(part)) return writer.storeOne(part, message)
     const stored = writer.add(part, message)
-    const { held, rooms, left } = this.#inLane ?? {}
-    if (held === part.held && rooms?.push(writer.room) === this.queues)
-      void Promise.all(rooms).then(() => left?.resolve())
+    const { rooms, left } = this.#inLanes.get(part.held) ?? {}
+    if (rooms?.push(writer.room) === this.queues) void Promise.all(rooms).then(() => left?.resolve())
     return stored
   }
 }

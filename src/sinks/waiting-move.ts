@@ -3,26 +3,26 @@
  */
 import type { Settlement } from '../contract/delivery.js'
 import type { CarriedMessage } from '../contract/driver.js'
-import type { ForwardTarget } from '../contract/queue.js'
+import type { Entry, ForwardTarget } from '../contract/queue.js'
 import { ACK, type Command } from '../engine/claims/commands.js'
 import { type StoreCopy, storeAlone } from '../engine/claims/copies.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { endedWithClaim, isEndedWithClaim } from '../engine/claims/end-signal.js'
-import { carryOrStore } from '../engine/claims/forward.js'
+import { carryOrStore, enqueueEntry } from '../engine/claims/forward.js'
 import { pause, rethrowRefusal, retryWhileFull } from '../engine/store/room.js'
 
 type Handle = DeliveryHandle<unknown>
 
-/** Stores the payload in each queue, and acks the delivery. */
+/** Stores the entry in each queue, and acks the delivery. */
 export async function moveWhenRoom<U>(
   cause: Handle,
   queues: readonly ForwardTarget<U>[],
-  payload: U,
+  entry: Entry<U>,
   storePart: StoreCopy | undefined,
 ): Promise<void> {
   const repeat = <R>(store: () => Promise<R>): Promise<R> => whenRoom(cause, store)
   if (cause.settled) {
-    for (const queue of queues) await repeat(() => queue.enqueue(payload))
+    for (const queue of queues) await repeat(() => enqueueEntry(queue, entry))
     return
   }
   const send: StoreCopy = storePart ?? ((target, message) => repeat(() => storeAlone(target, message)))
@@ -30,9 +30,7 @@ export async function moveWhenRoom<U>(
   let carry: readonly CarriedMessage[] | undefined
   // Only the ack is repeated, so middleware and the other backends get each copy once.
   const prepare = async (): Promise<Command> => {
-    carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, { payload }, how)))).flatMap(
-      (each) => each ?? [],
-    )
+    carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, entry, how)))).flatMap((each) => each ?? [])
     return carry.length > 0 ? { kind: 'ack', carry } : ACK
   }
   const ack = (): Promise<Settlement> =>

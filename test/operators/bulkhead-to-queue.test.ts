@@ -7,6 +7,7 @@ import { stopAt } from '../stages/kit.js'
 const BROKER = { broker: { key: ({ payload }) => payload } }
 const forwardIn = (lanes: number) => (flow, target, options) =>
   run(flow.pipe(mergeMap((each) => each.forward(target, each.payload), lanes)), options)
+const toQueueIn = (concurrency: number) => (flow, target, options) => toQueue(flow, target, { ...options, concurrency })
 
 it.each([
   ['toQueue', 4, 20, {}, toQueue],
@@ -14,6 +15,7 @@ it.each([
   ['toQueue from a broker', 4, 20, BROKER, toQueue],
   ['toQueue from a broker', 1, 20, BROKER, toQueue],
   ['toQueue from a queue with perKey.concurrency', 4, 1, { perKey: { concurrency: 4 } }, toQueue],
+  ['toQueue from a broker in 5 lanes', 4, 4, BROKER, toQueueIn(5)],
   ['forward from a broker in 4 lanes', 4, 20, BROKER, forwardIn(4)],
   ['forward from a broker in 5 lanes', 4, 4, BROKER, forwardIn(5)],
 ])(

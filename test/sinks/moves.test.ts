@@ -3,6 +3,7 @@ import { collect, flatMapPayload, mergeMap, pipe, Queue, toQueue } from 'millrac
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
+import { listed } from '../splits/kit.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
 import { intercepted } from '../support/intercepted.js'
 
@@ -34,6 +35,45 @@ it('each queue of a list encodes the payload itself if one of them stores no JSO
     await toQueue(queue.source(EMPTY), queues)
     expect(await Promise.all(queues.map(payloadsIn))).toEqual([[0], ['#0']])
   }))
+
+describe.each([
+  ['messages', (queue) => queue.source(EMPTY)],
+  ['messages that are acked already', (queue) => queue.source({ ...EMPTY, autoAck: true })],
+  ['parts', (queue) => rowsOf(queue, 1)],
+])('the key of %s', (_, flowOf) => {
+  it.each([
+    ['is dropped by default', {}, (to) => to, undefined],
+    ['stays with keepKey', { keepKey: true }, (to) => to, 'anna'],
+    ['stays in a list of queues', { keepKey: true }, (to) => [target().to, to], 'anna'],
+    ['stays with waitForRoom', { keepKey: true, waitForRoom: true }, (to) => to, 'anna'],
+  ])('%s', (_, options, targetsOf, key) =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('')
+      for (const to of [target().to, new Queue('near', { backend: queue.backend })]) {
+        await queue.enqueueAll([{ payload: 0, key: 'anna' }, { payload: 1 }])
+        await toQueue(flowOf(queue), targetsOf(to), options)
+        expect((await listed(to.peek())).map((message) => message.key)).toEqual([key, undefined])
+      }
+    }),
+  )
+})
+
+it.each([
+  ['messages', 40, (queue) => queue.source(EMPTY), 150],
+  ['parts', 1, (queue) => rowsOf(queue, 40), 90],
+])('moves each of 40 %s once, in eight lanes', (_, count, flowOf, boundMs) =>
+  marbles(async (helpers) => {
+    const [{ queue }, { to }] = [await numbers(helpers, count), target((send) => wait(20).then(send))]
+    await toQueue(flowOf(queue), to, ({ payload }) => wait(10).then(() => payload), { concurrency: 8 })
+    expect(helpers.scheduler.now()).toBeLessThanOrEqual(boundMs)
+    expect((await payloadsIn(to)).sort((one, other) => one - other)).toEqual(upTo(40))
+  }),
+)
+
+it.each([{ concurrency: 0 }, { keepKey: 'yes' }])('refuses the option %o', async (options) => {
+  const { to } = target()
+  await expect(toQueue(to.source(), to, options)).rejects.toThrow(`toQueue.${Object.keys(options)[0]} must be`)
+})
 
 it('a call is full with the first part of its tenth message', () =>
   marbles(async (helpers) => {

@@ -112,7 +112,7 @@ await runBench({
   packages: ['millrace', 'better-sqlite3', 'ioredis', 'pg', 'rxjs'],
   notes: [
     'Goal for the CPU per operation with 5000 lanes: at most that with 500',
-    'Goal for the server CPU of a keyed batch: at most 0.6 times that of 0.7.0',
+    'Goal for the server CPU of a keyed batch: at most 0.6 times that of 0.7.0 (--commit 45f73e93)',
     "The CPU is that of the contender's process; the Redis server has a column of its own",
   ],
   scenarios: chosen(scenarios, positionals),

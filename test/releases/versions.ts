@@ -1,7 +1,7 @@
 /** The commits of the releases, by what they can store. The table of the changelog gives their versions. */
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29', '45f73e93']
+export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29', '45f73e93', 'b358e522']
 /** The releases that have closures, a history of messages, and PostgreSQL. */
 export const WITH_CLOSURES = SAME_FORMAT.slice(2)
 /** The releases that have turns of runs, cursors, bounds, and one wake-up for each message. */
@@ -11,6 +11,8 @@ export const WITHOUT_TURNS = SAME_FORMAT.slice(0, 3)
 export const WITH_GENERATIONS = SAME_FORMAT.slice(4)
 /** The releases whose record of a run has the `previousTag` of the start before it. */
 export const WITH_PREVIOUS_TAG = SAME_FORMAT.slice(5)
+/** The releases that have resumable splits, rows set aside, shared limits and published reports. */
+export const WITH_SPLITS = SAME_FORMAT.slice(6)
 export const NEWEST = SAME_FORMAT.at(-1) as string
 export const TODAY = 'today'
 
@@ -21,7 +23,17 @@ export const TODAY = 'today'
  */
 export function endsSince(first: string) {
   return [
-    ['sqlite', first] as const,
+    ...(first === NEWEST ? [] : [['sqlite', first] as const]),
     ...(['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, NEWEST] as const),
   ]
+}
+
+/**
+ * The backends and the releases for a test of stored runs. 45f73e93 has the tables and keys of the release before it, and the records of the
+ * release after it. So one backend is enough for it.
+ */
+export function runStoresOf(releases: readonly string[]) {
+  return releases
+    .flatMap((release) => (['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, release] as const))
+    .filter(([kind, release]) => kind === 'sqlite' || release !== '45f73e93')
 }

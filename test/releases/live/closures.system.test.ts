@@ -107,8 +107,8 @@ describe.each(endsSince(WITH_CLOSURES[0]))('on %s, beside %s', (kind, release) =
   })
 })
 
-// Each of these releases makes another revision of the schema.
-describe.each(WITH_CLOSURES)('beside %s', (release) => {
+// Each of these releases makes another revision of the schema. 45f73e93 has that of the release before it.
+describe.each(WITH_CLOSURES.filter((release) => release !== '45f73e93'))('beside %s', (release) => {
   it('a role that cannot change the tables of its postgresSchema() has queues, transactions and workflows', async () => {
     const schema = `service_${release}`
     await postgres.query(await new Process(release, postgres).ask('postgresSchema', schema))

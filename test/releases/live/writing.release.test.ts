@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
 import { maskFolders } from '../stores/folders.js'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
-import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_GENERATIONS, WITH_TURNS } from '../versions.js'
+import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_GENERATIONS, WITH_SPLITS, WITH_TURNS } from '../versions.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'
 
@@ -71,6 +71,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_GENERATIONS.map((release) => [`${release}-again`, (store) => write(release, store, ['fillAgain'])]),
   ),
+  ...Object.fromEntries(
+    WITH_SPLITS.map((release) => [`${release}-imports`, (store) => write(release, store, ['fillImports'])]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -87,11 +90,11 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
 }
 
 const NAMES = Object.keys(WRITERS)
-/** 57a0385 refused an old SQLite file, etcd has no workflows, and PostgreSQL came with 55cebfad. */
+/** 57a0385 refused an old SQLite file, etcd has no workflows and no cursors, and PostgreSQL came with 55cebfad. */
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
-  etcd: NAMES.filter((name) => !/-(runs|turns|again)$/.test(name)),
+  etcd: NAMES.filter((name) => !/-(runs|turns|again|imports)$/.test(name)),
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 

@@ -4,14 +4,14 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { openDesk } from '../live/children/fill-again.js'
 import { reach } from '../live/children/fill-shop.js'
-import { WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../versions.js'
-import { startStores, WORKFLOW_KINDS } from './stores.js'
+import { runStoresOf, WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../versions.js'
+import { startStores } from './stores.js'
 
 ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-const STORES = WITH_GENERATIONS.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const STORES = runStoresOf(WITH_GENERATIONS)
 const done = (result: unknown) => ({ state: 'done', result })
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { openBank } from '../live/children/bank.js'
 import { LARGE } from '../live/children/shop.js'
-import { WITH_CLOSURES } from '../versions.js'
+import { runStoresOf, WITH_CLOSURES } from '../versions.js'
 import { all } from './expectations.js'
 import { type Kind, startStores, WORKFLOW_KINDS } from './stores.js'
 
@@ -101,7 +101,7 @@ async function expectStableIds({ ledger }: Bank): Promise<void> {
     expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
 }
 
-const STORES = WITH_CLOSURES.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const STORES = runStoresOf(WITH_CLOSURES)
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   it('the runs show where they stand before a worker has seen them', async () => {

@@ -4,15 +4,15 @@ import { describe, expect, it } from 'vitest'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { World } from '../../workflow/world.js'
 import { openBank } from '../live/children/bank.js'
-import { WITH_TURNS } from '../versions.js'
+import { runStoresOf, WITH_TURNS } from '../versions.js'
 import { all } from './expectations.js'
-import { startStores, WORKFLOW_KINDS } from './stores.js'
+import { startStores } from './stores.js'
 
 ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-const STORES = WITH_TURNS.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const STORES = runStoresOf(WITH_TURNS)
 const BEHIND_A_PLACE = ['anna answered', 'anna low', 'anna queued', 'ben queued', 'ben returning']
 const NOT_BEGUN = [{ name: 'not-begun' }, 'new:a']
 

@@ -8,8 +8,10 @@ import { pathToFileURL } from 'node:url'
 import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
+import { fillImports } from './fill-imports.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
+import { importFile } from './imports.js'
 import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
 import '../../../support/children/steady-timers.js'
 
@@ -188,6 +190,10 @@ const tasks = {
   fillTurns: async () => fillTurns(await load('workflow/index.js'), backend),
 
   fillAgain: async () => fillAgain(await load('workflow/index.js'), backend),
+
+  fillImports: () => fillImports(millrace, backend),
+
+  importFile: (name, options) => importFile(millrace, backend, name, options),
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 

@@ -1,0 +1,47 @@
+/** A release with resumable splits and today's code take turns on one file, as in a rolling deploy or a rollback. */
+import { expect, it } from 'vitest'
+import { startStores } from '../stores/stores.js'
+import { endsSince, TODAY, WITH_SPLITS } from '../versions.js'
+import { BAD_ROWS, ROWS, range } from './children/imports.js'
+import { Process } from './process.js'
+
+const { empty } = await startStores({ withPostgres: true })
+
+const each = (verb: string, rows = range(0, ROWS)) => rows.map((n) => `${verb} ${n}`)
+const GOOD_ROWS = range(0, ROWS).filter((n) => !BAD_ROWS.includes(n))
+
+/** For each pipeline of `children/imports.js`: all effects of its file, in their order. */
+const EFFECTS = {
+  rows: each('save'),
+  rich: each('save'),
+  by: each('save'),
+  pages: each('save'),
+  'paged-parts': [...each('save'), 'finish'],
+  'first-of-two': [...each('check'), ...each('save'), 'finish'],
+  'named-two': [...each('check'), ...each('save'), 'finish'],
+  'mixed-two': [...each('check'), ...each('save')],
+  'set-aside': each('save', GOOD_ROWS),
+}
+const ROWS_IN_A_TURN = 3
+
+it.each(endsSince(WITH_SPLITS[0]))('on %s, %s and today take turns, and no row runs twice', async (kind, release) => {
+  const store = empty(kind)
+  const workers = [new Process(release, store), new Process(TODAY, store)] as const
+  const [old, today] = workers
+  for (const [name, all] of Object.entries(EFFECTS)) {
+    await old.ask('add', name, [['file']])
+    for (const turn of range(0, Math.ceil(all.length / ROWS_IN_A_TURN))) {
+      const [from, to] = [turn * ROWS_IN_A_TURN, (turn + 1) * ROWS_IN_A_TURN]
+      const { effects, warnings } = await workers[turn % 2].ask('importFile', name, { stopsAt: all[to] })
+      expect({ effects, warnings }, `${name}, turn ${turn}`).toEqual({ effects: all.slice(from, to), warnings: [] })
+    }
+    expect(await today.ask('call', name, 'stats'), name).toMatchObject({ ackedTotal: 1, ready: 0 })
+  }
+  expect(await today.ask('call', 'set-aside-bad', 'size')).toBe(BAD_ROWS.length)
+
+  await old.ask('add', 'broadcast', [['file']])
+  const effectsOf = async (worker: Process, stop = {}) => (await worker.ask('importFile', 'broadcast', stop)).effects
+  expect(await effectsOf(old, { stopsAt: 'index', hangs: ['bill'] })).toEqual(['mail'])
+  expect(await effectsOf(today, { stopsAt: 'bill' })).toEqual(['index'])
+  expect(await effectsOf(old)).toEqual(['bill'])
+})

@@ -1,0 +1,342 @@
+/** Each recipe of the documents that acks or drops messages runs through a bad week, and must lose nothing. */
+import { Writable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web'
+import { delay, race } from 'abort-controller-x'
+import { bytes, type Delivery } from 'millrace'
+import { type MarbleHelpers, marbles } from 'millrace/testing'
+import { expect, it } from 'vitest'
+import { listed } from '../../splits/kit.js'
+import { upTo, wait } from '../../stages/kit.js'
+import { badWeek, type Week } from './bad-week.js'
+import { blocksIn, type Excerpt, PAGES, programOf } from './excerpt.js'
+
+interface Recipe extends Excerpt {
+  /** The code's name for its queue. */
+  readonly queue: string
+  /** The other names that the code uses. They last through all restarts. */
+  readonly names?: (week: Week, helpers: MarbleHelpers) => object
+  readonly options?: object
+  /** Default: `NUMBERS`. */
+  readonly payloads?: readonly unknown[]
+  /** What must reach the service. Default: the payloads. */
+  readonly effects?: readonly unknown[]
+  /** How many messages rightly end as dead letters. */
+  readonly dead?: number
+  /** How many messages rightly stay in the queue. */
+  readonly left?: number
+  /** The name of the queue to which the code moves its dead letters. */
+  readonly deadIn?: string
+}
+
+const NUMBERS = upTo(40)
+const WORDS = NUMBERS.map((number) => `w${number}`)
+const FILES = upTo(4).map((file) => NUMBERS.slice(10 * file, 10 * file + 10))
+const RUN = 'await run($, { signal })'
+const runWith = (operators: string) => `$ await run(pipe(queue.source(), ${operators}), { signal })`
+
+class BadRow extends Error {}
+
+/** A queue on another backend, which is down during the outage. */
+function targetOf({ call }: Week, { testQueue }: MarbleHelpers) {
+  const enqueue = ({ entries }, next) => call(...entries.map(({ payload }) => payload)).then(() => next(entries))
+  return testQueue('', undefined, { middleware: [{ enqueue }] })
+}
+
+const saveAndAck = (week: Week) => (row: Delivery<unknown>) => week.handler(row).then(() => row.ack())
+
+const RECIPES: Record<string, Recipe> = {
+  'a filter that acks the views of bots': {
+    page: 'guide/4-streams',
+    from: 'const flow = pipe(',
+    until: 'console.log',
+    queue: 'views',
+    names: ({ handler }) => ({ locate: async (visitor) => visitor, insert: handler }),
+    payloads: WORDS.flatMap((word) => [word, 'bot']),
+    effects: WORDS,
+  },
+  'a loop that acks': {
+    page: 'guide/4-streams',
+    from: 'for await (const delivery of views',
+    queue: 'views',
+  },
+  'a filter that makes dead letters': {
+    page: 'manual/own-operators',
+    from: 'const parseNumbers',
+    until: 'await using',
+    within: runWith('parseNumbers, mergeMap(handler, 2)'),
+    queue: 'texts',
+    payloads: ['two', ...NUMBERS.map(String)],
+    effects: NUMBERS,
+    dead: 1,
+  },
+  'a generator that groups words, and acks empty ones': {
+    page: 'manual/own-operators',
+    from: 'const sentences',
+    until: 'await using',
+    within: runWith('sentences, mergeMap(handler, 1)'),
+    queue: 'words',
+    payloads: WORDS.flatMap((word) => [word, '', `${word}.`]),
+    effects: WORDS.flatMap((word) => [word, `${word}.`]),
+  },
+  'a pipeline that drops duplicates': {
+    page: 'manual/own-operators',
+    from: 'const sent = new Set()',
+    queue: 'mails',
+    names: ({ call }) => ({ send: ({ to }) => call(to) }),
+    payloads: NUMBERS.flatMap((to) => (to % 3 === 0 ? [{ to }, { to }] : [{ to }])),
+    effects: NUMBERS,
+  },
+  'a generator that acks one letter': {
+    page: 'manual/own-operators',
+    from: 'const skipB',
+    until: 'const takesTwoFrames',
+    within: runWith('skipB, mergeMap(handler, 2)'),
+    queue: 'letters',
+    payloads: WORDS.flatMap((word) => [word, 'b']),
+    effects: WORDS,
+  },
+  'a generator of pairs': {
+    page: 'manual/operators',
+    from: 'async function* pairs',
+    until: 'pipe(players',
+    within: `$ await drain(pipe(queue.source(), through(pairs), mergeMap(handler, 1)), { signal })`,
+    queue: 'players',
+  },
+  'a filter that leaves messages to another worker': {
+    page: 'manual/operators',
+    from: 'pipe(orders.source(), filter(',
+    within: RUN,
+    queue: 'orders',
+    names: ({ call }) => ({ ship: ({ payload }) => call(payload.number) }),
+    payloads: NUMBERS.map((number) => ({ number, country: number % 4 ? 'CH' : 'LI' })),
+    effects: NUMBERS.filter((number) => number % 4),
+    left: 10,
+  },
+  'a Writable that acks': {
+    page: 'manual/node-streams',
+    from: 'const writer = new Writable({',
+    until: 'const { ackedTotal',
+    queue: 'rows',
+    names: (week) => ({ Writable, pipeline, save: saveAndAck(week) }),
+  },
+  'the forEach of a Readable': {
+    page: 'manual/node-streams',
+    from: 'await toReadable(source).forEach',
+    within: 'const source = rows.source()\n$',
+    queue: 'rows',
+    names: (week) => ({ save: saveAndAck(week) }),
+  },
+  'a WritableStream that acks': {
+    page: 'manual/node-streams',
+    from: 'const writer = new WritableStream',
+    queue: 'words',
+    names: () => ({ ReadableStream, WritableStream }),
+  },
+  'a WritableStream after a TransformStream': {
+    page: 'manual/node-streams',
+    from: 'await ReadableStream.from(words.source({ signal }))',
+    within: 'const [transform, writer] = [new TransformStream(), new WritableStream({ write })]\n$',
+    queue: 'words',
+    names: (week) => ({ ReadableStream, TransformStream, WritableStream, write: saveAndAck(week) }),
+  },
+  'a race of two queues': {
+    page: 'manual/node-streams',
+    from: 'await using first = await race(',
+    queue: 'orders',
+    names: (_, { testQueue }) => ({ race, delay, refunds: testQueue('') }),
+    payloads: upTo(10),
+  },
+  'a race of a receive and a watch': {
+    page: 'manual/node-streams',
+    from: 'async function shipNext',
+    queue: 'orders',
+    names: ({ call }) => ({ race, ship: call, watchConnection: (signal) => delay(signal, 60_000) }),
+    payloads: upTo(10),
+  },
+  'a batch handler that fails some rows, and returns': {
+    page: 'manual/batches',
+    from: 'mergeMap(async (deliveries) => {\n  const errors',
+    within: 'await run(pipe(rows.source(), batch({ size: 5, withinMs: 10 }), $), { signal })',
+    queue: 'rows',
+    names: ({ call }) => ({ insertEach: (rows) => Promise.all(rows.map((row) => call(row).catch((error) => error))) }),
+  },
+  'a save after a stage': {
+    page: 'manual/rxjs',
+    from: 'pipe(source, mapPayload(enrich',
+    within: `const source = rows.source()\n${RUN}`,
+    queue: 'rows',
+    names: ({ call, handler }) => ({ enrich: (row) => call().then(() => row), save: handler }),
+  },
+  'a swap of tables after the last row': {
+    page: 'manual/rxjs',
+    from: 'const { stopped } = await drain',
+    queue: 'rows',
+    names: ({ handler, effects }) => ({
+      save: handler,
+      swapTables: () => effects.add(`swapped ${NUMBERS.filter((row) => effects.has(row)).length}`),
+    }),
+    effects: [...NUMBERS, 'swapped 40'],
+  },
+  'a handler inside an RxJS operator': {
+    page: 'manual/rxjs',
+    from: 'await run(orders.source().pipe(rx.mergeMap(handle',
+    queue: 'orders',
+    names: ({ handler }) => ({ ship: handler }),
+  },
+  'a middleware that catches errors': {
+    page: 'manual/middleware',
+    from: 'const logFailures',
+    within: `$ const options = { backend: queue.backend, middleware: [logFailures], onWarning() {} }
+      await using logged = new Queue(queue.name, options)
+      await logged.work(handler, { signal })`,
+    queue: 'orders',
+  },
+  'a queue for dead letters': {
+    page: 'manual/failures',
+    from: 'const flow = pipe(\n  cards',
+    until: 'console.log',
+    queue: 'cards',
+    names: ({ call }, { testQueue }) => ({
+      charge: (card) => call(card).catch((error) => Promise.reject(card % 2 ? new RangeError('refused') : error)),
+      refused: testQueue(''),
+    }),
+    deadIn: 'refused',
+  },
+  'a queue for the poison of a broker': {
+    page: 'manual/brokers',
+    from: 'await run(pipe(orders, deadLetter(',
+    within: 'const orders = queue.source()\n$',
+    queue: 'broker',
+    options: { broker: { maxDeliveries: 2 } },
+    names: ({ handler }, { testQueue }) => ({ ship: handler, poison: testQueue('', undefined, { codec: bytes() }) }),
+    deadIn: 'poison',
+  },
+  'a forward': {
+    page: 'manual/queue',
+    from: 'await orders.work(({ payload, forward })',
+    queue: 'orders',
+    names: (week, helpers) => ({ parcels: targetOf(week, helpers), pack: (order) => order }),
+  },
+  'a generator that yields its cursor': {
+    page: 'manual/resuming',
+    from: 'async function* importRows',
+    until: 'await imports.work',
+    within: '$ await imports.work(importRows, { resumable: true, signal })',
+    queue: 'imports',
+    names: ({ write }) => ({ table: { push: write } }),
+    payloads: FILES,
+    effects: NUMBERS,
+  },
+  'a handler that advances its cursor': {
+    page: 'manual/resuming',
+    from: 'imports.work(async ({ payload, cursor',
+    within: 'await $',
+    queue: 'imports',
+    names: ({ call }) => ({
+      pages: (rows, from) => rows.map((row, at) => ({ rows: [row], next: at + 1 })).slice(from),
+      insert: (rows) => call(...rows),
+    }),
+    payloads: FILES,
+    effects: NUMBERS,
+  },
+  'an import that sets rows aside': {
+    page: 'manual/splits',
+    from: 'const saveRows',
+    until: 'const { released }',
+    within: '$ await run(importing, { signal })',
+    queue: 'files',
+    names: ({ write }, helpers) => ({
+      BadRow,
+      badRows: helpers.testQueue(''),
+      lookUp: (sku) => wait(1).then(() => (sku === '?' ? Promise.reject(new BadRow()) : Number(sku))),
+      table: { push: write },
+      deploy: { abort() {} },
+    }),
+    payloads: FILES.map((rows) => rows.toSpliced(3, 0, '?').join('\n')),
+    effects: NUMBERS,
+  },
+  'a split with checkpoints': {
+    page: 'manual/splits',
+    from: 'flatMapPayload(async function* (account',
+    within: 'await run(pipe(accounts.source(), $, mergeMap(handler, 2)), { signal })',
+    queue: 'accounts',
+    names: () => ({
+      pagesOf: (rows, from = 0) =>
+        upTo(5)
+          .map((at) => ({ rows: rows.slice(2 * at, 2 * at + 2), next: at + 1 }))
+          .slice(from),
+    }),
+    payloads: FILES,
+    effects: NUMBERS,
+  },
+  'a move from a broker to a queue that resumes': {
+    page: 'manual/splits',
+    from: 'await Promise.all([\n  toQueue(uploads',
+    within: 'const uploads = queue.source()\nconst importing = pipe(files.source(), mergeMap(() => {}, 1))\n$',
+    queue: 'broker',
+    names: (week, helpers) => ({ files: targetOf(week, helpers) }),
+  },
+  'a split into a queue': {
+    page: 'manual/splits',
+    from: 'const split = pipe(files',
+    queue: 'files',
+    names: (week, helpers) => ({ rows: targetOf(week, helpers), rowsOf: (file) => file }),
+    payloads: FILES,
+    effects: NUMBERS,
+  },
+}
+
+/** A part of each other block that settles messages, and why a bad week says nothing about that block. */
+const EXEMPT = {
+  autoAck: 'The page says that it delivers at most once',
+  'context.with(contextOf(delivery)': 'It does no work',
+  'await early.release()': 'It plays one lost claim by hand',
+  'ackWithin(': 'The ack and the work are one transaction of PostgreSQL. See test/transactions and test/package/orms',
+  'ackIn(': 'The ack and the work are one transaction of SQLite. See test/transactions',
+}
+
+/** Moves the messages of a queue for dead letters back. */
+async function moveBack(from, to): Promise<number> {
+  const moved = await listed(from.peek())
+  for (const { payload } of moved)
+    await to.enqueue(payload instanceof Uint8Array ? JSON.parse(`${Buffer.from(payload)}`) : payload)
+  await from.purge()
+  return moved.length
+}
+
+it.each(Object.entries(RECIPES))('%s loses nothing', (_, recipe) =>
+  marbles(async (helpers) => {
+    const { payloads = NUMBERS, effects = payloads, dead = 0, left = 0, deadIn } = recipe
+    const week = badWeek(helpers, recipe.options)
+    const { queue, handler, write } = week
+    const console = { log: write, error() {} }
+    const names = { [recipe.queue]: queue, queue, handler, console, ...recipe.names?.(week, helpers) }
+    const program = programOf(recipe)
+    await queue.enqueueAll(payloads.map((payload) => ({ payload })))
+
+    const { stops, requeued, errors } = await week.play(
+      (signal) => program({ ...names, signal, shutdown: { signal } }),
+      async () => (await queue.deadLetters.requeueAll()) + (deadIn ? await moveBack(names[deadIn], queue) : 0),
+    )
+
+    expect(week.effects).toEqual(new Set(effects))
+    const { stats } = queue.inspect()
+    expect([stats.ready + stats.delayed, stats.claimed, stats.dead]).toEqual([left, 0, dead])
+    expect(['Error', 'AbortError']).toEqual(expect.arrayContaining(errors))
+    expect(stops).toBe(2)
+    expect(requeued).toBeGreaterThan(dead)
+  }),
+)
+
+it('each block of the documents that acks or drops messages is such a recipe', () => {
+  const settles = /\back(In|Within)?\(|\bforward\(|toQueue\(|through\(|otherwise:|setAside:|autoAck/
+  const untested = PAGES.filter((page) => !page.includes('upgrading')).flatMap((page) => {
+    const known = [
+      ...Object.keys(EXEMPT),
+      ...Object.values(RECIPES).flatMap((recipe) => (recipe.page === page ? recipe.from : [])),
+    ]
+    return blocksIn(page).filter((code) => settles.test(code) && !known.some((text) => code.includes(text)))
+  })
+  expect(untested).toEqual([])
+})

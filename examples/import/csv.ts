@@ -24,7 +24,7 @@ interface Dialect {
   readonly delimiter: string
 }
 
-interface Row {
+export interface Row {
   readonly cells: readonly string[]
   readonly end: Position
 }

@@ -12,7 +12,7 @@ import {
   pipe,
   type Queue,
 } from 'millrace'
-import { BadFile, findHeader, type Position, readRows } from './csv.js'
+import { BadFile, findHeader, type Position, type Row, readRows } from './csv.js'
 
 export const COLUMNS = ['email', 'name', 'city'] as const
 
@@ -54,20 +54,32 @@ async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<U
   // In an edited file, the checkpoint would point to another row.
   if ((await stat(path)).mtimeMs !== modifiedAt) throw new BadFile('the file has changed. Import it again')
   const header = await findHeader(path, COLUMNS)
+  checkQuotes(header, header.delimiter)
   const indexes = COLUMNS.map((column) => header.cells.indexOf(column))
   const width = header.cells.findLastIndex(Boolean) + 1
   let count = 0
   for await (const { cells, end } of readRows(path, header, (cursor as Position | undefined) ?? header.end)) {
+    checkQuotes({ cells, end }, header.delimiter)
     const [email = '', name = '', city = ''] = indexes.map((index) => cells[index])
     yield { path, row: end.row, email, name, city, surplus: cells.slice(width).join(' ').trim() }
     if (++count % 1_000 === 0) yield checkpoint(end)
   }
 }
 
+/**
+ * An unclosed quote swallows all rows up to the next quote, also in a column that nobody reads. That cell has several lines, and either
+ * looks like rows, or has kept its opening quote because it was closed badly.
+ */
+function checkQuotes({ cells, end }: Row, delimiter: string): void {
+  const hasRows = (cell: string) => cell.includes('@') && cell.split(delimiter).length >= COLUMNS.length
+  if (cells.some((cell) => /[\r\n]/.test(cell) && (cell.startsWith('"') || hasRows(cell))))
+    throw new BadFile(`row ${end.row} has an unclosed quote. Close it, or put that cell on one line`)
+}
+
 function check(customer: Customer): Customer {
   const { email, name, city, surplus } = customer
   if (surplus) throw new BadRow(`no column is left for ${surplus}`)
-  if (/[\r\n]/.test(name + city)) throw new BadRow('a cell has several lines. Is a quote missing?')
+  if (/[\r\n]/.test(name + city)) throw new BadRow('a cell has several lines')
   if (!/^[^\s@]+@[^\s@]+$/.test(email)) throw new BadRow('the email is not valid')
   if (!name) throw new BadRow('the name is missing')
   return customer

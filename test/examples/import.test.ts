@@ -50,14 +50,12 @@ it.each([
 })
 
 it('sets each bad row aside with its number, and saves the others', async () => {
-  const { saved, bad } = await importFile(
-    upload(`${TEXT}\ne@f,Lovelace, Ada,London\ng@h\ni@j,"Al,Rome\nk@l,"Bo",Oslo\n`),
-  )
+  const { saved, bad } = await importFile(upload(`${TEXT}\ne@f,Lovelace, Ada,London\ng@h\ni@j,"Al\nBo",Oslo\n`))
   expect(saved).toHaveLength(2)
   expect(bad).toEqual([
     '5 Error: no column is left for London',
     '6 Error: the name is missing',
-    '7 Error: a cell has several lines. Is a quote missing?',
+    '7 Error: a cell has several lines',
   ])
 })
 
@@ -65,6 +63,11 @@ it.each([
   ['found no header', ''],
   ['found no header', TEXT.replace('city', 'town')],
   ['row 4 has an unclosed quote', `${TEXT}e@f,"Ada,London\n`],
+  ['row 4 has an unclosed quote', `${TEXT}e@f,"Ada,London\ng@h,"Bo",Oslo\n`],
+  ['row 2 has an unclosed quote', 'email,name,city,note\na@b,Al,Rome,"big\nc@d,Bo,Oslo,\ne@f,Cy,Bern,"small"\n'],
+  ['row 2 has an unclosed quote', 'email,name,city,note\na@b,Al,Rome,"big\nno mail,"Bo"\n'],
+  ['row 2 has an unclosed quote', 'note,email,name,city\n"big,a@b,Al,Rome\n27",c@d,Bo,Oslo\n'],
+  ['row 1 has an unclosed quote', 'email,name,city,"note\na@b,Al,Rome,"big"\nc@d,Bo,Oslo,\n'],
 ])('fails a file at once with "%s"', async (reason, content) => {
   expect((await importFile(upload(content))).end).toMatchObject({
     state: 'dead',

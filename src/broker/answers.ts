@@ -53,15 +53,14 @@ function text(value: unknown, field: string): void {
 /** The fields of a claim that the producer has chosen, in a form that each queue of Millrace can store. */
 export function fieldsOf(
   message: BrokerMessage,
-): Pick<Claim, 'id' | 'isIdRandom' | 'bytes' | 'enqueuedAt' | 'key' | 'headers' | 'raw'> {
-  const { id, isIdRandom = !id, bytes, enqueuedAt = Number.NaN, key, headers, raw } = message
+): Pick<Claim, 'id' | 'bytes' | 'enqueuedAt' | 'key' | 'headers' | 'raw'> {
+  const { id, bytes, enqueuedAt = Number.NaN, key, headers, raw } = message
   return {
     // The engine would take some ids with one `@` for requests, or for steps of a workflow.
     id: asName(id.startsWith('@') ? `@${id}` : id || randomUUID()),
     bytes,
     enqueuedAt: enqueuedAt >= 0 && enqueuedAt <= MAX_INSTANT ? enqueuedAt : Number.NaN,
     raw,
-    ...(isIdRandom && { isIdRandom }),
     ...(key && { key: asName(key) }),
     ...(headers && { headers }),
   }

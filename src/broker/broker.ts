@@ -9,7 +9,7 @@
 export interface BrokerMessage<Receipt = unknown> {
   /** The same in each delivery. A forward to a queue takes a message with the same id and the same body for a repeat. */
   readonly id: string
-  /** The producer has sent no id, so `id` differs in each delivery. `setAside` then recognises the message by its content. */
+  /** @deprecated Has no effect. */
   readonly isIdRandom?: boolean | undefined
   /** Any value by which the adapter settles this delivery. */
   readonly receipt: Receipt

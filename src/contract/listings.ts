@@ -251,6 +251,24 @@ export type ClaimLimit = 'maxClaimed' | 'perKey' | 'rate' | 'retryAfter'
 interface Resumed<Cursor> {
   /** The last stored value of `delivery.advance()`. Absent if there is none. */
   readonly cursor?: Cursor
+  /**
+   * How far a resumable split has come, over all attempts. Of several splits, it counts the last that the message has entered. While the
+   * message is claimed, the counts may be a second old. Absent until such a split has stored its progress. A driver leaves it out.
+   */
+  readonly parts?: PartCounts
+}
+
+/** The finished parts of a split message. */
+export interface PartCounts {
+  /** How many parts were acked, by a handler or by a `filter`. The parts that were set aside do not count. */
+  readonly done: number
+  /** How many parts the option `setAside` has moved to another queue. */
+  readonly setAside: number
+  /**
+   * The ids of those parts in that queue, in the order of the split. Pass them to its `peek({ ids })`. The store keeps 1,000 ids for each
+   * message, and none of the parts that version 0.8.0 has set aside. So the list can be shorter than `setAside` says.
+   */
+  readonly setAsideIds: readonly string[]
 }
 
 interface Tried<Cursor> extends Resumed<Cursor> {

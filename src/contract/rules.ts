@@ -264,7 +264,14 @@ export const handlerOptions = {
 
 export const receiveOptions = { signal: abortSignal, timeoutMs: duration(0) } satisfies Rules<ReceiveOptions>
 
-export const peekOptions = { state: oneOf('ready', 'delayed', 'claimed', 'finished'), limit: integer(1) }
+const peekOptions = { state: oneOf('ready', 'delayed', 'claimed', 'finished'), limit: integer(1) }
+
+const ids: Rule = (value, field) => {
+  if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array of ids')
+  for (const [index, id] of value.entries()) name(id, `${field}[${index}]`)
+}
+
+export const waitingFilter = { ...peekOptions, ids }
 
 export const finishedFilter = { ...peekOptions, id: name, key: name, text: name } satisfies Rules<FinishedFilter>
 

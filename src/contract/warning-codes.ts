@@ -137,7 +137,8 @@ export type WarningCode =
    */
   | 'MILLRACE_ONE_AT_A_TIME'
   /**
-   * A payload differs from the stored JSON, which has a number with too many digits, or text that is no UTF-8.
+   * A payload differs from the stored JSON, which has a number with too many digits, or text that is no UTF-8. Or your code has
+   * changed a payload in place that Millrace still needs, for a repeated call or for `setAside`.
    *
    * Intended: `ignoreWarnings`.
    */

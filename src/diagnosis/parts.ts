@@ -12,6 +12,6 @@ export function describeParts({ progress, cursor }: Pick<StoredMessage, 'progres
   const counted = partsProgressIn(progress)
   if (!kept && !counted) return undefined
   const setAside = kept?.setAside ?? 0
-  const done = count(Math.max(kept?.done ?? 0, counted?.partsDone ?? 0) - setAside, 'part')
+  const done = count(Math.max(kept?.finished ?? 0, counted?.partsDone ?? 0) - setAside, 'part')
   return setAside > 0 ? `${done} done, ${amount(setAside)} set aside` : `${done} done`
 }

@@ -4,12 +4,17 @@ import type { Checkpoint } from '../contract/checkpoint.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Flow, Operator } from '../contract/flow.js'
 import type { StageOptions } from '../contract/handler.js'
+import type { PartCounts } from '../contract/listings.js'
 import { checkOptions, has, integer, type Rules } from '../contract/options.js'
 import type { Reader } from '../engine/async/reader.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import type { Scope } from '../engine/consumer/scope.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/flow.js'
+import { userFunctionOf } from '../engine/lanes/handler-operator.js'
 import { Offers } from '../engine/rxjs/offers.js'
+import { fingerprintOf } from '../engine/splits/fingerprint.js'
 import type { Items } from '../engine/splits/items.js'
+import { ownerOf } from '../engine/splits/owner.js'
 import { Rejoin } from '../engine/splits/rejoin.js'
 import { split as splitMessage } from '../engine/splits/split.js'
 import { beforeHandler, type Lane, stageOperator } from '../engine/stages/stage.js'
@@ -38,6 +43,15 @@ export interface MappedParts<T, R> {
   readonly parts: R[]
   /** For each of `parts`, the index of the item that it comes from. An item that was filtered out or set aside has no entry. */
   readonly indexes: number[]
+}
+
+/** The payload that `mapParts` emits. */
+export interface CountedParts<T, R> extends MappedParts<T, R> {
+  /**
+   * How many parts are done, and which were set aside, over all attempts. This field is not enumerable. To store it, name it:
+   * `{ ...payload, counts: payload.counts }`.
+   */
+  readonly counts: PartCounts
 }
 
 /** The payload in a value of the inner pipeline: a delivery, or a batch. */
@@ -83,7 +97,8 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * - **Stop:** as in `flatMapPayload`. A message that has not finished within `drainMs` is released, and its results are
  *   discarded.
  *
- * `split` and the parts behave as in `flatMapPayload`. A message without parts is emitted at once.
+ * `split` and the parts behave as in `flatMapPayload`. A message without parts is emitted at once. The payload's
+ * `counts` say how many parts are done, and which were set aside.
  *
  * The second argument builds one pipeline for the parts of all messages, so a batch in it can mix the parts of several
  * messages. That pipeline may have stages, branches and further splits. If you need no results, end it with a handler.
@@ -93,13 +108,20 @@ export function mapParts<T, P, V>(
   split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>,
   through: Operator<Delivery<P>, V>,
   options: StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
-): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
+): (source: Observable<Delivery<T>>) => Flow<Delivery<CountedParts<T, PayloadOf<V>>>> {
   checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
   const { maxResults = 100_000, ...splitOptions } = checkOptions(options, 'mapParts', RULES)
   const { stage, plan } = plansOf('mapParts', split, { ...splitOptions, ordered: false })
 
-  function innerOf(flow: BaseFlow<Delivery<T>>, rejoin: Rejoin): BaseFlow<unknown> {
-    const rejoining = { ...plan, begin: (whole: DeliveryHandle<T>) => rejoin.begin(whole) }
+  const onPart = userFunctionOf(through)
+  const own = { name: options.name ?? 'mapParts', code: fingerprintOf(0, `${split} ${onPart.name} ${onPart}`) }
+
+  function innerOf(flow: BaseFlow<Delivery<T>>, rejoin: Rejoin, scope: Scope): BaseFlow<unknown> {
+    const rejoining = {
+      ...plan,
+      begin: (whole: DeliveryHandle<T>) => rejoin.begin(whole),
+      ownerOf: (whole: DeliveryHandle<T>) => ownerOf(whole, own, scope.splits),
+    }
     const work = async (whole: DeliveryHandle<T>, lane: Lane): Promise<void> => {
       await splitMessage(whole, lane, rejoining)
       lane.timer?.enter('heldUp')
@@ -113,7 +135,9 @@ export function mapParts<T, P, V>(
   return (source) => {
     const flow = beforeHandler('mapParts', source)
     return new DerivedFlow(flow.clock, (scope) => {
-      const { handover, source } = new Rejoin((rejoin) => innerOf(flow, rejoin), scope, plan.resumable ? 0 : maxResults)
+      const upstream = plan.resumable ? scope.with({ splits: () => [own, ...scope.splits] }) : scope
+      const inner = (rejoin: Rejoin): BaseFlow<unknown> => innerOf(flow, rejoin, scope)
+      const { handover, source } = new Rejoin(inner, upstream, plan.resumable ? 0 : maxResults)
       return new Offers(handover, scope, undefined, source.credit) as Reader<unknown> as Reader<never>
     })
   }

@@ -12,6 +12,7 @@ import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { assertResumable } from '../engine/splits/finished-parts.js'
 import type { SplitPlan } from '../engine/splits/split.js'
 import type { StagePlan } from '../engine/stages/stage.js'
+import { Originals } from '../engine/work/originals.js'
 
 export interface FlatMapPayloadOptions extends NameOption {
   /** How many messages are split at once. Each lane adds one message to the claims of the flow. Default 1. */
@@ -53,8 +54,9 @@ export interface PartOptions<P> {
    * letter. After a crash, the parts of the last second may run again. Default false.
    *
    * The next delivery calls `split` again, and skips the finished items. To seek instead, yield a `checkpoint`. If the skipped items have
-   * changed, all parts since the checkpoint run again, and the process warns. Items are compared by their content. If they hold a time
-   * or a random value, pass `by`, which returns the id of an item. A split with a new `name` starts from the beginning.
+   * changed, their parts run again, and the process warns. Items are compared by their content. If they hold a time or a random value,
+   * pass `by`, which returns the id of an item. A split with a new `name` starts from the beginning. After a failure, the earlier parts
+   * still finish.
    *
    * A stop starts no new parts, and gives those in flight its `drainMs`. A cursor keeps no results: if the parts return results for a
    * reply, a workflow or `storeResult`, they run again. etcd, the brokers and the parts of another split have no cursor. There the
@@ -71,7 +73,8 @@ export interface PartOptions<P> {
 export interface SetAsideOptions<P> {
   /**
    * Gets the item as the split has made it, with the key, the priority and the headers of its message. The headers `millrace-queue` and
-   * `millrace-id` name that message, `millrace-part` is the item's index from 0, and `millrace-reason` is the error.
+   * `millrace-id` name that message, `millrace-part` is the item's index from 0, and `millrace-reason` is the error. If the codec of this
+   * queue refuses the item, it gets the item as JSON, and `millrace-converted` names the changed fields, such as `payload.born: Date`.
    *
    * The item has the same id each time that its message runs, so this queue stores it once. If this queue refuses the item, for example
    * by its schema, the message's attempt fails.
@@ -84,7 +87,10 @@ export interface SetAsideOptions<P> {
    * Default: on the last attempt of the message, a part also counts as bad if it keeps failing while later parts succeed in the same step.
    */
   when?(error: unknown, part: Delivery<unknown>): boolean | PromiseLike<boolean>
-  /** A message with more bad parts becomes a dead letter. So does a message that has only bad parts. Default 100. */
+  /**
+   * A message with more bad parts becomes a dead letter. So does a message that has only bad parts. After a requeue, a resumable split
+   * may set as many parts aside again. Default 100.
+   */
   readonly max?: number
 }
 
@@ -115,7 +121,12 @@ export function plansOf<T>(
       timeoutMs,
       cleanUp,
       resumable: resumable === true ? {} : resumable || undefined,
-      setAside: setAside && { to: setAside.to, when: setAside.when, max: setAside.max ?? 100 },
+      setAside: setAside && {
+        to: setAside.to,
+        when: setAside.when,
+        max: setAside.max ?? 100,
+        originals: new Originals(),
+      },
     },
   }
 }

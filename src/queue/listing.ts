@@ -1,16 +1,29 @@
 import { isCodecOutage } from '../contract/codec-calls.js'
 import type { Explanation, StoredMessage } from '../contract/driver.js'
-import type { QueuedMessage } from '../contract/queue.js'
+import type { QueuedMessage, WaitingFilter } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { countsOf, splitsIn } from '../engine/store/stored-cursor.js'
 import { withValues } from '../engine/store/stored-result.js'
 import { pages } from './paging.js'
 
-/** Lists messages without claiming them, one state after the other. */
-export async function* listing<T>(
+type States = readonly StoredMessage['state'][]
+
+const STATES: States = ['ready', 'delayed', 'claimed']
+
+/** Lists messages without claiming them: one state after the other, or in the order of `ids`. */
+export function listing<T>(
   queue: OpenQueue<T>,
-  states: readonly StoredMessage['state'][],
-  limit = Number.POSITIVE_INFINITY,
+  { state, ids, limit = Number.POSITIVE_INFINITY }: WaitingFilter,
+): AsyncGenerator<QueuedMessage<T>, undefined> {
+  const states = state ? [state] : STATES
+  return ids ? listByIds(queue, [...ids], states, limit) : listByStates(queue, states, limit)
+}
+
+async function* listByStates<T>(
+  queue: OpenQueue<T>,
+  states: States,
+  limit: number,
 ): AsyncGenerator<QueuedMessage<T>, undefined> {
   let left = limit
   for (const state of states) {
@@ -21,9 +34,27 @@ export async function* listing<T>(
   }
 }
 
+async function* listByIds<T>(
+  queue: OpenQueue<T>,
+  ids: readonly string[],
+  states: States,
+  limit: number,
+): AsyncGenerator<QueuedMessage<T>, undefined> {
+  let left = limit
+  for (const id of ids) {
+    const found = await queue.call((driver) => driver.inspect(id))
+    if (!found || found.state === 'dead' || !states.includes(found.state)) continue
+    const { errors: _, blockedBy: __, ...stored } = found
+    yield await toQueuedMessage(queue, stored)
+    if (--left === 0) return
+  }
+}
+
 /** Reads where a message is, and why. */
 export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Explanation> {
-  return withValues(await queue.call((driver) => driver.explain(id)))
+  const stored = await queue.call((driver) => driver.explain(id))
+  const split = 'cursor' in stored ? splitsIn(stored.cursor).at(-1) : undefined
+  return { ...withValues(stored), ...(split && { parts: countsOf(split) }) }
 }
 
 async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): Promise<QueuedMessage<T>> {

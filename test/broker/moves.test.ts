@@ -48,14 +48,9 @@ function inFakeTime(title: string, test: (queue: Queue<unknown>) => Promise<void
   it(title, () => onFakeClock(() => test(memoryQueue<unknown>().queue)))
 }
 
-inFakeTime('setAside tells messages without an id apart by their bodies and their headers', async (to) => {
-  const file = (body: string, headers: Record<string, string>) => ({ id: '', bytes: Buffer.from(body), headers })
-  const source = sourceOf<number[]>([
-    file('[0,1]', { tenant: 'a' }),
-    file('[0,1]', { tenant: 'a', 'x-delivery-count': '1' }),
-    file('[0,1]', { tenant: 'b' }),
-    file('[0,2]', { tenant: 'b' }),
-  ])
+inFakeTime('setAside stores the bad rows of each of three equal messages without an id', async (to) => {
+  const file = { id: '', bytes: Buffer.from('[0,1]') }
+  const source = sourceOf<number[]>([file, file, file])
   const split = flatMapPayload((rows: number[]) => rows, { setAside: { to, when: () => true } })
   await run(
     pipe(

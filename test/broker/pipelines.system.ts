@@ -21,7 +21,7 @@ import { until } from '../support/wait.js'
 import { LONG_LEASE_MS } from './promises.system.js'
 import { numbers, type RigQueue } from './rigs/rig.js'
 
-export const FILE = '["a","bad","b","c"]'
+const FILE = '["a","bad","b","c"]'
 
 const newQueue = <T>() => new Queue<T>('store', { backend: memoryBackend() })
 const quietly = { onFailure() {} }
@@ -39,7 +39,7 @@ function hang({ signal }: Delivery<unknown>): Promise<never> {
 }
 
 /** Three workers get `FILE` one after the other, and each stops at its last row. */
-export async function expectSetAsideOnce(sourceOf: () => QueueSource<string[]>): Promise<void> {
+async function expectSetAsideOnce(sourceOf: () => QueueSource<string[]>): Promise<void> {
   const to = newQueue<string>()
   const enqueue = vi.spyOn(to, 'enqueue')
   const split = flatMapPayload((rows: string[]) => rows, {

@@ -28,7 +28,7 @@ import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
 import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
-import { expectSetAsideOnce, FILE, runsPipelines } from './pipelines.system.js'
+import { runsPipelines } from './pipelines.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
 import { declareQueue } from './rabbit-mq-queue.js'
 import { answersRequests } from './rabbit-mq-requests.system.js'
@@ -60,9 +60,6 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
   // More than 32 messages need the pacing, which gives up on a slow disk. So only the tests of a release have so many.
   keepsOrder(openQuorum, major >= 4 ? 90 : 30)
   runsPipelines(openQuorum)
-  it('sets a bad row aside once, although its file has no messageId', async () => {
-    await expectSetAsideOnce((await declare([FILE], QUORUM)).sourceOf as never)
-  })
   // One version is enough, because each program costs a process.
   if (major === 3) runsPage('docs/manual/rabbitmq.md', async () => ({ AMQP_URL: url }))
 

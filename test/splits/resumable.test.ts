@@ -1,7 +1,6 @@
 import { batch, broadcast, checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, rateLimit } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { fingerprintOf } from '../../src/engine/splits/fingerprint.js'
 import { upTo, wait, worker } from '../stages/kit.js'
 import { fileOf, listed, sorted } from './kit.js'
 
@@ -92,6 +91,36 @@ describe('a failure', () => {
       expect([await state(), sorted(save.done)]).toEqual(['done', upTo(200)])
     }))
 
+  it('of the reader saves the rows that wait in a batch', () =>
+    marbles(async (helpers) => {
+      const { work, state } = await fileOf(helpers, 1_000)
+      const save = worker(1)
+      async function* breaksOff(count, { cursor = 0 }) {
+        for (const row of upTo(count).slice(cursor, cursor + 250)) yield* [row, checkpoint(row + 1)]
+        if (cursor + 250 < count) throw new Error('connection reset')
+      }
+      await work([flatMapPayload(breaksOff, { resumable }), batch({ size: 500, withinMs: 100 }), mergeMap(save, 1)])
+      expect([await state(), save.done]).toEqual(['done', upTo(1_000)])
+    }))
+
+  it.each([
+    [true, upTo(20)],
+    [false, []],
+  ])(
+    'of a stage, with resumable: %s, lets the earlier rows in a batch finish only if a cursor keeps them',
+    (resumable, saved) =>
+      marbles(async (helpers) => {
+        const { work, state } = await fileOf(helpers, 100, { maxDeliveries: 1 })
+        const save = worker(1)
+        const check = mapPayload(
+          (row) => wait(row === 20 ? 9 : 1).then(() => (row === 20 ? Promise.reject('bad') : row)),
+          { concurrency: 4 },
+        )
+        await work([flatMapPayload(upTo, { resumable }), check, batch({ size: 500, withinMs: 100 }), mergeMap(save, 1)])
+        expect([await state(), save.done]).toEqual(['dead', saved])
+      }),
+  )
+
   it('ends a file whose items change in each attempt', () =>
     marbles(async (helpers) => {
       const { work, state } = await fileOf(helpers, 10)
@@ -102,6 +131,18 @@ describe('a failure', () => {
 })
 
 describe('a split that returns other items than before', () => {
+  class Row {
+    kind = 'row'
+    #id
+    constructor(id) {
+      this.#id = id
+    }
+    get id() {
+      return this.#id
+    }
+  }
+  const [large, otherLarge] = [upTo(5_000), upTo(5_000).with(4_999, 0)]
+
   it.each([
     ['a new first row', [1, 2, 3, 4], [0, 1, 2, 3, 4]],
     ['another order', [1, 2, 3, 4], [4, 3, 2, 1]],
@@ -110,6 +151,9 @@ describe('a split that returns other items than before', () => {
     ['other Sets and BigInts', [{ ids: new Set([1n]) }, 2, 3], [{ ids: new Set([2n]) }, 2, 3]],
     ['other Dates', [new Date(1), 2, 3], [new Date(2), 2, 3]],
     ['other bytes', [Buffer.from('a'), 2, 3], [Buffer.from('b'), 2, 3]],
+    ['other private fields', [new Row(1), new Row(2), 3], [new Row(2), new Row(1), 3]],
+    ['another large object', [{ large }, 2, 3], [{ large: otherLarge }, 2, 3]],
+    ['another long text', [{ text: `${large}` }, 2, 3], [{ text: `${otherLarge}` }, 2, 3]],
     ['a moved border between fields', [['ab', 'c'], 2, 3], [['a', 'bc'], 2, 3]],
   ])('loses no row with %s, and warns', (_, before, after) =>
     marbles(async (helpers) => {
@@ -129,6 +173,28 @@ describe('a split that returns other items than before', () => {
       const stamped = (count, { fence }) => upTo(count).map((id) => ({ id, fence }))
       await deploy([flatMapPayload(stamped, { resumable: { by: ({ id }) => id } }), mergeMap(save, 1)], 25)
       expect(save.done.map(({ id }) => id)).toEqual(upTo(10))
+    }))
+
+  it.each([Number.NaN, null, ''])('loses no row if `by` returns %j for each', (id) =>
+    marbles(async (helpers) => {
+      const { work } = await fileOf(helpers, 0)
+      const [save, options] = [worker(10), { resumable: { by: () => id } }]
+      await work([flatMapPayload(() => [1, 2, 3], options), mergeMap(worker(10), 1)], 15)
+      await work([flatMapPayload(() => [3, 2, 1], options), mergeMap(save, 1)])
+      expect(save.done).toEqual([3, 2, 1])
+    }),
+  )
+
+  it('reads a large object that its items share only a few times', () =>
+    marbles(async (helpers) => {
+      const { work, state } = await fileOf(helpers, 500)
+      let reads = 0
+      const document = Object.defineProperty({}, 'pages', { enumerable: true, get: () => ++reads && large })
+      await work([
+        flatMapPayload((count) => upTo(count).map((row) => ({ row, document })), { resumable }),
+        mergeMap(() => {}, 1),
+      ])
+      expect([await state(), reads]).toEqual(['done', 2])
     }))
 
   const circle = { next: {} }
@@ -239,11 +305,6 @@ it('the process warns of a file that keeps returning without a finished part', (
     expect(warnings).toEqual([expect.stringContaining('Its split has not advanced in this delivery')])
   }))
 
-it('the fingerprints in stored cursors keep their formula', () => {
-  const item = { id: 7, name: 'Köln', tags: [null, true, 2n], at: new Date(0), more: new Map([[1.5, Buffer.of(1)]]) }
-  expect(fingerprintOf(3, item)).toBe(131999736236976)
-})
-
 it('a stored result has the results of all parts, also after a stop', () =>
   marbles(async (helpers) => {
     const { files, work } = await fileOf(helpers, 4)
@@ -262,6 +323,19 @@ it('two mapParts and a job share one cursor', () =>
     const splits = [first, second].map((save) => mapParts(() => upTo(5), mergeMap(save, 1), { resumable }))
     await deploy([...splits, mergeMap(job, 1, { resumable })], 15)
     expect([first.done, second.done, steps]).toEqual([upTo(5), upTo(5), upTo(5)])
+  }))
+
+it('a later split keeps its progress while an earlier one stores its own', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 5)
+    const save = worker(10)
+    const saving = flatMapPayload(upTo, { resumable })
+    const checking = (count) => mapParts(() => upTo(count), mergeMap(worker(10), 1), { resumable })
+    const stepsOf = (count) => [checking(count), mapPayload(({ whole }) => whole), saving, mergeMap(save, 1)]
+    await work(stepsOf(1), 45)
+    await work(stepsOf(9), 25)
+    await work(stepsOf(9))
+    expect(save.done).toEqual(upTo(5))
   }))
 
 describe('broadcast', () => {

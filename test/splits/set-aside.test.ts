@@ -184,6 +184,69 @@ it.each([
   }),
 )
 
+it('a file that has died at max may set as many rows aside after its requeue', () =>
+  marbles(async (helpers) => {
+    const { files, badRows, deploy, setAside } = await fileOf(helpers, 20)
+    const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, when, max: 2 } })
+    const states: unknown[] = []
+    for (const _ of upTo(3)) {
+      await files.deadLetters.requeue('file')
+      await deploy([split, parsing([1, 4, 7, 10, 13]), mergeMap(worker(10), 1)], 25)
+      states.push([(await files.explain('file')).state, (await setAside()).length])
+    }
+    expect(states).toEqual([
+      ['dead', 2],
+      ['dead', 4],
+      ['done', 5],
+    ])
+  }))
+
+it('a file that dies at max goes to the queue of deadLetter({ to })', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, state } = await fileOf(helpers, 9)
+    const to = helpers.testQueue('')
+    const split = flatMapPayload(upTo, { setAside: { to: badRows, when, max: 1 } })
+    await work([deadLetter({ to }), split, parsing([1, 2]), mergeMap(worker(1), 1)])
+    expect([await state(), await to.size()]).toEqual(['done', 1])
+  }))
+
+describe('a bad row that the codec refuses is converted', () => {
+  class Price {
+    #cents = 5
+    get cents() {
+      return this.#cents
+    }
+  }
+  const circle = { name: 'a' }
+  circle.self = circle
+
+  it.each([
+    [{ at: new Date(0), n: 1 }, { at: '1970-01-01T00:00:00.000Z', n: 1 }, 'payload.at: Date'],
+    [[new Date(Number.NaN), Number.NaN], ['Invalid Date', 'NaN'], 'payload[0]: Date, payload[1]: NaN'],
+    [{ photo: Buffer.from('ab'), id: 7n }, { photo: 'YWI=', id: '7' }, 'payload.photo: Buffer, payload.id: bigint'],
+    [new Map([['a', new Set([1])]]), [['a', [1]]], 'payload: Map, payload[0][1]: Set'],
+    [new Price(), { cents: 5 }, 'payload: Price'],
+    [
+      [undefined, () => {}, /a/],
+      [null, null, '/a/'],
+      'payload[0]: undefined, payload[1]: function, payload[2]: RegExp',
+    ],
+    [circle, { name: 'a', self: null }, 'payload.self: cycle'],
+  ])('%o', (row, payload, converted) =>
+    marbles(async (helpers) => {
+      const { badRows, work, state } = await fileOf(helpers, 0)
+      const split = flatMapPayload(() => [row, 'good'], { setAside: { to: badRows } })
+      await work([split, mergeMap((part) => part.payload === 'good' || part.deadLetter('bad'), 1)])
+      const [stored] = await listed(badRows.peek())
+      expect([await state(), stored.payload, stored.headers['millrace-converted']]).toEqual([
+        'done',
+        payload,
+        converted,
+      ])
+    }),
+  )
+})
+
 it('a full queue for bad rows costs the file an attempt, and no row', () =>
   marbles(async (helpers) => {
     const { files, badRows, work, setAside, state } = await fileOf(helpers, 10)

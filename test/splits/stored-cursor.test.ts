@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm'
 import { checkpoint, flatMapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { fingerprintOf } from '../../src/engine/splits/fingerprint.js'
+import { Fingerprints, fingerprintOf } from '../../src/engine/splits/fingerprint.js'
 import { splitsIn } from '../../src/engine/store/stored-cursor.js'
 import { failsFirst, recorder, untilAborted } from '../stages/calls.js'
 import { upTo, wait } from '../stages/kit.js'
@@ -40,7 +40,7 @@ it.each([
     const file = await fileOf(helpers, 0)
     await file.work([split(upTo(6)), hangAt(...open)], 5)
     const sum = sumOf(upTo(6).filter((row) => !open.includes(row)))
-    expect(await entryOf(file)).toEqual({ name: 'flatMapPayload', first: 0, runs, sum, furthest: open[0] })
+    expect(await entryOf(file)).toEqual({ name: 'flatMapPayload', first: 0, runs, sum, formula: 2, furthest: open[0] })
   }),
 )
 
@@ -56,7 +56,8 @@ describe('the entry begins at the last checkpoint before the first unfinished ro
     marbles(async (helpers) => {
       const file = await fileOf(helpers, 0)
       await file.work([split(items, { name: 'rows' }), hangAt(open)], 5)
-      expect(await entryOf(file)).toEqual({ name: 'rows', furthest: open, ...entry })
+      const seek = entry.from && { firstItem: sumOf([entry.first]), head: sumOf([0]) }
+      expect(await entryOf(file)).toEqual({ name: 'rows', formula: 2, furthest: open, ...entry, ...seek })
     }),
   )
 
@@ -81,12 +82,12 @@ it('changed items clear the runs, but not the furthest row', () =>
     expect(await entryOf(file)).toMatchObject({ first: 0, runs: [0, 2, 1], sum: fingerprintOf(2, 'c'), furthest: 2 })
   }))
 
-it('a split whose items have changed starts again at its old checkpoint', () =>
+it('a split whose later items have changed starts again at its old checkpoint', () =>
   marbles(async (helpers) => {
     const { work } = await fileOf(helpers, 0)
-    await work([split([0, checkpoint('old'), 1, 2, 3]), hangAt(2)], 5)
+    await work([split([0, checkpoint('old'), 1, 2, 3]), hangAt(3)], 5)
     const cursors: unknown[] = []
-    const seek = (_, { cursor }) => cursors.push(cursor) && [checkpoint('new'), ...'abc']
+    const seek = (_, { cursor }) => cursors.push(cursor) && [1, checkpoint('new'), ...'bc']
     await work([flatMapPayload(seek, { resumable: true }), hangAt()], 5)
     expect(cursors).toEqual(['old', 'old'])
   }))
@@ -134,6 +135,13 @@ it('the cursor keeps an outer row when all its inner parts are done', () =>
   }))
 
 describe('a fingerprint', () => {
+  it('keeps its formulas', () => {
+    const item = { id: 7, name: 'Köln', tags: [null, true, 2n], at: new Date(0), more: new Map([[1.5, Buffer.of(1)]]) }
+    const large = { item, page: upTo(5_000), text: 'a'.repeat(5_000) }
+    expect([fingerprintOf(3, item), new Fingerprints(2).of(3, item)]).toEqual([131999736236976, 131999736236976])
+    expect(new Fingerprints(2).of(3, large)).toMatchInlineSnapshot(`217426423077759`)
+  })
+
   const nested = (depth: number) => upTo(depth).reduce((inner) => [inner], 0)
   const otherNaN = new Float64Array(BigUint64Array.of(0xfff8000000000001n).buffer)[0]
 

@@ -14,7 +14,6 @@ export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryC
   return {
     // Not the digest, because a forward would then drop the second of two equal messages.
     id: messageId ? String(messageId) : randomUUID(),
-    isIdRandom: !messageId,
     receipt,
     bytes: content,
     deliveryCount,

@@ -16,8 +16,6 @@ import { PartClaim } from './part-claim.js'
 
 /** After this the store's clock shows another millisecond, although a timer may fire one too early. */
 const TICK_MS = 2
-/** RabbitMQ changes these headers with each delivery. */
-const COUNT_HEADER = /^x-(delivery|acquired)-count$/
 
 /** All parts of a message need its id, which may take a wait and a hash of the whole message. */
 const idsOfSplit = new WeakMap<Claim, Promise<string>>()
@@ -27,17 +25,6 @@ export function copyId(held: HeldClaim): Promise<string> {
   const id = idsOfSplit.get(held.claim) ?? deriveId(held)
   idsOfSplit.set(held.claim, id)
   return id
-}
-
-/**
- * As `copyId`, but a message without an id of its own goes by its content. A forward must not use this, because it would drop the
- * second of two equal messages.
- */
-export async function lastingId(held: HeldClaim): Promise<string> {
-  const { isIdRandom, key, enqueuedAt, headers = {}, bytes } = held.claim
-  if (!isIdRandom) return copyId(held)
-  const lasting = Object.entries(headers).filter(([header]) => !COUNT_HEADER.test(header))
-  return digestOf(JSON.stringify([held.queue.name, key, enqueuedAt, lasting.sort()]), bytes)
 }
 
 /**

@@ -9,6 +9,9 @@ import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/sto
 export interface OpenSplit {
   /** Its first unfinished part is a later one than in any earlier delivery. */
   readonly hasAdvanced: boolean
+  readonly owner: Pick<StoredSplit, 'name' | 'among' | 'at'>
+  /** The entry with which it has begun. */
+  readonly resumed: StoredSplit | undefined
   toStored(): StoredSplit
 }
 
@@ -52,15 +55,25 @@ export class Cursor {
   get toSend(): NewCursor | undefined {
     const written = this.#written
     if (written === (this.#encoded?.written ?? 0)) return this.#encoded
-    const splits = [...this.#splits.map((split) => split.toStored()), ...this.#splitsAtClaim.slice(this.#splits.length)]
+    const later = this.#splitsAtClaim.slice(this.#splits.length).filter((entry) => !this.#isResumed(entry))
+    const splits = [...this.#splits.map((split) => split.toStored()), ...later]
     const bytes = joinCursor(splits, this.advanced)
     this.#encoded = this.resetsAttempts ? { bytes, written, resetsAttempts: true } : { bytes, written }
     return this.#encoded
   }
 
-  /** Returns the state that an earlier delivery has stored at this place of the pipeline. */
-  addSplit(split: OpenSplit): StoredSplit | undefined {
-    return this.#splitsAtClaim[this.#splits.push(split) - 1]
+  /** The resumable splits that the message has entered in this delivery. */
+  get splits(): readonly OpenSplit[] {
+    return this.#splits
+  }
+
+  /** The entries of earlier deliveries that none of those splits has taken. */
+  get unresumed(): StoredSplit[] {
+    return this.#splitsAtClaim.filter((entry) => !this.#isResumed(entry))
+  }
+
+  addSplit(split: OpenSplit): void {
+    this.#splits.push(split)
   }
 
   /** Without `advanced`, a split has changed. */
@@ -71,5 +84,9 @@ export class Cursor {
 
   onRenewal(): void {
     this.#hasSentAdvance = this.hasAdvanced
+  }
+
+  #isResumed(entry: StoredSplit): boolean {
+    return this.#splits.some(({ resumed }) => resumed === entry)
   }
 }

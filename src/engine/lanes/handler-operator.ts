@@ -13,6 +13,10 @@ import { prefetchRule } from './prefetch.js'
 
 const RULES = { ...handlerOptions, ordered: boolean, prefetch: prefetchRule } satisfies Rules<MergeMapOptions>
 
+type AnyFunction = (...args: never[]) => unknown
+
+const handlers = new WeakMap<AnyFunction, AnyFunction>()
+
 /** Makes an operator that runs a handler in lanes. Error messages contain `name`. */
 export function handlerOperator<V, R, O>(
   name: string,
@@ -35,7 +39,7 @@ export function handlerOperator<V, R, O>(
     checkOptions(options, name, RULES)
     lanes = withCheckedValues(lanesOrOptions as Concurrency, `${name}.n`)
   }
-  return (source) => {
+  const operator = (source: Observable<V>): BaseFlow<O> => {
     const flow = asFlow(source)
     return new DerivedFlow(
       flow.clock,
@@ -43,6 +47,13 @@ export function handlerOperator<V, R, O>(
       true,
     )
   }
+  handlers.set(operator, handler)
+  return operator
+}
+
+/** The user's function behind an operator: its handler, or else the operator itself. */
+export function userFunctionOf(operator: AnyFunction): AnyFunction {
+  return handlers.get(operator) ?? operator
 }
 
 function isOptions(value: unknown): value is MergeMapOptions & StepOptions {

@@ -1,22 +1,75 @@
 /**
  * A hash of an item and its index, by which a later delivery recognises the item. It guards against accidents, and not against attacks.
  *
- * Stored cursors and the ids of set-aside parts depend on this formula, so it must never change. It walks the value, because JSON would
- * take longer than the rest of a part, and would give each `Map` the same text.
+ * It walks the value, because JSON would take longer than the rest of a part, and would give each `Map` the same text.
+ *
+ * Stored cursors and the ids of set-aside parts depend on the formula, so a formula must never change. Formula 1 is that of version 0.8.0.
+ * Formula 2 gives the same hash for most items. But it also reads private fields, and it hashes a large value inside an item on its own,
+ * so that the items that share the value can share its hash.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors.js'
+import { privateFieldsOf } from './private-fields.js'
 
 /** Each fingerprint is a whole number below this one. */
 export const FINGERPRINTS = 2 ** 48
 
 const MAX_DEPTH = 200
-const KINDS = { text: -1, number: -2, other: -3, bytes: -4, list: -5, fields: -6, end: -7 }
+/** A value is large if it has more characters, bytes and fields than this. */
+const MAX_SMALL_SIZE = 4_096
+const KINDS = { text: -1, number: -2, other: -3, bytes: -4, list: -5, fields: -6, end: -7, large: -8 }
 const bitsOfNumber = new DataView(new ArrayBuffer(8))
 
-/** Throws a `PipelineError` for an item whose content cannot be read. Otherwise a changed item would count as finished. */
+/** By formula 1. Throws a `PipelineError` for an item whose content cannot be read. Otherwise a changed item would count as finished. */
 export function fingerprintOf(index: number, item: unknown): number {
-  return new Hash().add(index, 0).add(item, 0).digest()
+  return new Hash(undefined).add(index, 0).add(item, 0).digest()
+}
+
+/** Hashes the items of one delivery. */
+export class Fingerprints {
+  readonly #large = new LargeValues()
+
+  constructor(readonly formula: 1 | 2) {}
+
+  /** Throws as `fingerprintOf` does. */
+  of(index: number, item: unknown): number {
+    return this.formula === 1 ? fingerprintOf(index, item) : new Hash(this.#large).add(index, 0).add(item, 0).digest()
+  }
+}
+
+/** The hashes of the large values that a delivery has met. Of the texts, which a `WeakMap` cannot hold, it keeps only the last. */
+class LargeValues {
+  readonly #ofObjects = new WeakMap<object, number>()
+  #text = ''
+  #ofText = 0
+
+  /** Returns `undefined` for a small value. */
+  hashOf(value: string | object, depth: number): number | undefined {
+    if (typeof value === 'string') return value.length > MAX_SMALL_SIZE ? this.#hashOfText(value) : undefined
+    if (!this.#ofObjects.has(value) && roomAfter(value, MAX_SMALL_SIZE, depth) < 0)
+      this.#ofObjects.set(value, new Hash(this).addContent(value, depth).digest())
+    return this.#ofObjects.get(value)
+  }
+
+  #hashOfText(text: string): number {
+    if (text !== this.#text) this.#ofText = fingerprintOf(0, text)
+    this.#text = text
+    return this.#ofText
+  }
+}
+
+/** Subtracts the size of a value from `room`. It stops reading below 0. */
+function roomAfter(value: unknown, room: number, depth: number): number {
+  if (typeof value === 'string') return room - value.length - 1
+  if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return room - 1
+  if (ArrayBuffer.isView(value) || isAnyArrayBuffer(value)) return room - value.byteLength - 1
+  const isList = Array.isArray(value) || isMap(value) || isSet(value)
+  let left = room - 1
+  for (const each of isList ? (value as Iterable<unknown>) : Object.values(value)) {
+    if (left < 0) break
+    left = roomAfter(each, left, depth + 1)
+  }
+  return left
 }
 
 /** Two multiplicative hashes of 32 bits. */
@@ -24,7 +77,19 @@ class Hash {
   #low = 1
   #high = 2
 
+  /** Only formula 2 has `large`. */
+  constructor(readonly large: LargeValues | undefined) {}
+
   add(value: unknown, depth: number): this {
+    const isInner = depth > 0 && (typeof value === 'string' || (typeof value === 'object' && value !== null))
+    const ofLarge = isInner ? this.large?.hashOf(value, depth) : undefined
+    if (ofLarge === undefined) return this.addContent(value, depth)
+    this.#mix(KINDS.large)
+    this.#addNumber(ofLarge)
+    return this
+  }
+
+  addContent(value: unknown, depth: number): this {
     if (typeof value === 'string') this.#addText(KINDS.text, value)
     else if (typeof value === 'number' && !Number.isNaN(value)) this.#addNumber(value)
     else if (typeof value === 'object' && value !== null) this.#addObject(value, depth + 1)
@@ -48,8 +113,13 @@ class Hash {
     else if (isMap(value) || isSet(value)) this.#addList(value as Iterable<unknown>, depth)
     else if ('toJSON' in value && typeof value.toJSON === 'function') this.add(value.toJSON(), depth)
     else if (hidesContent(value)) refuse(`${describeValue(value)}, which shows no fields`)
-    else this.#addFields(value, depth)
+    else this.#addInstance(value, depth)
     this.#mix(KINDS.end)
+  }
+
+  #addInstance(value: object, depth: number): void {
+    this.#addFields(value, depth)
+    if (this.large) this.#addFields(privateFieldsOf(value), depth)
   }
 
   #addFields(value: object, depth: number): void {

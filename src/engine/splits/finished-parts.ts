@@ -5,25 +5,20 @@
  *
  * This split begins at the checkpoint `from`, with part 700. Then 41 parts are done, 2 are not, and 5 are. `sum` adds up the
  * fingerprints of those 46 items. If the skipped items have another sum, the split has changed, and all parts since the checkpoint run again.
+ * `checkpoints.ts` decides whether the earlier parts must run again too.
  */
 import { PipelineError, UnsupportedError } from '../../contract/errors.js'
 import type { OpenSplit } from '../claims/cursor.js'
 import { assertDelivery, type DeliveryHandle } from '../claims/delivery.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
-import { decodeResult, encodeCursor, encodeJson } from '../store/stored-result.js'
-import { FINGERPRINTS, fingerprintOf } from './fingerprint.js'
+import { encodeCursor } from '../store/stored-result.js'
+import { BadParts } from './bad-parts.js'
+import { Checkpoints } from './checkpoints.js'
+import { FINGERPRINTS, Fingerprints } from './fingerprint.js'
+import { findProgress, type Owner } from './owner.js'
 
-/** A checkpoint, or the beginning of the split. */
-interface Start {
-  /** JSON. The split may change its own object before the cursor is stored. */
-  readonly from: Uint8Array | undefined
-  readonly first: number
-  /** The checksum of all items that this delivery has read before the checkpoint. */
-  readonly sum: number
-}
-
-/** While one part hangs, the later checkpoints pile up. Beyond this number, each second one is dropped. */
-const MAX_STARTS = 1_000
+/** Why finished parts run again: the items since the checkpoint have changed, or the checkpoint has missed its item. */
+export type Change = 'items' | 'checkpoint'
 
 /** Releases a delivery that can have no cursor, and throws the error that ends its flow. The message has no fault. */
 export function assertResumable(value: unknown, operator: string): void {
@@ -45,12 +40,15 @@ export function assertResumable(value: unknown, operator: string): void {
 }
 
 export class FinishedParts implements OpenSplit {
+  readonly owner: Owner
+  /** The entry that an earlier delivery has left in the cursor. */
+  readonly resumed: StoredSplit | undefined
+  readonly badParts: BadParts
+  readonly fingerprints: Fingerprints
   readonly #whole: DeliveryHandle<unknown>
-  readonly #name: string
+  readonly #checkpoints: Checkpoints
   /** The unfinished parts below `#end`, in their order, with the fingerprints of those that this delivery has read. */
   readonly #open = new Map<number, number>()
-  /** The last checkpoint before which all parts are done, and the later ones. */
-  #starts: Start[]
   #next: number
   /** The index after the last part that an earlier delivery has finished. */
   #storedEnd: number
@@ -61,32 +59,37 @@ export class FinishedParts implements OpenSplit {
   /** The furthest that the first unfinished part was in earlier deliveries. A split that starts again must not count as advancing. */
   readonly #furthestAtClaim: number
   #furthest: number
-  #setAside: number
   #suspects: readonly number[]
+  /** The fingerprint of item 0. It shows that a split has ignored its cursor. */
+  #head: number | undefined
+  #isReverted = false
 
-  /** A deploy may have put another split in this place. `name` keeps the checkpoints of one split from reaching the other. */
-  constructor(whole: DeliveryHandle<unknown>, name: string) {
-    const found = whole.root.lease.cursor.addSplit(this)
-    const stored: Partial<StoredSplit> = found?.name === name ? found : {}
-    const { from, first = 0, runs = [], sum = 0, setAside = 0, suspects = [] } = stored
+  constructor(whole: DeliveryHandle<unknown>, owner: Owner) {
+    const { lease, claim } = whole.root
+    const found = findProgress(whole, owner)
+    const { first = 0, runs = [], sum = 0, suspects = [], furthest = 0, head }: Partial<StoredSplit> = found ?? {}
+    this.owner = owner
+    this.resumed = found
+    this.badParts = new BadParts(found)
+    this.fingerprints = new Fingerprints(found ? (found.formula ?? 1) : 2)
     this.#whole = whole
-    this.#name = name
-    this.#starts = [{ from: from === undefined ? undefined : encodeJson(from, 'cursor'), first, sum: 0 }]
+    // A first delivery with progress is a requeued dead letter, whose file may have been corrected once more.
+    this.#checkpoints = new Checkpoints({ ...found, first, ...(claim.deliveryCount === 1 && { restarts: 0 }) })
     this.#next = this.#storedEnd = first
     for (const [at, length] of runs.entries()) {
       if (at % 2 === 1) for (let n = 0; n < length; n += 1) this.#open.set(this.#storedEnd + n, 0)
       this.#storedEnd += length
     }
     this.#unmatchedSum = this.#doneSum = sum
-    this.#furthest = this.#furthestAtClaim = found?.furthest ?? 0
-    this.#setAside = setAside
+    this.#furthest = this.#furthestAtClaim = furthest
     this.#suspects = suspects
+    this.#head = head
+    lease.cursor.addSplit(this)
   }
 
   /** The cursor of the checkpoint at which the split must begin. */
   get from(): unknown {
-    const { from } = this.#start
-    return from && decodeResult(from).result
+    return this.#checkpoints.from
   }
 
   /** The index of the next item. */
@@ -101,12 +104,7 @@ export class FinishedParts implements OpenSplit {
 
   /** Later parts do not count. Otherwise a message with one bad part would finish a few more in each attempt, and never fail for good. */
   get hasAdvanced(): boolean {
-    return this.#furthest > this.#furthestAtClaim || this.#firstOpen > this.#furthestAtClaim
-  }
-
-  /** How many of the finished parts were set aside. */
-  get setAside(): number {
-    return this.#setAside
+    return !this.#isReverted && Math.max(this.#furthest, this.#firstOpen) > this.#furthestAtClaim
   }
 
   /** See `suspects.ts`. */
@@ -114,11 +112,30 @@ export class FinishedParts implements OpenSplit {
     return this.#suspects
   }
 
+  /** Call it before the first `take`, or with no `item` if the split has ended without one. Forgets the parts that are in doubt. */
+  forgetIfMissed(item?: { readonly identity: unknown }): Change | undefined {
+    if (!this.#checkpoints.start.from) return undefined
+    const isIgnored = item && this.#next > 0 && this.#isHead(item.identity)
+    const seek = isIgnored
+      ? 'missed'
+      : this.#checkpoints.checkSeek(item && this.fingerprints.of(this.#next, item.identity))
+    if (seek === 'arrived') return undefined
+    if (seek === 'missed') this.#checkpoints.forgetAll()
+    // An edited file earns new attempts as it advances. A split that ignores its cursor could earn them for ever.
+    if (seek === 'missed' && !isIgnored) this.#furthest = 0
+    this.#forget()
+    return seek === 'missed' ? 'checkpoint' : 'items'
+  }
+
   /** Reads the next item. Returns its index, or `undefined` if its part is done. */
   take(identity: unknown): number | undefined {
-    const fingerprint = fingerprintOf(this.#next, identity)
+    const fingerprint = this.fingerprints.of(this.#next, identity)
     const isDone = this.isCatchingUp && !this.#open.has(this.#next)
     const index = this.#next++
+    const followsCheckpoint = this.#checkpoints.onItem(index, fingerprint)
+    if (index === 0) this.#head = fingerprint
+    // If each page begins with the same item, such as a header, that item says nothing about the position.
+    else if (followsCheckpoint && this.#isHead(identity)) this.#head = undefined
     this.#readSum = add(this.#readSum, fingerprint)
     if (isDone) this.#unmatchedSum = subtract(this.#unmatchedSum, fingerprint)
     else this.#open.set(index, fingerprint)
@@ -126,19 +143,29 @@ export class FinishedParts implements OpenSplit {
   }
 
   addCheckpoint(cursor: unknown): void {
-    const from = encodeCursor(this.#whole.root.queue.backend, cursor)
+    // Many APIs end their last page with an empty token, and answer that token with their first page.
+    const from = cursor !== '' && encodeCursor(this.#whole.root.queue.backend, cursor)
     if (!from) return
-    if (this.#starts.length >= MAX_STARTS) this.#starts = this.#starts.filter((_, at) => at % 2 === 0)
-    this.#starts.push({ from, first: this.#next, sum: this.#readSum })
+    this.#checkpoints.add({ from, first: this.#next, sum: this.#readSum })
     this.#onChange()
   }
 
-  onDone(index: number, isSetAside: boolean): void {
+  onDone(index: number): void {
     const fingerprint = this.#open.get(index)
     if (fingerprint === undefined) return
     this.#open.delete(index)
     this.#doneSum = add(this.#doneSum, fingerprint)
-    if (isSetAside) this.#setAside += 1
+    this.#onChange()
+  }
+
+  onSetAside(index: number, id: string): void {
+    if (!this.#open.has(index)) return
+    this.badParts.add(index, id)
+    this.onDone(index)
+  }
+
+  onTooManyBadParts(): void {
+    this.badParts.forgive()
     this.#onChange()
   }
 
@@ -148,40 +175,37 @@ export class FinishedParts implements OpenSplit {
   }
 
   /** Call it after the last skipped item. If the items were not the finished ones, it forgets all parts since the checkpoint. */
-  forgetIfChanged(): boolean {
-    if (this.#unmatchedSum === 0) return false
-    const { first } = this.#start
-    this.#starts.length = 1
-    this.#open.clear()
-    this.#next = this.#storedEnd = first
-    this.#unmatchedSum = this.#doneSum = this.#readSum = 0
-    this.#setAside = Math.min(this.#setAside, first)
+  forgetIfChanged(): Change | undefined {
+    if (this.#unmatchedSum === 0) return undefined
+    this.#forget()
+    return 'items'
+  }
+
+  /** No part of this delivery counts as finished. */
+  revert(): void {
+    this.#isReverted = true
     this.#onChange()
-    return true
   }
 
   toStored(): StoredSplit {
+    if (this.#isReverted) return this.resumed ?? { ...this.owner, formula: 2, first: 0, runs: [], sum: 0 }
     const firstOpen = this.#firstOpen
     this.#furthest = Math.max(this.#furthest, firstOpen)
     // A checkpoint must not pass skipped items before their sum is checked.
-    const passed = this.#unmatchedSum === 0 ? this.#starts.findLastIndex(({ first }) => first <= firstOpen) : 0
-    this.#starts.splice(0, passed)
-    const { first, sum } = this.#start
+    if (this.#unmatchedSum === 0) this.#checkpoints.passUpTo(firstOpen)
+    const { first, sum, from } = this.#checkpoints.start
     const suspects = this.#suspects.filter((index) => this.#open.has(index))
     return {
-      name: this.#name,
-      from: this.from,
-      first,
+      ...this.owner,
+      ...this.#checkpoints.toStored(),
       runs: runsOf(first, this.#open.keys(), this.#end),
       sum: subtract(this.#doneSum, sum),
+      formula: this.fingerprints.formula,
       furthest: this.#furthest,
-      ...(this.#setAside > 0 && { setAside: this.#setAside }),
+      ...(from && this.#head !== undefined && { head: this.#head }),
+      ...this.badParts.toStored(),
       ...(suspects.length > 0 && { suspects }),
     }
-  }
-
-  get #start(): Start {
-    return this.#starts[0] as Start
   }
 
   get #end(): number {
@@ -190,6 +214,20 @@ export class FinishedParts implements OpenSplit {
 
   get #firstOpen(): number {
     return this.#open.keys().next().value ?? this.#end
+  }
+
+  #isHead(identity: unknown): boolean {
+    return this.#head !== undefined && this.#head === this.fingerprints.of(0, identity)
+  }
+
+  #forget(): void {
+    this.#checkpoints.forgetLater()
+    this.#open.clear()
+    this.#next = this.#storedEnd = this.#checkpoints.start.first
+    this.#unmatchedSum = this.#doneSum = this.#readSum = 0
+    this.#suspects = []
+    this.badParts.forgetFrom(this.#next)
+    this.#onChange()
   }
 
   #onChange(): void {

@@ -3,10 +3,11 @@
  *
  * The splitting counts as a part too, so the message is acked when no more parts can come and all are done. If one part ends
  * otherwise, the parts that wait are dropped. Those at work may finish, so that the next attempt does not overlap with them. Then
- * the message ends as that part has.
+ * the message ends as that part has. If a resumable split fails, the parts before the failure finish first, because its cursor keeps them.
  *
  * Only the live parts are kept. So a message with millions of parts needs no more memory than a small one.
  */
+import type { PartCounts } from '../../contract/listings.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { requeueRefused } from '../claims/failure.js'
@@ -43,7 +44,7 @@ interface PartsOptions {
   /** Runs once: before the message is settled or goes on, or when its claim has ended in another way. */
   readonly cleanUp?: (() => Promise<void>) | undefined
   /** Takes the place of the ack. The claim is whole again by then. */
-  readonly onAllDone?: (() => void) | undefined
+  readonly onAllDone?: ((counts: PartCounts) => void) | undefined
 }
 
 export class Parts implements Siblings, Split {
@@ -59,12 +60,14 @@ export class Parts implements Siblings, Split {
   onHalt: (() => void) | undefined
   readonly #delivery: DeliveryHandle<unknown>
   readonly #results: PartResults
-  readonly #onAllDone: (() => void) | undefined
+  readonly #onAllDone: PartsOptions['onAllDone']
   readonly #finished: FinishedParts | undefined
   #cleanUp: (() => Promise<void>) | undefined
   #count = 0
   #unsettled = 1
   #verdict: Verdict | undefined
+  /** After a verdict, the items below this index still finish. */
+  #keptBelow = Number.POSITIVE_INFINITY
   /** A stop or a `RetryAfter` has left items out. The message is released when the parts in flight have ended. */
   #isDraining = false
   #cut: Cut | undefined
@@ -134,7 +137,7 @@ export class Parts implements Siblings, Split {
   }
 
   holdsBack(part: PartClaim): boolean {
-    return this.hasVerdict || this.#delivery.root.mustFollow || (this.#cut?.leavesOut(part) ?? false)
+    return this.#isDropped(part) || this.#delivery.root.mustFollow || (this.#cut?.leavesOut(part) ?? false)
   }
 
   onResult(part: PartClaim, result: unknown): void {
@@ -159,7 +162,7 @@ export class Parts implements Siblings, Split {
   #onDone(part: PartClaim): void {
     const { root, renewals } = this.#delivery
     this.aside?.onDone(part.index)
-    if (root.isResumable && this.#finished && part !== this.splitting) this.#finished.onDone(part.index, false)
+    if (root.isResumable && this.#finished && part !== this.splitting) this.#finished.onDone(part.index)
     else if (root.isResumable || part === this.splitting || part.isSplit) renewals.heartbeat(root, undefined)
     else renewals.onPartDone(root)
     root.reporter.onPartDone()
@@ -181,9 +184,22 @@ export class Parts implements Siblings, Split {
       this.#verdict = verdict
       this.failedPart = part
     }
-    if (before) return
-    for (const other of [...this.live]) if (other.isStaged) other.release()
+    const keptBelow = this.#keptBy(part as PartClaim)
+    if (before && keptBelow >= this.#keptBelow) return
+    this.#keptBelow = keptBelow
+    for (const other of [...this.live]) if (other.isStaged && this.#isDropped(other)) other.release()
     this.onHalt?.()
+  }
+
+  /** A reader that breaks off before a batch is full would otherwise never get a row saved. */
+  #keptBy({ index }: PartClaim): number {
+    const keepsParts = this.#finished && this.#delivery.root.isResumable && !this.areCopies
+    if (!keepsParts || this.#verdict?.as === 'released') return 0
+    return index < 0 ? Number.POSITIVE_INFINITY : index
+  }
+
+  #isDropped({ index }: PartClaim): boolean {
+    return this.hasVerdict && (index < 0 || index >= this.#keptBelow)
   }
 
   async #settle(): Promise<void> {
@@ -194,7 +210,8 @@ export class Parts implements Siblings, Split {
     if (this.#cleanUp) await held.whileLive(this.#runCleanUp())
     if (this.#onAllDone && !this.#verdict) {
       held.rejoin()
-      return this.#onAllDone()
+      const { count: setAside = 0, ids: setAsideIds = [] } = (this.#finished ?? this.aside)?.badParts ?? {}
+      return this.#onAllDone({ done: this.count - setAside, setAside, setAsideIds })
     }
     try {
       await (this.#verdict ? this.#verdict.settle(held) : this.#results.ack(this.count))
@@ -208,7 +225,7 @@ export class Parts implements Siblings, Split {
     if (this.isHalted && aside.hasOpenParts) this.#verdict ??= DRAINED
     const verdict = !this.#verdict && aside.finish(this.count)
     if (verdict) this.#onVerdict(verdict.part ?? this.splitting, verdict)
-    if (this.#verdict) aside.keepSuspects()
+    if (this.#verdict) aside.beforeReturn()
   }
 
   async #runCleanUp(): Promise<void> {

@@ -7,6 +7,7 @@
  * them all at once. Beyond that, the split takes no new message.
  */
 import { LimitError, PipelineError } from '../../contract/errors.js'
+import type { PartCounts } from '../../contract/listings.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { type Reader, stopAndRelease } from '../async/reader.js'
 import { ACK } from '../claims/commands.js'
@@ -55,18 +56,20 @@ export class Rejoin implements Feeder {
   }
 
   /** Call it before a message is split. Returns the function to call when its parts are done. */
-  begin(whole: AnyDelivery): () => void {
+  begin(whole: AnyDelivery): (counts: PartCounts) => void {
     const { held } = whole
     const results: PartResult[] = []
     this.#open.set(held, results)
     this.#maxOpen = Math.max(this.#maxOpen, this.#open.size)
     void held.whenOver().then(() => this.#open.delete(held) && this.#passEndOn())
-    return () => {
+    return (counts) => {
       this.#open.delete(held)
       const kept = results.filter(({ parent }) => !hasFailed(parent, held)).sort(byIndexes)
       const [parts, indexes] = [kept.map(({ payload }) => payload), kept.map(({ indexes }) => indexes[0])]
       results.length = 0
-      void this.#passOn(whole.with({ whole: whole.payload, parts, indexes }))
+      // Programs store this payload in queues whose schema may refuse another field.
+      const payload = Object.defineProperty({ whole: whole.payload, parts, indexes }, 'counts', { value: counts })
+      void this.#passOn(whole.with(payload))
     }
   }
 

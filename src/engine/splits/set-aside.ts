@@ -3,10 +3,10 @@
  *
  * A part is bad if user code or a policy says so, or if `suspects.ts` finds that out. All other failures fail the message.
  */
-import { LimitError, PipelineError } from '../../contract/errors.js'
+import { LimitError, PayloadError, PipelineError } from '../../contract/errors.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import { describeName } from '../../contract/safe-text.js'
-import { lastingId, partId } from '../claims/copy-id.js'
+import { copyId, partId } from '../claims/copy-id.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { endSignalOf } from '../claims/end-signal.js'
 import { type DeadLetterRule, fail, fatalVerdict } from '../claims/failure.js'
@@ -21,14 +21,18 @@ import {
 } from '../claims/part-claim.js'
 import { indexesOf, placeOf, withPlace } from '../claims/place.js'
 import { describeReason } from '../reporting/describe.js'
+import { Original, type Originals, warnOfChange } from '../work/originals.js'
+import { BadParts } from './bad-parts.js'
 import { fingerprintOf } from './fingerprint.js'
 import type { FinishedParts } from './finished-parts.js'
+import { Storable } from './storable.js'
 import { Suspects } from './suspects.js'
 
 export interface SetAsidePlan {
   readonly to: ForwardTarget<never>
   readonly max: number
   readonly when: DeadLetterRule['when'] | undefined
+  readonly originals: Originals
 }
 
 interface SplitMessage {
@@ -40,23 +44,26 @@ interface SplitMessage {
 }
 
 /** An error may hold a whole page of HTML, and the headers of a message are limited. */
-const MAX_REASON_LENGTH = 4_096
+const MAX_HEADER_LENGTH = 4_096
 
 export class SetAside implements Aside {
+  readonly badParts: BadParts
   readonly #plan: SetAsidePlan
   readonly #split: SplitMessage
-  /** The items of the unfinished parts, as the split has made them. */
+  /** The items of the unfinished parts, or a record of their fields as the split has made them. */
   readonly #items = new Map<number, unknown>()
   readonly #suspects: Suspects | undefined
-  /** Includes earlier deliveries, and the items on their way to the queue. */
+  /** How many parts count towards `max`. Includes earlier deliveries, and the items on their way to the queue. */
   #count: number
+  #hasTooMany = false
   #lastReason = ''
 
   constructor(plan: SetAsidePlan, split: SplitMessage) {
+    this.badParts = split.finished?.badParts ?? new BadParts()
     this.#plan = plan
     this.#split = split
-    this.#count = split.finished?.setAside ?? 0
-    const runAgain = (index: number): void => split.runAgain(this.#items.get(index), index)
+    this.#count = this.badParts.unforgiven
+    const runAgain = (index: number): void => split.runAgain(this.#itemOf(index), index)
     if (!plan.when) this.#suspects = new Suspects(split.finished?.suspects ?? [], runAgain)
   }
 
@@ -74,10 +81,13 @@ export class SetAside implements Aside {
   }
 
   onAdded(index: number, item: unknown): void {
-    this.#items.set(index, item)
+    const { originals } = this.#plan
+    this.#items.set(index, (originals.wantsRecords() && originals.record(item, false)) || item)
   }
 
   onDone(index: number): void {
+    const item = this.#items.get(index)
+    if (item instanceof Original) this.#plan.originals.learnFrom(item)
     this.#items.delete(index)
     this.#suspects?.onDone(index)
   }
@@ -87,6 +97,7 @@ export class SetAside implements Aside {
   }
 
   async judge(failure: PartFailure): Promise<PartEnd> {
+    this.#plan.originals.onFailure()
     const finding = failure.isBlamed ? 'bad' : this.#suspects?.judge(failure)
     if (finding === 'bad') return this.#setAside(failure)
     return finding === 'suspect' ? POSTPONED : failure.verdict
@@ -102,14 +113,26 @@ export class SetAside implements Aside {
     const { whole } = this.#split
     const unproven = this.#suspects?.unproven
     if (unproven) return this.#giveUp(unproven)
-    if (count === 0 || this.#count < count || whole.held.parent) return undefined
+    if (count === 0 || this.badParts.count < count || whole.held.parent) return undefined
     return fatalVerdict(whole, new PipelineError(`each part was set aside, ${count} in all${this.#lastReason}`))
   }
 
   /** Call it before the message returns to its queue. */
-  keepSuspects(): void {
+  beforeReturn(): void {
+    const { finished } = this.#split
     const overtaken = this.#suspects?.overtaken ?? []
-    if (overtaken.length > 0) this.#split.finished?.keepSuspects(overtaken)
+    if (overtaken.length > 0) finished?.keepSuspects(overtaken)
+    if (this.#hasTooMany) finished?.onTooManyBadParts()
+  }
+
+  /** The item as the split has made it. */
+  #itemOf(index: number): unknown {
+    const item = this.#items.get(index)
+    if (!(item instanceof Original)) return item
+    this.#plan.originals.learnFrom(item)
+    item.restore()
+    if (item.hasChanged) warnOfChange(this.#split.whole.held, 'setAside cannot undo that change')
+    return item.payload
   }
 
   #giveUp({ part, verdict }: PartFailure): Verdict {
@@ -124,31 +147,35 @@ export class SetAside implements Aside {
   async #setAside({ part, error }: PartFailure): Promise<Verdict | undefined> {
     const { whole, finished } = this.#split
     const { to, max } = this.#plan
-    const reason = withPlace(part, describeReason(error)).slice(0, MAX_REASON_LENGTH)
+    const reason = withPlace(part, describeReason(error)).slice(0, MAX_HEADER_LENGTH)
     this.#lastReason = `. The last has failed with ${reason}`
     if (this.#count >= max) {
+      this.#hasTooMany = true
       const message = `setAside.max is ${max}, but more parts are bad${this.#lastReason}`
       return fatalVerdict(whole, new LimitError('setAside.max', max, this.#count + 1, message))
     }
     this.#count += 1
     try {
-      await this.#store(part, reason)
+      const storedId = await this.#store(part, reason)
+      if (finished) finished.onSetAside(part.index, storedId)
+      else this.badParts.add(part.index, storedId)
     } catch (refusal) {
       this.#count -= 1
       // The queue `setAside.to` may be full or unreachable for now, so the message gets its usual retries.
       const failure = new PipelineError(`setAside.to has refused part ${part.index}: ${describeReason(refusal)}`)
       return { as: 'requeued', settle: () => fail(whole, failure) }
     }
-    finished?.onDone(part.index, true)
     const { id, attempt } = whole
     part.reporter.onFailed({ ...placeOf(part), id, attempt, error, next: 'none', delayMs: 0, setAsideTo: to.name })
     return undefined
   }
 
-  async #store(part: PartClaim, reason: string): Promise<void> {
+  /** Fulfils with the id of the stored item. */
+  async #store(part: PartClaim, reason: string): Promise<string> {
     const { whole } = this.#split
+    const { to } = this.#plan
     const { key, priority } = whole
-    const payload = this.#items.get(part.index) as never
+    const item = this.#itemOf(part.index)
     const headers = {
       ...whole.headers,
       'millrace-reason': reason,
@@ -157,8 +184,26 @@ export class SetAside implements Aside {
       'millrace-part': indexesOf(part).join('.'),
     }
     // Not the encoded item, because a codec that encrypts gives other bytes each time.
-    const id = partId(part, await lastingId(part), Buffer.from(`${fingerprintOf(0, this.#split.identityOf(payload))}`))
-    const signal = endSignalOf(whole.held)
-    await this.#plan.to.enqueue(payload, { id, headers, priority, signal, ...(key !== undefined && { key }) })
+    const id = partId(part, await copyId(part), Buffer.from(`${this.#fingerprintOf(item)}`))
+    const options = { id, headers, priority, signal: endSignalOf(whole.held), ...(key !== undefined && { key }) }
+    try {
+      await to.enqueue(item as never, options)
+    } catch (refusal) {
+      const { value, conversions } = new Storable(item)
+      if (!(refusal instanceof PayloadError) || conversions.length === 0) throw refusal
+      const converted = conversions.join(', ').slice(0, MAX_HEADER_LENGTH)
+      await to.enqueue(value as never, { ...options, headers: { ...headers, 'millrace-converted': converted } })
+    }
+    return id
+  }
+
+  /** A split that is not resumable may have items that `fingerprintOf` refuses. */
+  #fingerprintOf(item: unknown): number {
+    const identity = this.#split.identityOf(item)
+    try {
+      return fingerprintOf(0, identity)
+    } catch {
+      return fingerprintOf(0, new Storable(identity).value)
+    }
   }
 }

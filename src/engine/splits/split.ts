@@ -1,11 +1,11 @@
 /**
  * The work of `flatMapPayload` and `mapParts` on one message: it makes a part of each item.
  *
- *   splitter.ts         reads the items, through items.ts
+ *   splitter.ts         reads the items, through items.ts. reused-items.ts notices an item that is filled again
  *   parts.ts            settles a message when its parts have ended, with their results from part-results.ts
- *   finished-parts.ts   the option `resumable`. It recognises items by fingerprint.ts
+ *   finished-parts.ts   the option `resumable`. It recognises its split by owner.ts, its items by fingerprint.ts, and a seek by checkpoints.ts
  *   cut.ts              ends the delivery of a resumable message at a long `RetryAfter`
- *   set-aside.ts        the option `setAside`. suspects.ts tells a bad part from an outage
+ *   set-aside.ts        the option `setAside`. suspects.ts tells a bad part from an outage, storable.ts converts it, and bad-parts.ts counts
  *   rejoin.ts           lets a message go on as a whole when its parts are done. full-heap.ts bounds their results
  */
 
@@ -14,7 +14,9 @@ import { captureContext } from '../../contract/background.js'
 import { isCheckpoint } from '../../contract/checkpoint.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { PipelineError } from '../../contract/errors.js'
+import type { PartCounts } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
+import type { WarningCode } from '../../contract/warning-codes.js'
 import { isThenable } from '../async/deferred.js'
 import { ACK, RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
@@ -23,9 +25,11 @@ import { runCleanUp } from '../stages/clean-up.js'
 import type { Lane } from '../stages/stage.js'
 import { StageWork } from '../stages/stage-work.js'
 import type { TimeLimit } from '../work/time-limit.js'
-import { FinishedParts } from './finished-parts.js'
+import { type Change, FinishedParts } from './finished-parts.js'
 import { type Items, readerOf } from './items.js'
+import type { Owner } from './owner.js'
 import { Parts } from './parts.js'
+import { copyOf, ReusedItems } from './reused-items.js'
 import { SetAside, type SetAsidePlan } from './set-aside.js'
 import { Splitter } from './splitter.js'
 
@@ -36,7 +40,21 @@ export interface SplitPlan<T> {
   readonly resumable: { readonly by?: (item: never) => unknown } | undefined
   readonly setAside: SetAsidePlan | undefined
   /** Called before a message is split. Returns the function that takes the place of its ack. */
-  readonly begin?: (whole: DeliveryHandle<T>) => () => void
+  readonly begin?: (whole: DeliveryHandle<T>) => (counts: PartCounts) => void
+  /** Default: the name of the step identifies the split. */
+  readonly ownerOf?: (whole: DeliveryHandle<T>) => Owner
+}
+
+/** The splits that have filled one item again and again. */
+const refilling = new WeakSet<SplitPlan<never>['itemsOf']>()
+
+const CHANGES: Record<Change, string> = {
+  items:
+    'has returned other items than before, so its finished parts run again. ' +
+    'Give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
+  checkpoint:
+    'has not gone on with the item that followed its checkpoint, so all its parts run again. ' +
+    'Seek to delivery.cursor, and do not edit a file that is half done. If the items change, pass resumable: { by }.',
 }
 
 /** A stop that finds a split still skipping finished items after so long causes a warning. */
@@ -61,14 +79,18 @@ class MessageSplit<T> {
   /** Otherwise the claims that a part causes would inherit the async context of a middleware. */
   readonly #inLane = captureContext()
   readonly #beganAt: number
+  /** An array has all its items at once, so it can refill none. */
+  #reused: ReusedItems | undefined
   #hasItems = false
+  #hasCheckedSeek = false
   #hasSkipped = false
 
   /** `entered` is `whole` with the policies that decide on a failure of the split. */
   constructor(whole: DeliveryHandle<T>, entered: DeliveryHandle<T>, lane: Lane, plan: SplitPlan<T>) {
     const { payload } = whole
     const { timeoutMs, cleanUp, resumable, setAside } = plan
-    const finished = resumable && new FinishedParts(whole, lane.step.name ?? (lane.step.stage as string))
+    const name = lane.step.name ?? (lane.step.stage as string)
+    const finished = resumable && new FinishedParts(whole, plan.ownerOf?.(whole) ?? { name })
     const aside =
       setAside &&
       new SetAside(setAside, {
@@ -104,7 +126,7 @@ class MessageSplit<T> {
       // A retry in place would pass the first parts on again, while they may still be in flight.
       mayRepeat: () => !this.#hasItems,
       onResult: () => {
-        if (!this.#parts.isDecided) this.#restartIfChanged()
+        if (!this.#parts.isDecided) this.#restartAfter(this.#checkSeek() ?? this.#finished?.forgetIfChanged())
         return splitting.settle(ACK)
       },
     }
@@ -120,6 +142,7 @@ class MessageSplit<T> {
     const { itemsOf } = this.#plan
     const answer = itemsOf(delivery.payload, delivery)
     const items = readerOf(await answer, this.#lane.step.stage)
+    if (items.close) this.#reused = new ReusedItems()
     const put = (item: unknown): Promise<void> | undefined => {
       // An async split may have cost a service's quota, as an async filter may.
       if (!this.#hasItems && (items.isAsync || isThenable(answer))) this.#whole.held.onCallPassed()
@@ -129,16 +152,21 @@ class MessageSplit<T> {
     await new Splitter(items, this.#parts, { timer: this.#lane.timer, put }, limit).run(delivery)
   }
 
-  #putItem(item: unknown): Promise<void> | undefined {
+  #putItem(given: unknown): Promise<void> | undefined {
     const finished = this.#finished
-    if (isCheckpoint(item)) return void finished?.addCheckpoint(item.cursor)
+    if (isCheckpoint(given)) return void finished?.addCheckpoint(given.cursor)
+    const isRefilling = refilling.has(this.#plan.itemsOf)
+    if (!isRefilling && this.#reused?.isRefilled(given)) return void this.#restartWithCopies()
+    const item = isRefilling ? copyOf(given) : given
     if (!finished) return this.#putPart(item)
-    const index = finished.take(this.#identityOf(item))
+    const identity = this.#identityOf(item)
+    if (!this.#hasCheckedSeek && this.#restartAfter(this.#checkSeek({ identity }))) return undefined
+    const index = finished.take(identity)
     if (index !== undefined) return this.#putPart(item, index)
     this.#hasSkipped = true
     // A split that skips its finished items is not stuck.
     this.#whole.root.onPartBegan()
-    if (!finished.isCatchingUp) this.#restartIfChanged()
+    if (!finished.isCatchingUp) this.#restartAfter(finished.forgetIfChanged())
     return undefined
   }
 
@@ -154,16 +182,32 @@ class MessageSplit<T> {
     // With a misspelt field all items would look alike, and a changed item would count as finished.
     if (identity === undefined)
       throw new PipelineError("resumable.by must return the item's id, but has returned undefined")
-    return identity
+    // A row without a valid id is a matter for the steps downstream, but such rows must not look alike.
+    const isInvalid = identity === null || identity === '' || Number.isNaN(identity)
+    return isInvalid && this.#finished?.fingerprints.formula === 2 ? item : identity
   }
 
-  /** The message is released, which counts no attempt. That cannot repeat, because its next delivery skips no item. */
-  #restartIfChanged(): void {
-    if (!this.#finished?.forgetIfChanged()) return
-    this.#warn(
-      'has returned other items than before, so its finished parts run again. ' +
-        'Give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
-    )
+  #checkSeek(item?: { readonly identity: unknown }): Change | undefined {
+    if (this.#hasCheckedSeek) return undefined
+    this.#hasCheckedSeek = true
+    return this.#finished?.forgetIfMissed(item)
+  }
+
+  /** The message is released, which counts no attempt. That cannot repeat, because the next delivery trusts less of the cursor. */
+  #restartAfter(change: Change | undefined): boolean {
+    if (!change) return false
+    this.#warn(CHANGES[change])
+    void this.#parts.splitting.settle(RELEASE)
+    return true
+  }
+
+  /** The parts so far may have lost their content. */
+  #restartWithCopies(): void {
+    refilling.add(this.#plan.itemsOf)
+    this.#finished?.revert()
+    const text =
+      'has changed an item after it had yielded that item, so the message begins again. Yield a new object each time.'
+    this.#warn(text, 'MILLRACE_PAYLOAD_CHANGED')
     void this.#parts.splitting.settle(RELEASE)
   }
 
@@ -189,8 +233,8 @@ class MessageSplit<T> {
       )
   }
 
-  #warn(text: string): void {
+  #warn(text: string, code: WarningCode = 'MILLRACE_STALLED'): void {
     const message = `the split of message ${describeName(this.#whole.id)} ${text}`
-    this.#whole.held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
+    this.#whole.held.reporter.emit({ type: 'backend-warning', code, message })
   }
 }

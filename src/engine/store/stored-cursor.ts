@@ -9,23 +9,27 @@
  * an object in place of their number, they could skip all their work.
  */
 import { asBuffer } from '../../contract/codec.js'
+import type { PartCounts } from '../../contract/listings.js'
 
 /** How far one resumable split has come. `docs/formats.md` describes the fields. */
 export interface StoredSplit {
   readonly name: string
+  readonly among?: readonly number[]
+  readonly at?: number
   readonly from?: unknown
   readonly first: number
+  readonly firstItem?: number
+  readonly head?: number
+  readonly isDoubted?: boolean
+  readonly restarts?: number
   readonly runs: readonly number[]
   readonly sum: number
+  readonly formula?: 1 | 2
   readonly furthest?: number
   readonly setAside?: number
+  readonly setAsideIds?: readonly (readonly [index: number, id: string])[]
+  readonly forgiven?: number
   readonly suspects?: readonly number[]
-}
-
-export interface PartCounts {
-  /** Includes the parts that were set aside. */
-  readonly done: number
-  readonly setAside: number
 }
 
 const SPLITS_PREFIX = 0
@@ -49,14 +53,16 @@ export function splitsIn(cursor: Uint8Array | undefined): StoredSplit[] {
     : []
 }
 
-/** The finished parts of a message, across all its deliveries. `undefined` if no resumable split has stored any state. */
-export function partsIn(cursor: Uint8Array | undefined): PartCounts | undefined {
-  const splits = splitsIn(cursor)
+/** The finished parts of one split, across all deliveries of its message. */
+export function countsOf({ first, runs, setAside = 0, setAsideIds = [] }: StoredSplit): PartCounts {
+  const finished = runs.reduce((sum, length, at) => (at % 2 === 0 ? sum + length : sum), first)
+  return { done: finished - setAside, setAside, setAsideIds: setAsideIds.map(([, id]) => id) }
+}
+
+/** Adds up the counts of all splits. `undefined` if no resumable split has stored any state. */
+export function partsIn(cursor: Uint8Array | undefined): { finished: number; setAside: number } | undefined {
+  const splits = splitsIn(cursor).map(countsOf)
   if (splits.length === 0) return undefined
-  const counts = { done: 0, setAside: 0 }
-  for (const { first, runs, setAside = 0 } of splits) {
-    counts.done += runs.reduce((sum, length, at) => (at % 2 === 0 ? sum + length : sum), first)
-    counts.setAside += setAside
-  }
-  return counts
+  const setAside = splits.reduce((sum, counts) => sum + counts.setAside, 0)
+  return { finished: splits.reduce((sum, counts) => sum + counts.done, setAside), setAside }
 }

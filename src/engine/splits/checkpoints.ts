@@ -1,0 +1,113 @@
+/**
+ * The checkpoints of one resumable split, and the check that a seek has arrived where the checkpoint was made.
+ *
+ * A checkpoint is the user's token, such as an offset. After an edit of the file, that offset points to another row. So the cursor keeps
+ * the fingerprint of the item that followed the checkpoint, and the next delivery compares its first item with that fingerprint.
+ *
+ * An item that holds a time never matches. To tell such an item from an edit, the split reads from the same checkpoint once more:
+ *
+ *     another item follows ──the second read finds the same item──▶ the source has changed: start from the beginning
+ *                          └─the second read finds a third item───▶ the items vary: trust the checkpoint
+ */
+import type { StoredSplit } from '../store/stored-cursor.js'
+import { decodeResult, encodeJson } from '../store/stored-result.js'
+
+/** A checkpoint, or the beginning of the split. */
+interface Start {
+  /** JSON. The split may change its own object before the cursor is stored. */
+  readonly from: Uint8Array | undefined
+  readonly first: number
+  /** The checksum of all items that this delivery has read before the checkpoint. */
+  readonly sum: number
+  /** The fingerprint of the item that follows, once the split has read that item. */
+  firstItem?: number | undefined
+}
+
+/** `'arrived'`: go on. `'doubtful'`: read from the checkpoint again. `'missed'`: start from the beginning. */
+type Seek = 'arrived' | 'doubtful' | 'missed'
+
+type Stored = Pick<StoredSplit, 'from' | 'first' | 'firstItem' | 'isDoubted' | 'restarts'>
+
+const BEGINNING: Start = { from: undefined, first: 0, sum: 0 }
+/** While one part hangs, the later checkpoints pile up. Beyond this number, each second one is dropped. */
+const MAX_STARTS = 1_000
+/** The work on an item may itself change that item at its source. Without a bound, frequent stops would keep such a message from ending. */
+const MAX_RESTARTS = 3
+
+export class Checkpoints {
+  /** The last checkpoint before which all parts are done, and the later ones. */
+  #starts: Start[]
+  #isDoubted: boolean
+  /** The first item has shown that the checkpoint is right, or that no item can show that. */
+  #isTrusted = false
+  #restarts: number
+
+  constructor({ from, first, firstItem, isDoubted = false, restarts = 0 }: Stored) {
+    this.#starts = [{ from: from === undefined ? undefined : encodeJson(from, 'cursor'), first, sum: 0, firstItem }]
+    this.#isDoubted = isDoubted
+    this.#restarts = restarts
+  }
+
+  get start(): Start {
+    return this.#starts[0] as Start
+  }
+
+  /** The cursor with which the split must seek. */
+  get from(): unknown {
+    return this.start.from && decodeResult(this.start.from).result
+  }
+
+  add(start: Start): void {
+    if (this.#starts.length >= MAX_STARTS) this.#starts = this.#starts.filter((_, at) => at % 2 === 0)
+    const last = this.#starts.at(-1) as Start
+    this.#starts.push(last.first === start.first ? { ...start, firstItem: last.firstItem } : start)
+  }
+
+  /** Returns whether the item follows a checkpoint. */
+  onItem(index: number, fingerprint: number): boolean {
+    const last = this.#starts.at(-1) as Start
+    if (last.first !== index || !last.from) return false
+    last.firstItem = fingerprint
+    return true
+  }
+
+  /** Call it with the first item after a seek. Without a `fingerprint`, the split has ended without an item. */
+  checkSeek(fingerprint: number | undefined): Seek {
+    const { start } = this
+    const [expected, wasDoubted] = [start.firstItem, this.#isDoubted]
+    start.firstItem = fingerprint
+    this.#isDoubted = false
+    if (wasDoubted && fingerprint === expected && this.#restarts < MAX_RESTARTS) return 'missed'
+    this.#isTrusted = wasDoubted || fingerprint === expected
+    return this.#isTrusted || expected === undefined ? 'arrived' : 'doubtful'
+  }
+
+  /** The items since the first checkpoint have changed. Drops the later checkpoints. */
+  forgetLater(): void {
+    this.#starts.length = 1
+    this.#isDoubted = this.start.from !== undefined && !this.#isTrusted
+  }
+
+  forgetAll(): void {
+    this.#starts = [BEGINNING]
+    this.#isDoubted = false
+    this.#restarts += 1
+  }
+
+  /** Moves on to the last checkpoint before this part. */
+  passUpTo(index: number): void {
+    const passed = this.#starts.findLastIndex(({ first }) => first <= index)
+    this.#starts.splice(0, passed)
+  }
+
+  toStored(): Stored {
+    const { first, firstItem } = this.start
+    return {
+      from: this.from,
+      first,
+      ...(firstItem !== undefined && { firstItem }),
+      ...(this.#isDoubted && { isDoubted: true }),
+      ...(this.#restarts > 0 && { restarts: this.#restarts }),
+    }
+  }
+}

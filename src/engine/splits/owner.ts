@@ -1,0 +1,63 @@
+/**
+ * Finds the entry of a cursor that belongs to a split. A deploy may have added, dropped or moved splits since that entry was stored.
+ *
+ * A `name` settles the question. But one message can pass several `mapParts` with the same name, as when none has the option. So such
+ * an entry also lists the hashes of the code of all its namesakes, and its own position in that list:
+ *
+ *     { "name": "mapParts", "among": [81, 52], "at": 0 }
+ *
+ * Code changes with each correction, so a new hash alone casts no doubt. A list of another length does, and so does a hash that has moved.
+ */
+import { describeName } from '../../contract/safe-text.js'
+import type { OpenSplit } from '../claims/cursor.js'
+import type { AnyDelivery } from '../claims/delivery.js'
+import type { SplitCode } from '../consumer/scope.js'
+import type { StoredSplit } from '../store/stored-cursor.js'
+
+export type Owner = OpenSplit['owner']
+
+/** Describes a split that a message is about to enter. `later` are the splits downstream of it. */
+export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later: readonly SplitCode[]): Owner {
+  const earlier = root.lease.cursor.splits.flatMap(({ owner }) => (owner.name === name && codeOf(owner)) || [])
+  const namesakes = later.filter((other) => other.name === name).map((other) => other.code)
+  return { name, among: [...earlier, code, ...namesakes], at: earlier.length }
+}
+
+/** Returns `undefined` in doubt, so that the parts run again. Warns if only a `name` could have removed a doubt. */
+export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | undefined {
+  const entries = whole.root.lease.cursor.unresumed.filter(({ name }) => name === owner.name)
+  const found = entries.find((entry) => isOwn(entry, owner, entries.length))
+  if (found?.among && found.among.length > 1 && !hasSameCode(found, owner))
+    warn(whole, owner, 'Millrace cannot tell whether they have changed places. Each split resumes by its position')
+  else if (!found && entries.length > 0)
+    warn(whole, owner, 'a deploy has changed those splits. So finished parts may run again')
+  return found
+}
+
+/** The splits upstream have taken their entries, so `count` entries are left for this split and the later ones. */
+function isOwn(entry: StoredSplit, owner: Owner, count: number): boolean {
+  const { among: now, at = 0 } = owner
+  const { among: before } = entry
+  if (!now) return true
+  // Version 0.8.0 has stored no list.
+  if (!before) return count <= now.length - at
+  const hasMoved = before.some((code, index) => code !== now[index] && now.includes(code))
+  return before.length === now.length && !hasMoved ? entry.at === at : hasSameCode(entry, owner)
+}
+
+/** A hash identifies a split only if no namesake has it too. */
+function hasSameCode(one: Owner, other: Owner): boolean {
+  const code = codeOf(one)
+  return [one, other].every((each) => codeOf(each) === code && each.among?.filter((it) => it === code).length === 1)
+}
+
+function codeOf({ among, at = 0 }: Owner): number | undefined {
+  return among?.[at]
+}
+
+function warn({ id, held }: AnyDelivery, { name }: Owner, problem: string): void {
+  const message =
+    `message ${describeName(id)} has progress of several splits that are all called ${describeName(name)}, and ${problem}. ` +
+    'Give each resumable split a name of its own.'
+  held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
+}

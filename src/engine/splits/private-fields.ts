@@ -1,0 +1,34 @@
+/**
+ * Reads the private fields of a row through their getters. Without them, the rows of such a class would all look alike.
+ */
+import { isDate } from 'node:util/types'
+
+/** Leaves out objects other than dates and bytes, because they could lead back to the instance. */
+export function privateFieldsOf(instance: object): Record<string, unknown> {
+  const fields: Record<string, unknown> = {}
+  for (const name of privateGettersOf(Object.getPrototypeOf(instance))) {
+    try {
+      const value: unknown = instance[name as keyof object]
+      if (typeof value !== 'object' || isDate(value) || ArrayBuffer.isView(value)) fields[name] = value
+      else if (value instanceof Promise) value.catch(() => {})
+    } catch {
+      // The getter of a bad row may refuse its field. The steps downstream will report that.
+    }
+  }
+  return fields
+}
+
+const gettersOfClasses = new WeakMap<object, readonly string[]>()
+
+/** A compiler for an older target turns `#id` into a call such as `__privateGet`. */
+function privateGettersOf(prototype: object | null): readonly string[] {
+  if (!prototype || !Object.getPrototypeOf(prototype)) return []
+  const known = gettersOfClasses.get(prototype)
+  if (known) return known
+  const getters = Object.entries(Object.getOwnPropertyDescriptors(prototype))
+    .filter(([, { get }]) => get && /\.#|__(classP|p)rivate/.test(String(get)))
+    .map(([name]) => name)
+    .concat(privateGettersOf(Object.getPrototypeOf(prototype)))
+  gettersOfClasses.set(prototype, getters)
+  return getters
+}

@@ -1,0 +1,68 @@
+/**
+ * Converts a bad item to a JSON value, for a queue whose codec has refused the item. A file must not fail because one of its bad rows
+ * holds a `Date`.
+ */
+import { isAnyArrayBuffer, isDate, isMap, isNativeError, isSet } from 'node:util/types'
+import { asBuffer } from '../../contract/codec.js'
+import { privateFieldsOf } from './private-fields.js'
+
+/** Deeper levels are left out. That also ends an item that makes new objects at each read. */
+const MAX_DEPTH = 100
+
+export class Storable {
+  readonly value: unknown
+  /** Such as `payload.born: Date`. */
+  readonly conversions: string[] = []
+  readonly #open = new Set<object>()
+
+  constructor(item: unknown) {
+    this.value = this.#convert(item, 'payload')
+  }
+
+  #convert(value: unknown, path: string): unknown {
+    if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value))
+      return value
+    if (value === undefined) return this.#note(path, 'undefined', null)
+    if (typeof value === 'function') return this.#note(path, 'function', null)
+    if (typeof value !== 'object')
+      return this.#note(path, typeof value === 'number' ? `${value}` : typeof value, String(value))
+    if (this.#open.has(value) || this.#open.size >= MAX_DEPTH) return this.#note(path, 'cycle', null)
+    this.#open.add(value)
+    try {
+      return this.#convertObject(value, path)
+    } catch {
+      return this.#note(path, 'unreadable', null)
+    } finally {
+      this.#open.delete(value)
+    }
+  }
+
+  #convertObject(value: object, path: string): unknown {
+    if (Array.isArray(value)) return Array.from(value, (each, index) => this.#convert(each, `${path}[${index}]`))
+    const prototype = Object.getPrototypeOf(value)
+    if (prototype === null || Object.getPrototypeOf(prototype) === null) return this.#convertFields(value, path)
+    return this.#convert(this.#note(path, value.constructor.name, contentOf(value)), path)
+  }
+
+  #convertFields(value: object, path: string): unknown {
+    const fields = Object.entries(value).filter(([, each]) => each !== undefined)
+    return Object.fromEntries(fields.map(([name, each]) => [name, this.#convert(each, `${path}.${name}`)]))
+  }
+
+  #note(path: string, kind: string, replacement: unknown): unknown {
+    this.conversions.push(`${path}: ${kind}`)
+    return replacement
+  }
+}
+
+/** What an instance of a class holds. */
+function contentOf(value: object): unknown {
+  if (value instanceof Uint8Array) return asBuffer(value).toString('base64')
+  if (isAnyArrayBuffer(value)) return Buffer.from(value).toString('base64')
+  if (isMap(value) || isSet(value) || (ArrayBuffer.isView(value) && Symbol.iterator in value))
+    return [...(value as Iterable<unknown>)]
+  if (isDate(value)) return value.toJSON() ?? 'Invalid Date'
+  if (isNativeError(value) || value instanceof RegExp) return String(value)
+  if ('toJSON' in value && typeof value.toJSON === 'function') return value.toJSON()
+  return { ...value, ...privateFieldsOf(value) }
+}

@@ -1,0 +1,132 @@
+/** A checkpoint must not skip rows when its file was edited, or its reader does not seek. */
+import { checkpoint, flatMapPayload, mapParts, mergeMap } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { expect, it } from 'vitest'
+import { upTo, wait, worker } from '../stages/kit.js'
+import { fileOf, sorted } from './kit.js'
+
+const resumable = true
+const distinct = (rows: number[]) => sorted([...new Set(rows)])
+
+/** Reads pages of ten rows, and seeks by an offset. */
+const byOffset = (rowsOf) =>
+  function* (_, delivery) {
+    const rows = rowsOf(delivery)
+    for (let at = delivery.cursor ?? 0; at < rows.length; at += 10)
+      yield* [...rows.slice(at, at + 10), checkpoint(at + 10)]
+  }
+const reading = (rowsOf, options = {}) => flatMapPayload(byOffset(rowsOf), { resumable, ...options })
+
+it.each([
+  ['rows before the checkpoint are deleted', upTo(50).slice(3)],
+  ['a row is inserted before the checkpoint', [-1, ...upTo(50)]],
+  ['the rows are reversed', upTo(50).reverse()],
+  ['the file ends before the checkpoint', [100, 101]],
+])('if %s, all rows run again', (_, edited) =>
+  marbles(async (helpers) => {
+    // The first worker stops in the middle of a page, and at its first row.
+    for (const ms of [255, 205]) {
+      const { work, warnings } = await fileOf(helpers, 0)
+      const save = worker(10)
+      await work([reading(() => upTo(50)), mergeMap(worker(10), 1)], ms)
+      const { acked, requeued } = await work([reading(() => edited), mergeMap(save, 1)])
+      expect([save.done, acked, requeued, warnings.length]).toEqual([edited, 1, 0, 1])
+    }
+  }),
+)
+
+it('if only rows after the checkpoint have changed, the earlier pages do not run again', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 0)
+    const [save, edited] = [worker(10), upTo(50).toSpliced(22, 1)]
+    await work([reading(() => upTo(50)), mergeMap(worker(10), 1)], 255)
+    await work([reading(() => edited), mergeMap(save, 1)])
+    expect(save.done).toEqual(edited.slice(20))
+  }))
+
+it('items that differ in each delivery repeat only their page', () =>
+  marbles(async (helpers) => {
+    const { deploy } = await fileOf(helpers, 0)
+    const save = worker(10)
+    const workers = await deploy(
+      [reading(({ fence }) => upTo(100).map((id) => ({ id, fence }))), mergeMap(save, 1)],
+      255,
+    )
+    expect(distinct(save.done.map(({ id }) => id))).toEqual(upTo(100))
+    expect(save.done.length).toBeLessThan(100 + 10 * workers)
+  }))
+
+it('a file whose work changes its rows at their source still ends under frequent stops', () =>
+  marbles(async (helpers) => {
+    const { deploy } = await fileOf(helpers, 0)
+    const versions = upTo(40).map(() => 0)
+    const save = ({ payload: [id] }) => wait(100).then(() => ++versions[id])
+    await deploy([reading(() => [...versions.entries()]), mergeMap(save, 1)], 2_550)
+    expect([Math.min(...versions), Math.max(...versions)]).toEqual([1, 5])
+  }))
+
+it('an edited file whose reader breaks off at each page does not use up its attempts', () =>
+  marbles(async (helpers) => {
+    const { work, state } = await fileOf(helpers, 0)
+    function* onePage(_, delivery) {
+      yield* [...byOffset(() => upTo(100).slice(1))(_, delivery)].slice(0, 12)
+      if (delivery.cursor !== 90) throw new Error('connection reset')
+    }
+    await work([reading(() => upTo(100)), mergeMap(worker(10), 1)], 855)
+    await work([flatMapPayload(onePage, { resumable }), mergeMap(worker(1), 1)])
+    expect(await state()).toBe('done')
+  }))
+
+it('each correction of a dead file is noticed, however many there are', () =>
+  marbles(async (helpers) => {
+    const { files, work, state } = await fileOf(helpers, 0, { maxDeliveries: 1 })
+    const [rows, saved] = [upTo(90), []]
+    const save = ({ payload }) => (payload === 'bad' ? Promise.reject('bad') : saved.push(payload))
+    for (const round of upTo(6)) {
+      const withBadRow = ['title', ...upTo(6 - round).map(() => 'note'), ...rows.toSpliced(15 + 12 * round, 0, 'bad')]
+      await work([reading(() => withBadRow), mergeMap(save, 1)], 99)
+      await files.deadLetters.requeue('file')
+    }
+    saved.length = 0
+    await work([reading(() => rows), mergeMap(save, 1)])
+    expect([await state(), saved]).toEqual(['done', rows])
+  }))
+
+it.each([
+  ['an empty token', '', 1],
+  ['a token that leads to the first page', { next: null }, 5],
+])('after %s, a failing last step still uses up the attempts', (_, last, imports) =>
+  marbles(async (helpers) => {
+    const { work, state } = await fileOf(helpers, 0)
+    const save = worker(1)
+    const pages = (_, { cursor }) => [...(cursor === 'b' ? [] : [0, 1, checkpoint('b')]), 2, 3, checkpoint(last)]
+    await work([mapParts(pages, mergeMap(save, 1), { resumable }), mergeMap(() => Promise.reject('down'), 1)], 60_000)
+    expect([await state(), save.done.length]).toEqual(['dead', 4 * imports])
+  }),
+)
+
+it('a reader that ignores its cursor stores each bad row once, and counts each row once', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, setAside } = await fileOf(helpers, 0)
+    const startsOver = () => byOffset(() => upTo(30))(0, {})
+    const save = mergeMap((row) => (row.payload % 10 === 3 ? row.deadLetter('bad') : wait(10)), 1)
+    const tell = worker(1)
+    const steps = [
+      mapParts(startsOver, save, { resumable: { by: (row) => row }, setAside: { to: badRows } }),
+      mergeMap(tell, 1),
+    ]
+    for (const ms of [150, 9_000]) await work(steps, ms)
+    expect([await setAside(), tell.done[0].counts]).toMatchObject([[3, 13, 23], { done: 27, setAside: 3 }])
+  }))
+
+it('pages that all begin with the same item still seek', () =>
+  marbles(async (helpers) => {
+    const { deploy, warnings } = await fileOf(helpers, 8)
+    const save = worker(1)
+    async function* pages(count, { cursor = 0 }) {
+      for (const page of upTo(count).slice(cursor))
+        yield* await wait(100).then(() => ['header', page, checkpoint(page + 1)])
+    }
+    await deploy([flatMapPayload(pages, { resumable }), mergeMap(save, 1)], 350)
+    expect([save.done.filter((row) => row !== 'header'), warnings]).toEqual([upTo(8), []])
+  }))

@@ -1,0 +1,154 @@
+/** User code changes a payload in place, and Millrace needs that payload again. */
+import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { fileOf, listed, sorted } from '../splits/kit.js'
+import { quiet, stopAt, upTo, wait } from './kit.js'
+
+const resumable = true
+const pricesOf = (count) => upTo(count).map((price) => ({ price }))
+const inCents = (count, bad) => upTo(count).flatMap((price) => (price === bad ? [] : [100 * price]))
+const inPlace = [expect.stringContaining('in place')]
+
+/** Converts each row, and saves all or none. */
+function saveCents(saved, bad, priceOf = (row) => row) {
+  return (members) => {
+    const rows = members.map((member) => priceOf(member.payload ?? member))
+    for (const row of rows) row.price *= 100
+    if (rows.some(({ price }) => /^10+$/.test(price / bad))) throw new Error('bad')
+    saved.push(...rows.map(({ price }) => price))
+    return rows
+  }
+}
+
+describe('the search for a bad row', () => {
+  it.each([
+    ['a handler', (save) => [mergeMap(save, 1)]],
+    ['a stage', (save) => [mapBatch(save, { concurrency: 1 }), mergeMap(() => {}, 1)]],
+  ])('gives %s the rows of a file as they were, also late in the file', (_, stepsOf) =>
+    marbles(async (helpers) => {
+      const { badRows, work, warnings } = await fileOf(helpers, 8_000)
+      const saved: number[] = []
+      const split = flatMapPayload(pricesOf, { setAside: { to: badRows, when: () => true } })
+      await work([split, batch({ size: 100, withinMs: 5 }), ...stepsOf(saveCents(saved, 7_777))])
+      expect([sorted(saved), warnings]).toEqual([inCents(8_000, 7_777), []])
+      expect(await listed(badRows.peek())).toMatchObject([{ payload: { price: 7_777 } }])
+    }),
+  )
+
+  it('restores each level of a whole message, and keeps the change of an earlier step', () =>
+    marbles(async ({ testQueue }) => {
+      const [queue, saved] = [testQueue('', undefined, { maxDeliveries: 1 }), []]
+      await queue.enqueueAll(upTo(20).map((price) => ({ payload: { lines: [{ price: price - 1 }] } })))
+      const addFee = mapPayload((order) => Object.assign(order, { fee: ++order.lines[0].price }))
+      const save = saveCents(saved, 7, ({ lines }) => lines[0])
+      await run(pipe(queue.source(), addFee, batch({ size: 20, withinMs: 5 }), mergeMap(save, 1)), {
+        signal: stopAt(99),
+        ...quiet,
+      })
+      expect(sorted(saved)).toEqual(inCents(20, 7))
+    }))
+
+  it('leaves an object inside the rows alone, because they may share it, and warns', () =>
+    marbles(async (helpers) => {
+      const { work, warnings } = await fileOf(helpers, 2, { maxDeliveries: 1 })
+      const totals = { calls: 0 }
+      const count = ([{ payload }]) => ++payload.totals.calls === 1 && Promise.reject('bad')
+      await work([flatMapPayload(() => [{ totals }, { totals }]), batch({ size: 2, withinMs: 5 }), mergeMap(count, 1)])
+      expect([totals.calls, warnings]).toEqual([3, inPlace])
+    }))
+})
+
+describe('after a RetryAfter', () => {
+  const chunks = flatMapPayload(() => [[0], [1, 2, 3]], { resumable })
+
+  it('a part that its handler has emptied has its rows again', () =>
+    marbles(async (helpers) => {
+      const { work } = await fileOf(helpers, 0)
+      const [saved, refusals] = [[], [false, true]]
+      const save = ({ payload }) => {
+        const rows = payload.splice(0)
+        if (refusals.shift()) throw new RetryAfter(100)
+        saved.push(...rows)
+      }
+      await work([chunks, mergeMap(save, 1)])
+      expect(saved).toEqual(upTo(4))
+    }))
+
+  it('a part that records its progress keeps it, and the process warns', () =>
+    marbles(async (helpers) => {
+      const { work, warnings } = await fileOf(helpers, 0)
+      const sent: number[] = []
+      const sendOne = ({ payload }) => {
+        sent.push(payload.shift())
+        if (payload.length > 0) throw new RetryAfter(100)
+      }
+      await work([chunks, mergeMap(sendOne, 1)])
+      expect([sent, warnings]).toEqual([upTo(4), inPlace])
+    }))
+
+  it('a batch gets its rows as they were', () =>
+    marbles(async (helpers) => {
+      const { work } = await fileOf(helpers, 4)
+      const [saved, refusals] = [[], [false, true]]
+      const save = (members) => {
+        const prices = members.map(({ payload }) => Object.assign(payload, { price: 100 * payload.price }).price)
+        if (refusals.shift()) throw new RetryAfter(100)
+        saved.push(...prices)
+      }
+      await work([flatMapPayload(pricesOf), batch({ size: 2, withinMs: 5 }), mergeMap(save, 1)])
+      expect(saved).toEqual(inCents(4))
+    }))
+})
+
+it('a payload keeps its state across retryInPlace, and the process warns', () =>
+  marbles(async (helpers) => {
+    const { work, warnings, state } = await fileOf(helpers, 1, { maxDeliveries: 1 })
+    const thirdTry = mergeMap(({ payload }) => ++payload.price < 3 && Promise.reject('not yet'), 1)
+    await work([retryInPlace({ times: 2 }), flatMapPayload(pricesOf), thirdTry])
+    expect([await state(), warnings]).toEqual(['done', inPlace])
+  }))
+
+describe.each([1, 4])('with %i lanes, a split that fills one object again loses no row', (lanes) => {
+  const kinds = {
+    'an array':
+      (chunk = []) =>
+      (rows) =>
+        Object.assign(chunk, rows),
+    'an object':
+      (chunk = {}) =>
+      (rows) =>
+        Object.assign(chunk, rows),
+    'a buffer':
+      (chunk = Buffer.alloc(2)) =>
+      (rows) =>
+        chunk.fill(Buffer.from(rows)).subarray(),
+  }
+
+  it.each(Object.entries(kinds))('of %s', (_, fillerOf) =>
+    marbles(async (helpers) => {
+      const { work, warnings } = await fileOf(helpers, 10)
+      const saved = new Set()
+      async function* chunksOf(count) {
+        const fill = fillerOf()
+        for (let row = 0; row < count; row += 2) yield await wait(1).then(() => fill([row, row + 1]))
+      }
+      const save = ({ payload }) => wait(5).then(() => saved.add(payload[0]).add(payload[1]))
+      await work([flatMapPayload(chunksOf, { resumable }), mergeMap(save, lanes)])
+      expect([sorted([...saved]), warnings]).toEqual([upTo(10), [expect.stringContaining('Yield a new object')]])
+    }),
+  )
+})
+
+it('a split may yield the same object twice', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 0)
+    const [item, seen] = [{ id: 1 }, []]
+    await work([
+      flatMapPayload(function* () {
+        yield* [item, item]
+      }),
+      mergeMap(({ payload }) => seen.push(payload === item), 1),
+    ])
+    expect([seen, warnings]).toEqual([[true, true], []])
+  }))

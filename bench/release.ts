@@ -79,6 +79,7 @@ const scenarios: Scenario[] = [
   row('pipeline', 'memory', 10, 10_000, 'three stages'),
   row('pipeline', 'memory', 10, 15_000, 'timeoutMs'),
   row('pipeline', 'memory', 10, 40_000, 'a split'),
+  row('pipeline', 'memory', 10, 40_000, 'a resumable split'),
   costOf('a resumable split', 'a split', 1.25, 'memory', 40_000),
   costOf('a resumable split', 'a split', 1.25, 'redis', 40_000),
   costOf('a bulkhead', 'a stage', 1, 'memory', 15_000),

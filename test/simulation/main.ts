@@ -1,7 +1,10 @@
 /** `npm run simulate` searches for a seed that breaks a rule, or shows the record of one seed. */
 import { Command, Option } from 'commander'
+import { NEWEST, TODAY } from '../releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
+import { compare } from './releases/compare.js'
+import { printProgram, printSearch } from './releases/print.js'
 import { replay, search } from './simulator.js'
 
 const FAMILIES = {
@@ -32,11 +35,24 @@ const command = new Command('npm run simulate --')
 const families = Object.keys(FAMILIES) as (keyof typeof FAMILIES)[]
 for (const name of families)
   command.addOption(new Option(`--${name}`, FAMILIES[name]).conflicts(families.filter((other) => other !== name)))
-const { seeds, from, seed, shrink, rule, plant, ...flags } = command.parse().opts()
+command.addOption(
+  new Option(
+    '--compare [commits...]',
+    `play the same programs on two commits, and compare them (default: ${NEWEST}, and then the working tree)`,
+  ).conflicts([...families, 'plant']),
+)
+const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
 
-if (seed === undefined) {
+if (commits) {
+  const named: string[] = commits === true ? [] : commits
+  if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)
+  const [earlier = NEWEST, later = TODAY] = named
+  const drawn = seed === undefined ? Array.from({ length: seeds }, (_, at) => (from ?? 1) + at) : [seed]
+  const all = await compare([earlier, later], drawn)
+  end(seed === undefined ? printSearch(all, ['--compare', ...named].join(' ')) : printProgram(all[0]))
+} else if (seed === undefined) {
   const total = await search({ from: from ?? planted?.from ?? 1, seeds, family }, planted)
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)
   const counts = Object.entries(total.counts).map(([name, count]) => `${count} ${name}`)

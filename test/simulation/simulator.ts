@@ -11,6 +11,7 @@
  *   isolation/         plays such a tree with and without one troubled key, and compares the other keys
  *   shrinking.ts       makes the scenarios of these three smaller
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
+ *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time
  *   planted-faults.ts  changes to the library that the simulator must find
@@ -21,7 +22,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { build, type Plugin } from 'esbuild'
+import { type BuildOptions, build, type Plugin } from 'esbuild'
 import type { PlantedFault } from './planted-faults.js'
 import type { Order, Replayed, Searched } from './search.js'
 
@@ -37,17 +38,21 @@ export function replay(options: Options<'replay'>, planted?: PlantedFault): Prom
   return run({ task: 'replay', ...options }, planted)
 }
 
-async function run<Result>(order: Order, planted: PlantedFault | undefined): Promise<Result> {
+function run<Result>(order: Order, planted: PlantedFault | undefined): Promise<Result> {
+  return runBundled('search.ts', order, { plugins: planted ? [planting(planted)] : [] })
+}
+
+/** Bundles a program of this folder, runs it with the order as its argument, and returns its output. */
+export async function runBundled<Result>(program: string, order: object, options: BuildOptions): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-simulator-'))
   const outfile = join(folder, 'search.mjs')
   try {
-    const entryPoints = [join(ROOT, 'test/simulation/search.ts')]
-    const plugins = planted ? [planting(planted)] : []
+    const entryPoints = [join(ROOT, 'test/simulation', program)]
     // By the annotation in package.json, esbuild would drop the import that puts `world.ts` first.
     await build({
       entryPoints,
       outfile,
-      plugins,
+      ...options,
       ignoreAnnotations: true,
       bundle: true,
       format: 'esm',

@@ -1,0 +1,69 @@
+/**
+ * Plays the same drawn programs on two releases, and finds those that the later one serves worse.
+ *
+ *   program.ts   a program as data, which draw.ts draws
+ *   pipeline.ts  builds its operators, which call a service.ts
+ *   play.ts      plays it on one release, with the memory store of that release
+ *   rules.ts     compares the outcomes
+ *   print.ts     the output of `npm run simulate -- --compare`
+ */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { checkOutRelease, ROOT } from '../../releases/live/build-release.js'
+import { TODAY } from '../../releases/versions.js'
+import { runBundled } from '../simulator.js'
+import type { Order, Played } from './play.js'
+import type { Program } from './program.js'
+import { type Outcome, type Regression, regressionsOf } from './rules.js'
+
+export interface Compared {
+  readonly program: Program
+  readonly before: readonly Outcome[]
+  readonly after: readonly Outcome[]
+  readonly regressions: readonly Regression[]
+}
+
+/**
+ * The jitters of each round. Only a program that looks worse gets into the next round. The later release gets other jitters, so a
+ * comparison of a release with itself tests the tolerances.
+ */
+const ROUNDS = [[1], [2, 3], [4, 5, 6, 7, 8]]
+const LATER_JITTERS = 100
+
+/** Each release is a commit, or `TODAY` for the working tree. */
+export async function compare(releases: readonly [string, string], seeds: readonly number[]): Promise<Compared[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-compare-'))
+  try {
+    const roots = releases.map((release) => (release === TODAY ? ROOT : checkOut(release, folder)))
+    const hasKeyedLimits = roots.every((root) => existsSync(join(root, 'src/operators/bulkhead.ts')))
+    const results = new Map<number, Compared>()
+    let open = seeds
+    for (const jitters of ROUNDS) {
+      if (open.length === 0) break
+      const playOn = (root: string, side: number) =>
+        play(root, { seeds: open, jitters: jitters.map((each) => each + side * LATER_JITTERS), hasKeyedLimits })
+      const [earlier, later] = await Promise.all(roots.map(playOn))
+      for (const [at, { program, outcomes }] of earlier.entries()) {
+        const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
+        const after = [...(results.get(program.seed)?.after ?? []), ...later[at].outcomes]
+        results.set(program.seed, { program, before, after, regressions: regressionsOf(before, after) })
+      }
+      open = open.filter((seed) => results.get(seed)?.regressions.length)
+    }
+    return [...results.values()]
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+function checkOut(release: string, folder: string): string {
+  const root = mkdtempSync(join(folder, 'release-'))
+  checkOutRelease(release, root)
+  return root
+}
+
+function play(root: string, order: Order): Promise<Played[]> {
+  const alias = { millrace: join(root, 'src/index.ts'), 'millrace/memory': join(root, 'src/sources/memory/index.ts') }
+  return runBundled('releases/play.ts', order, { alias, logOverride: { 'import-is-undefined': 'silent' } })
+}

@@ -1,0 +1,70 @@
+/** The service of one step, for all workers. The program decides which calls fail, and the jitter decides only how long they take. */
+import { RetryAfter } from 'millrace'
+import { Random } from '../../workload/random.js'
+import { world } from '../world.js'
+import type { Call, Item, Program, Trouble } from './program.js'
+
+export class Service {
+  /** The calls that it has not refused with a 429. */
+  paid = 0
+  /** For each item, how often it has come. */
+  readonly #visits = new Map<string, number>()
+  /** The calls of each tenant, or of all, in each window of a quota. */
+  readonly #used = new Map<string, number>()
+  #brokenCalls = 0
+
+  constructor(
+    readonly plan: Call,
+    readonly program: Program,
+    readonly jitter: Random,
+  ) {}
+
+  async call(items: readonly Item[]): Promise<void> {
+    const { ms, jitterMs, troubles } = this.plan
+    const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
+    await sleep(this.jitter.below(jitterMs + 1))
+    const visits = items.map((item) => ({ ...item, visit: count(this.#visits, `${item.n}.${item.part}`) }))
+    const answers = troubles.map((trouble) => this.#answer(trouble, visits))
+    const refusal = answers.find((answer) => answer instanceof RetryAfter)
+    if (refusal) throw refusal
+    this.paid += 1
+    await sleep(Math.max(ms, ...answers.filter((answer) => typeof answer === 'number')))
+    if (answers.includes('fails')) throw new Error('502')
+  }
+
+  /** A number is the time of a slow call. */
+  #answer(trouble: Trouble, visits: readonly (Item & { visit: number })[]): RetryAfter | 'fails' | number | false {
+    const { seed, tenants } = this.program
+    const troubled = visits.filter(({ tenant }) => tenant === 0)
+    const each = (nth: number, offset: number) => troubled.filter(({ n }) => (n / tenants) % nth === offset)
+    const now = world.elapsedMs
+    switch (trouble.kind) {
+      case 'quota': {
+        const { calls, perMs, isPerTenant } = trouble
+        const window = `${isPerTenant && visits[0]?.tenant} ${Math.floor(now / perMs)}`
+        return count(this.#used, window) > calls && new RetryAfter(perMs - (now % perMs))
+      }
+      case 'refusals':
+        return each(trouble.nth, 1).some(({ visit }) => visit === 1) && new RetryAfter(trouble.waitMs)
+      // The slow message comes right after a refused one.
+      case 'slow':
+        return each(trouble.nth, 2).length > 0 && trouble.ms
+      case 'poison':
+        return each(trouble.nth, 1).length > 0 && 'fails'
+      case 'broken':
+        if (troubled.length === 0 || now >= trouble.untilMs) return false
+        return ++this.#brokenCalls % 2 === 1 ? 'fails' : new RetryAfter(trouble.waitMs)
+      case 'flaky': {
+        const [{ n, part = 0, visit }] = visits
+        return new Random(((seed * 1_009 + n) * 7 + part) * 101 + visit).split().chance(trouble.share) && 'fails'
+      }
+      case 'outage':
+        return now >= trouble.fromMs && now < trouble.untilMs && 'fails'
+    }
+  }
+}
+
+function count(counts: Map<string, number>, name: string): number {
+  counts.set(name, (counts.get(name) ?? 0) + 1)
+  return counts.get(name) as number
+}

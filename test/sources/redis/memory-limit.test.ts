@@ -1,4 +1,4 @@
-import { BackendError, Topic } from 'millrace'
+import { BackendError, drain, mergeMap, pipe, rateLimit, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
@@ -96,6 +96,16 @@ describe('a server whose memory is full', () => {
       expect(await queue.stats()).toMatchObject({ enqueuedTotal: 3, ready: 0, delayed: 0 })
     },
   )
+
+  it('still serves a shared rateLimit, so that its queue can be worked off', async () => {
+    const server = await freshServer()
+    const backend = backendOn(server.url)
+    const queue = queueOn(backend, {}, 'q')
+    await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+    await fillUp(server)
+    const limit = rateLimit({ name: 'api', backend, limit: 1_000, perMs: 1_000 })
+    expect(await drain(pipe(queue.source(), limit, mergeMap(String, 1)))).toMatchObject({ acked: 2 })
+  })
 
   it('still grants, renews, settles, sweeps, lists and counts', async () => {
     const server = await freshServer()

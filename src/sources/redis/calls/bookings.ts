@@ -54,6 +54,8 @@ if next(request) then
   local busy_until = math.max(now, due_at, cools_until)
   for _, permit in ipairs(permits) do busy_until = math.max(busy_until, permit[UNTIL]) end
   local keep_ms = math.min(math.ceil(busy_until + per_ms + ${IDLE_MS} - now), ${MAX_KEEP_MS})
+  -- A server without memory refuses a script if its first write needs memory. The calls that would free some wait for this one.
+  redis.call('UNLINK', KEYS[1])
   redis.call('SET', KEYS[1], cmsgpack.pack(now, limit, per_ms, due_at, full_until, cools_until, permits), 'PX', keep_ms)
 end
 return cjson.encode({

@@ -1,27 +1,68 @@
 /**
  * The verb `book`. It is the only one that needs revision 4 of the schema.
+ *
+ * A round trip and a commit cost several times as much as a booking. So the bookings of a limit that come together share a statement.
  */
 import type { BookReply, BookRequest } from '../../contract/bookings.js'
 import { BackendError } from '../../contract/errors.js'
 import type { Database } from './connection/database.js'
 import { isBadSetUp } from './connection/errors.js'
+import { bookAll } from './sql/bookings.js'
 import { toText } from './working-set/rows.js'
 
 const FIRST_REVISION = 4
-/** At a stricter level, which may be the default of the role, a request would fail whenever it has waited for another. */
-const READ_COMMITTED = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED;'
+/** The queues need the other connections of the pool. With one statement, a booking would often wait a round trip for another. */
+const MAX_STATEMENTS = 2
+/** Each key takes a lock, and by default the server has room for 64 locks of each connection. */
+const MAX_REQUESTS = 50
 
-export async function book(database: Database, name: string, key: string, request: BookRequest): Promise<BookReply> {
-  if (request.wish) database.allowMigration()
-  const json = JSON.stringify({ ...request, name: toText(name), key })
-  try {
-    const [reply] = await database.use((session) =>
-      session.query(`${READ_COMMITTED} SELECT ${database.schema}.book(${session.literalOf(json)})`),
-    )
-    return JSON.parse(reply as string)
-  } catch (cause) {
-    if (!isBadSetUp(cause) || database.revision === 0 || database.revision >= FIRST_REVISION) throw cause
-    const advice = 'Run the SQL of postgresSchema() in your migrations'
-    throw new BackendError(`the schema ${database.schemaName} is too old for a shared rateLimit. ${advice}`, { cause })
+interface Booking {
+  readonly request: BookRequest & { readonly name: string; readonly key: string }
+  readonly resolve: (reply: BookReply) => void
+  readonly reject: (error: unknown) => void
+}
+
+export class PostgresBookings {
+  readonly #waiting: Booking[] = []
+  #senders = 0
+
+  constructor(
+    readonly database: Database,
+    readonly name: string,
+  ) {}
+
+  book(key: string, request: BookRequest): Promise<BookReply> {
+    if (request.wish) this.database.allowMigration()
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ request: { ...request, name: toText(this.name), key }, resolve, reject })
+      if (this.#senders < MAX_STATEMENTS) void this.#sendWaiting()
+    })
+  }
+
+  async #sendWaiting(): Promise<void> {
+    this.#senders += 1
+    while (this.#waiting.length > 0) {
+      const bookings = this.#waiting.splice(0, MAX_REQUESTS)
+      try {
+        const replies = await this.#send(JSON.stringify(bookings.map(({ request }) => request)))
+        for (const [index, { resolve }] of bookings.entries()) resolve(JSON.parse(replies[index] as string))
+      } catch (error) {
+        for (const { reject } of bookings) reject(error)
+      }
+    }
+    this.#senders -= 1
+  }
+
+  async #send(json: string): Promise<string[]> {
+    const { database } = this
+    try {
+      return await database.use((session) => session.query(bookAll(database.schemaName, session.literalOf(json))))
+    } catch (cause) {
+      if (!isBadSetUp(cause) || database.revision === 0 || database.revision >= FIRST_REVISION) throw cause
+      const advice = 'Run the SQL of postgresSchema() in your migrations'
+      throw new BackendError(`the schema ${database.schemaName} is too old for a shared rateLimit. ${advice}`, {
+        cause,
+      })
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** What the conformance suite cannot see of a stored limit: its expiry, and a clock that jumps back. */
+/** What the conformance suite cannot see of a stored limit: its expiry, a clock that jumps back, and its transactions. */
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,6 +9,7 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
+import { upTo } from '../../stages/kit.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
@@ -76,4 +77,27 @@ it.each([
   await Promise.all(['p', 'q', 'r', 's'].map((id) => book(backend, 'k', { wish: { ...wish, id } })))
   await postdate(5 * HOUR_MS)
   expect(Math.round((await book(backend, 'k', { wish })).waitMs / HOUR_MS)).toBe(4)
+})
+
+describe('on PostgreSQL', () => {
+  const keys = upTo(150).map((n) => `many ${n}`)
+  const coolAll = (order: string[]) =>
+    onDriver(postgresBackend(postgres.url), '@limit/api', (driver) =>
+      Promise.all(order.map((key) => driver.book(key, { cooldownMs: HOUR_MS }))),
+    )
+
+  it('bookings that come together share their transactions', async () => {
+    await coolAll(keys)
+    const rows = await postgres.query(`SELECT DISTINCT xmin::text FROM millrace.bookings WHERE key LIKE 'many %'`)
+    expect(rows.length).toBeLessThan(10)
+  })
+
+  it('workers that book the same expired keys in different orders do not deadlock', async () => {
+    await coolAll(keys)
+    for (const _ of upTo(5)) {
+      await postgres.query('UPDATE millrace.bookings SET expires_at = random()')
+      const replies = await Promise.all([keys, keys.toReversed(), keys.toSorted()].map(coolAll))
+      expect(replies.flat().filter(({ cooldownMs }) => cooldownMs > 0)).toHaveLength(3 * keys.length)
+    }
+  })
 })

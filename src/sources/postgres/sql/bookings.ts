@@ -32,6 +32,25 @@ ${passOnTableGrants('bookings')}`
 
 const PERMIT = '(id text, cost float8, until float8)'
 
+/** The number of the advisory lock for the key of `request`. */
+function lockOf(schemaName: string): string {
+  return `hashtextextended(concat_ws('/', ${schemaName}, request->>'name', request->>'key'), 0)`
+}
+
+/**
+ * Calls `book` for each request of a JSON array, in one message and one transaction. It needs no function beyond those of revision 4.
+ *
+ * All locks come first, and in one order, so two such transactions cannot deadlock. That includes the rows, because `book` also deletes
+ * the expired rows of other keys. At a stricter isolation, which may be the role's default, a request would fail after each wait.
+ */
+export function bookAll(schemaName: string, requests: string): string {
+  const each = `jsonb_array_elements(${requests}) AS request`
+  return `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '5s';
+SELECT count(pg_advisory_xact_lock(id)) FROM (SELECT ${lockOf(`'${schemaName}'`)} AS id FROM ${each} ORDER BY id) locks;
+SELECT count((SELECT 1 FROM "${schemaName}".bookings WHERE (name, key) = (request->>'name', request->>'key') FOR UPDATE)) FROM ${each};
+SELECT "${schemaName}".book(request) FROM ${each}`
+}
+
 export const BOOKING_FUNCTIONS = `
 CREATE OR REPLACE FUNCTION book(request jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} SET extra_float_digits = 1 AS $$
 DECLARE
@@ -39,7 +58,7 @@ DECLARE
   b record; now_ms float8; back_ms float8; from_ms float8; used float8; last_until float8; is_granted boolean := false;
 BEGIN
   -- The row may be missing, so its own lock would not do.
-  PERFORM pg_advisory_xact_lock(hashtextextended(concat_ws('/', current_schema(), request->>'name', request->>'key'), 0));
+  PERFORM pg_advisory_xact_lock(${lockOf('current_schema()')});
   now_ms := ${NOW};
   SELECT * INTO b FROM bookings WHERE (name, key) = (request->>'name', request->>'key');
   IF NOT FOUND OR b.expires_at <= now_ms THEN

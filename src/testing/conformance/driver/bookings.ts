@@ -71,6 +71,18 @@ export const bookings: Concern = {
       assert.equal(replies.filter(({ isGranted }) => isGranted).length, RATE.limit)
     }),
 
+    booking('many keys at the same time each get their own answers', async (book) => {
+      const keys = range(60)
+      const wishes = [...keys, ...keys.toReversed()].map((n, nth) => book(permit(`p${nth}`, 6 + n / 100), `k${n}`))
+      const granted = (await Promise.all(wishes)).flatMap(({ isGranted, used }, nth) =>
+        isGranted ? [[Math.min(nth, 119 - nth), Math.round(100 * (used - 6))]] : [],
+      )
+      assert.deepEqual(
+        granted.sort(([one = 0], [other = 0]) => one - other),
+        keys.map((n) => [n, n]),
+      )
+    }),
+
     booking('a refused permit delays the turns for some seconds', async (book) => {
       await book(permit('all', 10))
       const refused = await book(permit('more', 1))

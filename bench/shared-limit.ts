@@ -1,4 +1,4 @@
-// One rateLimit for 1, 3 and 10 processes on SQLite, Redis and PostgreSQL, as an API on loopback counts it. Also after a kill.
+// One rateLimit for 1, 3 and 10 processes on SQLite, Redis and PostgreSQL, as an API on loopback counts it. Also after a kill, and with many keys.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -10,11 +10,15 @@ import { headerOf } from './support/header.js'
 import { installServers } from './support/peers.js'
 import { formatTable } from './support/report.js'
 import { BACKENDS, type StoreName } from './support/shared-limit/backends.js'
+import { compareCrawls, HOST_RATE, HOSTS, KEYS_GOAL, LANES } from './support/shared-limit/many-keys.js'
 import { isTrial, scaled } from './support/trial.js'
 import { postgres, redis, sqlite } from './support/waking/stores.js'
 
-/** `npm run bench -- shared-limit 200` takes another limit. */
-const RATE = { limit: Number(process.argv[2] ?? 20), perMs: 1_000 }
+/** `npm run bench -- shared-limit 200` takes another limit, and `shared-limit keys` runs only the table of many keys. */
+const isOnlyKeys = process.argv[2] === 'keys'
+const RATE = { limit: Number(process.argv[2]) || 20, perMs: 1_000 }
+/** With the first, the limit bounds the calls. With the others, the lanes do. */
+const CRAWL_CALLS_MS = [5, 50, 200]
 const STORES = { SQLite: sqlite, Redis: redis, PostgreSQL: postgres }
 const FLEETS = isTrial ? [3] : [1, 3, 10]
 const PHASE_MS = scaled(7_000)
@@ -67,6 +71,27 @@ async function measure(store: StoreName, url: string, count: number): Promise<st
   return [store, `${count}`, `${peak}`, ...shares.map((share) => share.toFixed(2)), isMet ? 'met' : 'missed']
 }
 
+async function printFleets(): Promise<void> {
+  const rows = [['store', 'processes', 'most calls in a window', 'share of the limit', 'after a kill', 'goal']]
+  for (const store of Object.keys(STORES) as StoreName[]) {
+    const started = await STORES[store].start()
+    for (const count of FLEETS) rows.push(await measure(store, started.url, count))
+    await started.stop()
+  }
+  console.log(`\n## ${RATE.limit} calls a second\n\n${formatTable(rows)}`)
+}
+
+async function printKeys(): Promise<void> {
+  const rows = [['a call takes', 'local limit, calls/s', 'shared limit', 'ratio', 'most calls in a window', 'goal']]
+  const started = await postgres.start()
+  const backend = BACKENDS.PostgreSQL(started.url)
+  for (const callMs of CRAWL_CALLS_MS) rows.push(await compareCrawls(backend, callMs))
+  await backend.close()
+  await started.stop()
+  const title = `${HOSTS} keys with ${HOST_RATE.limit} calls a second each, on PostgreSQL, in ${LANES} lanes`
+  console.log(`\n## ${title}\n\n${formatTable(rows)}`)
+}
+
 installServers()
 console.log(
   headerOf({
@@ -76,14 +101,10 @@ console.log(
     packages: ['millrace'],
     notes: [
       `The goal: no window above the limit, and at least ${GOAL} of it in the ${PHASE_MS} ms before and after a kill.`,
+      `The goal with ${HOSTS} keys: no window above the limit, and at least ${KEYS_GOAL} of a local limit's calls.`,
     ],
     scenarios: [],
   }),
 )
-const rows = [['store', 'processes', 'most calls in a window', 'share of the limit', 'after a kill', 'goal']]
-for (const store of Object.keys(STORES) as StoreName[]) {
-  const started = await STORES[store].start()
-  for (const count of FLEETS) rows.push(await measure(store, started.url, count))
-  await started.stop()
-}
-console.log(`\n## ${RATE.limit} calls a second\n\n${formatTable(rows)}`)
+if (!isOnlyKeys) await printFleets()
+await printKeys()

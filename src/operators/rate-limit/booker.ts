@@ -20,6 +20,9 @@ export class Booker {
   #spent: Permit[] = []
   /** The end of a cooldown that the store has not confirmed yet. */
   #unsentUntil = 0
+  /** How often in a row the store has refused a permit whose room was near. */
+  #refusals = 0
+  #lastWish: Wish | undefined
 
   constructor(
     readonly store: LimitStore,
@@ -35,25 +38,20 @@ export class Booker {
 
   /** Sends the wish, unless it is too early or one of its kind is on its way. Returns how long the caller must wait. */
   ask(kind: Wish['kind'], wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): number {
-    const { clock } = this.store
-    const { epoch } = this
+    const { clock, line } = this.store
     const earlyMs = this.#askAt[kind] - clock.now()
     if (earlyMs > 0) return earlyMs
     this.#askAt[kind] = UNTIL_WOKEN
-    const onAnswer = (answer: Answer): number => {
-      if (answer.isGranted) onGranted(answer, epoch)
-      return answer.isGranted ? 0 : pauseMsAfter(answer, clock.random())
+    const askAgainIn = (pauseMs: number): void => {
+      this.#askAt[kind] = clock.now() + pauseMs
+      for (const gate of this.gates) wake(gate)
     }
-    const onError = (error: unknown): number => {
-      if (this.#hasWaiters) this.store.warn(error)
-      return AFTER_ERROR_MS
+    const send = (hasWaited: boolean): void => {
+      if (hasWaited && !this.#hasWaiters) askAgainIn(0)
+      else void this.#sendWish(wishOf, onGranted).then(askAgainIn)
     }
-    void this.#send(wishOf)
-      .then(onAnswer, onError)
-      .then((pauseMs) => {
-        this.#askAt[kind] = clock.now() + pauseMs
-        for (const gate of this.gates) wake(gate)
-      })
+    // A permit is urgent, because its call has a turn already, and may wait in a lane.
+    line.enter(send, kind === 'permit')
     return UNTIL_WOKEN
   }
 
@@ -64,16 +62,43 @@ export class Booker {
   coolDown(ms: number, now: number): void {
     this.epoch += 1
     this.#unsentUntil = Math.max(this.#unsentUntil, now + ms)
-    this.flush()
+    this.#report()
   }
 
-  /** Reports without a wish. If that fails, the next wish reports. */
+  /** Reports the spent permits, unless a wish takes them along first. */
   flush(): void {
-    if (this.store.isInUse) this.#send().catch(() => {})
+    this.store.line.enter(() => this.#spent.length > 0 && this.#report(), false)
   }
 
   get #hasWaiters(): boolean {
     return this.gates.some(({ line }) => line.size > 0)
+  }
+
+  /** Sends a request without a wish at once. If that fails, the next wish reports. */
+  #report(): void {
+    if (this.store.isInUse) this.#send().catch(() => {})
+  }
+
+  /** Fulfils with the pause before the next wish of this kind. */
+  async #sendWish(wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): Promise<number> {
+    const { epoch, store } = this
+    if (this.#lastWish) store.checkName(this.#key, this.#lastWish)
+    try {
+      const answer = await this.#send((id) => this.#withPatience(wishOf(id)))
+      this.#lastWish = answer.request.wish
+      if (this.#lastWish?.kind === 'permit') this.#refusals = isNearMiss(answer) ? this.#refusals + 1 : 0
+      if (answer.isGranted) onGranted(answer, epoch)
+      return answer.isGranted ? 0 : pauseMsAfter(answer, store.clock.random())
+    } catch (error) {
+      if (this.#hasWaiters) store.warn(error)
+      return AFTER_ERROR_MS
+    }
+  }
+
+  /** A call that is refused again has lost its room to cheaper calls. So it accepts ever longer waits, until its permit keeps the room. */
+  #withPatience(wish: Wish): Wish {
+    if (wish.kind === 'turn' || this.#refusals < 2) return wish
+    return { ...wish, withinMs: wish.withinMs * 2 ** (this.#refusals - 1) }
   }
 
   async #send(wishOf?: (id: string) => Wish): Promise<Answer> {
@@ -98,6 +123,10 @@ export class Booker {
       for (const wish of unanswered) if (wish?.kind === 'permit') this.onSpent({ id: wish.id, cost: 0, until: 0 })
     }
   }
+}
+
+function isNearMiss({ isGranted, cooldownMs, waitMs }: Answer): boolean {
+  return !isGranted && cooldownMs === 0 && waitMs <= POLL_MS
 }
 
 /** Refused workers come back in a random order, so that none of them is always last. */

@@ -1,7 +1,8 @@
 /**
  * The connection of one shared limit to its store. It is open only while a pipeline runs, so it keeps no process alive.
+ * `booking-line.ts` bounds its bookings in flight.
  */
-import type { BookReply, BookRequest } from '../../contract/bookings.js'
+import type { BookReply, BookRequest, Wish } from '../../contract/bookings.js'
 import { type Clock, REAL_CLOCK } from '../../contract/clock.js'
 import type { Backend, QueueDriver } from '../../contract/driver.js'
 import { BackendUnavailableError, ClosedError, UnsupportedError } from '../../contract/errors.js'
@@ -14,9 +15,12 @@ import { describeReason } from '../../engine/reporting/describe.js'
 import type { Meter } from '../../engine/reporting/meter.js'
 import type { Reporter } from '../../engine/reporting/reporter.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
+import { BookingLine } from './booking-line.js'
 
 /** After so long without an answer, the process warns. It keeps trying. */
 const BOUND_MS = 3_000
+/** How often a busy limit looks for another one with its name. Each look is one more request. */
+const NAME_CHECK_MS = 5_000
 
 export interface Answer extends BookReply {
   readonly request: BookRequest
@@ -36,7 +40,9 @@ export class LimitStore {
   clock: Clock = REAL_CLOCK
   /** About the longest of the recent round trips. */
   tripMs = 0
+  readonly line = new BookingLine()
   readonly #pipelines = new Map<Pipeline, Reporter>()
+  #nameCheckAt: number | undefined
   #open: { readonly queue: OpenQueue<unknown>; readonly closing: AbortController } | undefined
 
   constructor(
@@ -78,7 +84,34 @@ export class LimitStore {
       this.#report(key === '' ? Math.min(reply.cooldownMs, BOUND_MS) : 0)
       return { ...reply, request, sentAt, answeredAt }
     }
-    return queue.request(send, { boundMs: BOUND_MS, signal: closing.signal }).finally(() => this.#closeIfUnused())
+    const beganAt = this.clock.now()
+    this.line.onSent()
+    try {
+      const answer = await queue.request(send, { boundMs: BOUND_MS, signal: closing.signal })
+      this.line.onAnswered(this.clock.now() - beganAt)
+      return answer
+    } catch (error) {
+      this.line.onFailed()
+      throw error
+    } finally {
+      this.#closeIfUnused()
+    }
+  }
+
+  /** Now and then reads a key, and warns if a limit with other numbers has booked it since `last`, the caller's own wish. */
+  checkName(key: string, last: Wish): void {
+    const now = this.clock.now()
+    this.#nameCheckAt ??= now + NAME_CHECK_MS
+    if (now < this.#nameCheckAt) return
+    this.#nameCheckAt = now + NAME_CHECK_MS
+    const compare = ({ limit, perMs }: Answer): void => {
+      if (limit === 0 || (limit === last.limit && perMs === last.perMs)) return
+      const message =
+        `two different limits have the name ${describeName(this.name)}: ${last.limit} in ${last.perMs} ms, and ${limit} in ${perMs} ms. ` +
+        'Each counts the calls of both. Unless a deploy is changing the limit, give each rateLimit a name of its own.'
+      this.#emit({ type: 'backend-warning', code: 'MILLRACE_ERROR', message })
+    }
+    this.book(key, () => ({})).then(compare, () => {})
   }
 
   /** Tells each pipeline why its calls wait. */

@@ -31,7 +31,9 @@ export const EXPIRED_PER_REQUEST = 8
 /** Sums of fractions are not exact. */
 export const TOLERANCE = 1e-12
 
-const UNUSED: Bookings = { writtenAt: 0, limit: 0, perMs: 0, dueAt: 0, fullUntil: 0, coolsUntil: 0, permits: [] }
+/** A new limit has saved up its whole burst, also on a virtual clock that begins at 0. JSON cannot store an infinity. */
+const LONG_AGO = Number.MIN_SAFE_INTEGER
+const UNUSED: Bookings = { writtenAt: 0, limit: 0, perMs: 0, dueAt: LONG_AGO, fullUntil: 0, coolsUntil: 0, permits: [] }
 
 export interface Booked {
   readonly state: Bookings

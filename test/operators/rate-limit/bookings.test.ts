@@ -71,6 +71,10 @@ describe('a turn', () => {
     expect(each(turns, 'cost')).toEqual([20 * 1.026, 5 * 1.026])
   })
 
+  it('may use the whole burst in the first frame', async () => {
+    expect((await play(4, { options: { burst: 3 } })).calls).toEqual(['0@0', '1@0', '2@0', '3@68'])
+  })
+
   it('is requested 40 ms before it is due', async () => {
     expect(each((await play(2)).turns, 'at')).toEqual([0, 60])
   })
@@ -91,10 +95,9 @@ describe('a permit', () => {
   })
 
   it('doubles while calls use it up, and its rest is given back when it ends', async () => {
-    // The limit saves up its burst first.
-    const { turns, permits, reports } = await play(60, { options: HIGH, other: () => wait(1_000) })
+    const { turns, permits, reports } = await play(60, { options: HIGH })
     expect([turns.length, each(permits, 'cost')]).toEqual([3, [1, 2, 4, 8, 16, 20, 20]])
-    expect(reports).toMatchObject([{ at: 1_016, spent: [{ cost: 9, until: 1_000 + MARGIN_MS }] }])
+    expect(reports).toMatchObject([{ at: 16, spent: [{ cost: 9, until: MARGIN_MS }] }])
   })
 
   it.each([

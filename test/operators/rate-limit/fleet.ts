@@ -23,7 +23,8 @@ export class Fleet {
   readonly failures: unknown[] = []
   readonly workers: Worker[] = []
   /** The network between each worker and the limits. The queues are always near. */
-  readonly network = { tripMs: 2, isDown: false, lostAnswers: 0, requests: 0 }
+  readonly network = { tripMs: 2, jitterMs: 0, serviceMs: 0, isDown: false, lostAnswers: 0, requests: 0 }
+  #busyUntil = 0
 
   constructor(
     readonly scheduler,
@@ -37,6 +38,12 @@ export class Fleet {
   random(): number {
     this.seed = (Math.imul(this.seed ^ (this.seed >>> 15), 2_246_822_519) + 374_761_393) >>> 0
     return this.seed / 2 ** 32
+  }
+
+  /** The store serves one request at a time, and needs `serviceMs` for each. */
+  served(): Promise<unknown> {
+    this.#busyUntil = Math.max(this.#busyUntil, this.now) + this.network.serviceMs
+    return wait(this.#busyUntil - this.now)
   }
 
   call(cost = 1, key?: unknown): void {
@@ -132,6 +139,8 @@ export class Worker {
     network.requests += 1
     await travel()
     if (network.isDown) throw new BackendUnavailableError('no route')
+    if (network.jitterMs > 0) await wait(Math.round(network.jitterMs * fleet.random()))
+    if (network.serviceMs > 0) await fleet.served()
     const answer = await send()
     await travel()
     if (fleet.random() < network.lostAnswers) throw new BackendUnavailableError('the answer is lost')

@@ -1,6 +1,7 @@
 /** The quota of one key, on a clock that the test moves. The test also answers each request of a shared quota. */
 import { describe, expect, it, vi } from 'vitest'
 import { Turn, UNTIL_WOKEN } from '../../../src/engine/work/rate-window.js'
+import { BookingLine } from '../../../src/operators/rate-limit/booking-line.js'
 import { Limit } from '../../../src/operators/rate-limit/limit.js'
 import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.js'
 import { SharedQuota } from '../../../src/operators/rate-limit/shared-quota.js'
@@ -20,7 +21,7 @@ function shared(terms = {}, key?: string) {
       requests.push(request)
       pending.push({ resolve, reject, request, sentAt: clock.now() })
     })
-  const store = { clock, tripMs: 0, isInUse: true, book, warn: vi.fn() }
+  const store = { clock, tripMs: 0, isInUse: true, line: new BookingLine(), book, checkName() {}, warn: vi.fn() }
   const quota = new SharedQuota({ ...TERMS, ...terms }, store, key)
   const delayMs = (gate: string, cost = 1): number => quota[gate].delayMs(cost, clock.now())
   /** Answers the oldest open request, by default with a grant. */

@@ -273,3 +273,32 @@ it('the other workers hear of a RetryAfter although its own worker makes no furt
     await wait(4_800)
     expect(fleet.calls).toEqual([])
   }))
+
+describe('two different limits with one name', () => {
+  const warning = /^MILLRACE_ERROR .*two different limits have the name "api": .*600 in 60000 ms/
+  const ofMinute = (backend) => limited(backend, { limit: 600, perMs: 60_000 })
+
+  it.each([
+    ['one pipeline', [(backend) => [limited(backend), ofMinute(backend)]]],
+    ['two workers', [(backend) => [limited(backend)], (backend) => [ofMinute(backend)]]],
+  ])('cause a warning in %s', (_, workers) =>
+    onFleet(async (fleet) => {
+      await fleet.fill(upTo(200))
+      for (const limitsOf of workers) fleet.start(1, (backend) => [...limitsOf(backend), mergeMap(String, 1)])
+      await wait(11_000)
+      expect(fleet.warnings[0]).toMatch(warning)
+    }),
+  )
+
+  it('cause no warning if one has replaced the other', () =>
+    onFleet(async (fleet) => {
+      await fleet.fill(upTo(40))
+      for (const limit of [10, 3]) {
+        const options = { limit, perMs: 60_000, by: ({ payload }) => payload }
+        fleet.start(1, (backend) => [limited(backend, options), mergeMap(() => wait(1_000), 1)])
+        await wait(11_000)
+        await fleet.stop()
+      }
+      expect(fleet.warnings).toEqual([])
+    }))
+})

@@ -1,11 +1,11 @@
 /** Imports a CSV file into `customers.db`. Stop it or kill it, and run it again: it goes on. */
-import { appendFileSync, existsSync, statSync } from 'node:fs'
+import { statSync, writeFileSync } from 'node:fs'
 import { parse, resolve } from 'node:path'
 import Database from 'better-sqlite3'
-import { consume, type Delivery, gracefulShutdown, Queue, run } from 'millrace'
+import { gracefulShutdown, Queue, run } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { toLine } from './csv.js'
-import { COLUMNS, type Customer, importCustomers, type Upload } from './pipeline.js'
+import { COLUMNS, type Customer, importCustomers, type Result, resultOf, type Upload } from './pipeline.js'
 
 const path = resolve(process.argv[2] ?? '')
 const file = statSync(path, { throwIfNoEntry: false })
@@ -18,38 +18,39 @@ const database = new Database('customers.db').exec(`
   PRAGMA journal_mode = WAL;
   CREATE TABLE IF NOT EXISTS customers (email TEXT PRIMARY KEY, name TEXT, city TEXT)`)
 const upsert = database.prepare('INSERT OR REPLACE INTO customers VALUES (:email, :name, :city)')
-let saved = 0
 const save = database.transaction((customers: Customer[]) => {
   for (const customer of customers) upsert.run(customer)
-  saved += customers.length
 })
 
-/** Writes a bad row into a file that a person can correct, and then import like any other. */
-function reject({ payload, headers }: Delivery<Customer>): void {
-  const rejected = `${parse(payload.path).name}.rejected.csv`
-  const reason = headers['millrace-reason']
+/** Writes the bad rows into a file that a person can correct, and then import like any other. */
+function tell({ saved, rejected, rejectedRows }: Result): void {
+  console.log(`${saved} saved, ${rejected} rejected`)
+  if (rejectedRows.length === 0) return
+  const name = `${parse(path).name}.rejected.csv`
+  const columns = [...COLUMNS, 'row', 'reason'] as const
+  const lines = [columns, ...rejectedRows.map((row) => columns.map((column) => row[column]))].map(toLine)
   // Excel needs the byte order mark to read UTF-8.
-  if (!existsSync(rejected)) appendFileSync(rejected, `\uFEFF${toLine([...COLUMNS, 'row', 'reason'])}`)
-  appendFileSync(rejected, toLine([...COLUMNS.map((column) => payload[column]), payload.row, reason]))
-  console.log(`Row ${payload.row} is in ${rejected}: ${reason}`)
+  writeFileSync(name, `\uFEFF${lines.join('')}`)
+  for (const { row, reason } of rejectedRows) console.log(`Row ${row} is in ${name}: ${reason}`)
 }
 
 const backend = sqliteBackend('imports.db')
 await using uploads = new Queue<Upload>('uploads', { backend })
-await using badRows = new Queue<Customer>('bad-rows', { backend })
+// No worker takes the bad rows, so they expire after 30 days.
+await using badRows = new Queue<Customer>('bad-rows', { backend, ttlMs: 30 * 86_400_000 })
 
 // The queue ignores an id that it knows, so a second run goes on with the first message.
 const { id } = await uploads.enqueue({ path, modifiedAt: file.mtimeMs }, { id: `${file.ino}/${file.mtimeMs}` })
+if ((await uploads.explain(id)).state === 'done') console.log('This file was imported before.')
 
-await run(importCustomers(uploads.source({ until: 'idle' }), badRows, save), {
+await run(importCustomers(uploads.source({ until: 'idle' }), badRows, save, tell), {
   ...gracefulShutdown(),
   onFailure: ({ next, error }) => next === 'retry' && console.error(`The import will try again: ${error}`),
 })
-await consume(badRows.source({ until: 'idle' }), reject)
-console.log(`This run has saved ${saved} rows.`)
 
-const outcome = await uploads.explain(id)
-if (outcome.state !== 'done') {
-  console.error(outcome.state === 'dead' ? `The import has failed: ${outcome.reason}` : 'Run it again to go on.')
+const end = await uploads.explain(id)
+if (end.state !== 'done') {
+  if ('parts' in end && end.parts) tell(await resultOf(end.parts, badRows))
+  console.error(end.state === 'dead' ? `The import has failed: ${end.reason}` : 'Run it again to go on.')
   process.exitCode = 1
 }

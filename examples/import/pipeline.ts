@@ -6,9 +6,10 @@ import {
   type Delivery,
   deadLetter,
   type Flow,
-  flatMapPayload,
+  mapParts,
   mapPayload,
   mergeMap,
+  type PartCounts,
   pipe,
   type Queue,
 } from 'millrace'
@@ -22,32 +23,53 @@ export interface Upload {
 }
 
 export interface Customer extends Readonly<Record<(typeof COLUMNS)[number], string>> {
-  readonly path: string
   readonly row: number
   /** The cells beyond the last column, as after a comma without quotes. */
   readonly surplus: string
 }
 
+/** The result of an import, over all its attempts. */
+export interface Result {
+  readonly saved: number
+  readonly rejected: number
+  readonly rejectedRows: readonly (Customer & { readonly reason: string })[]
+}
+
 class BadRow extends Error {}
 
-/** `save` must be safe to repeat, because after a crash the rows of the last second come again. */
+/** `save` and `tell` must be safe to repeat, because after a crash the work of the last second comes again. */
 export function importCustomers(
   uploads: Flow<Delivery<Upload>>,
   badRows: Queue<Customer>,
   save: (customers: Customer[]) => unknown,
+  tell: (result: Result, upload: Upload) => unknown,
 ): Flow<unknown> {
+  const saveRows = (rows: Flow<Delivery<Customer>>) =>
+    pipe(
+      rows,
+      mapPayload(check),
+      batch({ size: 500, withinMs: 50 }),
+      mergeMap((members) => save(members.map(({ payload }) => payload)), 2),
+    )
   return pipe(
     uploads,
     deadLetter({ when: (error) => error instanceof BadFile }),
-    flatMapPayload(customersOf, {
+    mapParts(customersOf, saveRows, {
+      name: 'customers',
       resumable: true,
       // Any other error, such as a full disk, retries the file from its first unsaved row.
       setAside: { to: badRows, when: (error) => error instanceof BadRow, max: 100 },
     }),
-    mapPayload(check),
-    batch({ size: 500, withinMs: 50 }),
-    mergeMap((rows) => save(rows.map(({ payload }) => payload)), 2),
+    mergeMap(async ({ payload }) => tell(await resultOf(payload.counts, badRows), payload.whole), 1),
   )
+}
+
+/** Also takes the `parts` of `uploads.explain(id)`, for a file that is unfinished or has failed. */
+export async function resultOf(counts: PartCounts, badRows: Queue<Customer>): Promise<Result> {
+  const rejectedRows: Result['rejectedRows'][number][] = []
+  for await (const { payload, headers } of badRows.peek({ ids: counts.setAsideIds }))
+    if (payload) rejectedRows.push({ ...payload, reason: headers['millrace-reason'] ?? '' })
+  return { saved: counts.done, rejected: counts.setAside, rejectedRows }
 }
 
 async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<Upload>) {
@@ -61,7 +83,7 @@ async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<U
   for await (const { cells, end } of readRows(path, header, (cursor as Position | undefined) ?? header.end)) {
     checkQuotes({ cells, end }, header.delimiter)
     const [email = '', name = '', city = ''] = indexes.map((index) => cells[index])
-    yield { path, row: end.row, email, name, city, surplus: cells.slice(width).join(' ').trim() }
+    yield { row: end.row, email, name, city, surplus: cells.slice(width).join(' ').trim() }
     if (++count % 1_000 === 0) yield checkpoint(end)
   }
 }

@@ -2,10 +2,10 @@
 import { mkdtempSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { consume, run } from 'millrace'
+import { run } from 'millrace'
 import { expect, it } from 'vitest'
 import { findHeader, readRows } from '../../examples/import/csv.js'
-import { COLUMNS, type Customer, importCustomers, type Upload } from '../../examples/import/pipeline.js'
+import { COLUMNS, type Customer, importCustomers, type Result, type Upload } from '../../examples/import/pipeline.js'
 import { quiet } from '../stages/kit.js'
 import { memoryQueue, queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
@@ -23,14 +23,15 @@ function upload(content: string | Buffer): Upload {
 async function importFile(file: Upload) {
   const { queue, backend } = memoryQueue<Upload>({ leaseMs: 600_000 })
   const badRows = queueOn<Customer>(backend, { leaseMs: 600_000 })
-  const [saved, bad] = [[] as string[], [] as string[]]
+  const [saved, told] = [[] as string[], [] as Result[]]
   const { id } = await queue.enqueue(file)
   const save = (rows: Customer[]) => saved.push(...rows.map(({ email, name, city }) => `${email}/${name}/${city}`))
-  await run(importCustomers(queue.source({ until: 'empty' }), badRows, save), quiet)
-  await consume(badRows.source({ until: 'empty' }), ({ payload, headers }) =>
-    bad.push(`${payload.row} ${headers['millrace-reason']}`),
+  await run(
+    importCustomers(queue.source({ until: 'empty' }), badRows, save, (result) => told.push(result)),
+    quiet,
   )
-  return { saved, bad, end: await queue.explain(id) }
+  const bad = told[0]?.rejectedRows.map(({ row, reason }) => `${row} ${reason}`)
+  return { saved, told, bad, end: await queue.explain(id) }
 }
 
 it.each([
@@ -50,8 +51,9 @@ it.each([
 })
 
 it('sets each bad row aside with its number, and saves the others', async () => {
-  const { saved, bad } = await importFile(upload(`${TEXT}\ne@f,Lovelace, Ada,London\ng@h\ni@j,"Al\nBo",Oslo\n`))
+  const { saved, told, bad } = await importFile(upload(`${TEXT}\ne@f,Lovelace, Ada,London\ng@h\ni@j,"Al\nBo",Oslo\n`))
   expect(saved).toHaveLength(2)
+  expect(told).toMatchObject([{ saved: 2, rejected: 3 }])
   expect(bad).toEqual([
     '5 Error: no column is left for London',
     '6 Error: the name is missing',

@@ -55,6 +55,6 @@ async function save(customers: readonly Customer[]): Promise<void> {
 }
 
 const uploads = new Queue<Upload>('uploads', { backend, leaseMs }).source({ until: 'idle' })
-const importing = importCustomers(uploads, new Queue<Customer>('bad-rows', { backend }), save)
+const importing = importCustomers(uploads, new Queue<Customer>('bad-rows', { backend }), save, () => {})
 await run(importing, { signal: stop.signal, drainMs: random.pick([0, LONG_MS]), graceMs: LONG_MS })
 await backend.close()

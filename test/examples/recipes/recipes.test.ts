@@ -87,6 +87,15 @@ const RECIPES: Record<string, Recipe> = {
     payloads: NUMBERS.flatMap((to) => (to % 3 === 0 ? [{ to }, { to }] : [{ to }])),
     effects: NUMBERS,
   },
+  'a filter that skips a header': {
+    page: 'manual/own-operators',
+    from: 'flatMapPayload(linesOf',
+    within: 'await run(pipe(files.source(), $ mergeMap(handler, 2)), { signal })',
+    queue: 'files',
+    names: () => ({ linesOf: (rows) => ['header', ...rows] }),
+    payloads: FILES,
+    effects: NUMBERS,
+  },
   'a generator that acks one letter': {
     page: 'manual/own-operators',
     from: 'const skipB',
@@ -255,6 +264,19 @@ const RECIPES: Record<string, Recipe> = {
     }),
     payloads: FILES.map((rows) => rows.toSpliced(3, 0, '?').join('\n')),
     effects: NUMBERS,
+  },
+  'an import that tells its result': {
+    page: 'manual/splits',
+    from: 'const importing = pipe(\n  files.source(),\n  mapParts(',
+    until: 'await drain',
+    within: '$ await run(importing, { signal })',
+    queue: 'files',
+    names: ({ call }, { testQueue }) => ({
+      badRows: testQueue(''),
+      save: (row) => (row.payload.includes('?') ? row.deadLetter('bad') : call(Number(row.payload))),
+    }),
+    payloads: FILES.map((rows, file) => [`?${file}`, ...rows].join('\n')),
+    effects: [...NUMBERS, '10 saved, 1 rejected', '?0', '?1', '?2', '?3'],
   },
   'a split with checkpoints': {
     page: 'manual/splits',

@@ -7,7 +7,7 @@ import type { HeldClaim } from './held-claim.js'
 import type { Lease } from './lease.js'
 
 /** An async filter costs little, so a message may repeat it a few times in silence. */
-const QUIET_RETURNS = 10
+export const QUIET_RETURNS = 10
 
 const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
 const WAITED_OUT =

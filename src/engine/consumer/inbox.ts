@@ -13,6 +13,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import { keyOf } from '../claims/place.js'
 import type { Renewals } from '../claims/renewals.js'
 import { type Context, StoreClaim } from '../claims/store-claim.js'
+import { FROM_SOURCE } from '../cooldowns/refusal.js'
 import { describeReason } from '../reporting/describe.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -142,7 +143,7 @@ export class Inbox<T> {
     warnIfChanged(held)
     if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })
     if (this.expectsCancels && this.#cancelled.delete(id)) void this.renewals.renewNow([held])
-    this.readers.push(new DeliveryHandle(held, this.renewals, payload))
+    this.readers.push(new DeliveryHandle(held, this.renewals, payload, FROM_SOURCE))
   }
 
   /** Returns whether the later messages can go on. In an outage they go back too, so that they keep their order. */
@@ -182,7 +183,7 @@ export class Inbox<T> {
 
   /** Returns false if the pipeline names no queue for all dead letters. */
   #tryMove(held: StoreClaim, reason: Error): boolean {
-    const delivery = new DeliveryHandle(held, this.renewals, undefined)
+    const delivery = new DeliveryHandle(held, this.renewals, undefined, FROM_SOURCE)
     if (!queueForAll(delivery)) return false
     const moving = makeDeadLetter(delivery, reason).catch((error) => this.context.reporter.onError(error))
     this.#moves.push(held.whileLive(moving))

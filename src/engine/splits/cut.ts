@@ -1,9 +1,9 @@
 /**
- * Where a `RetryAfter` ends this delivery of a resumable split. The refused part is left to the next delivery, and so are the later
- * parts that have come no further. The others finish first. Otherwise each call that the limit allows could be work in vain.
+ * Ends this delivery of a resumable split at a `RetryAfter`. `../cooldowns/rules.ts` says which parts are left to the next delivery.
  */
 import { RELEASE } from '../claims/commands.js'
 import type { PartClaim, Refusal, Verdict } from '../claims/part-claim.js'
+import { isLeftOut } from '../cooldowns/rules.js'
 
 export class Cut {
   /** The index of the first refused part, by the number of calls up to which later parts are left out. */
@@ -29,7 +29,7 @@ export class Cut {
   }
 
   leavesOut(part: PartClaim): boolean {
-    for (const [calls, first] of this.#firsts) if (part.index > first && part.callsPassed <= calls) return true
+    for (const [callsPassed, index] of this.#firsts) if (isLeftOut(part, { index, callsPassed })) return true
     return this.#refused.has(part)
   }
 }

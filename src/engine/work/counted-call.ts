@@ -50,18 +50,17 @@ export class CountedCall {
     this.#hasFailed = true
     const members = this.deliveries.length || 1
     if (isMap(thrown) && thrown instanceof MemberErrors) {
-      for (const error of thrown.values()) this.#onError(error, 1, 1)
+      for (const error of thrown.values()) this.#onError(error, 1)
       this.#meter.outcomes.onSucceeded(members - thrown.size)
-    } else if (isBatchError(thrown)) this.#onError(thrown.cause, members, thrown.failed?.length ?? members)
+    } else if (isBatchError(thrown)) this.#onError(thrown.cause, thrown.failed?.length ?? members)
     // A client may throw anything at an abort.
-    else if (!this.deliveries.some(({ held }) => held.abortReason)) this.#onError(thrown, members, 1)
+    else if (!this.deliveries.some(({ held }) => held.abortReason)) this.#onError(thrown, 1)
   }
 
-  #onError(error: unknown, members: number, blamed: number): void {
-    const { outcomes, clock } = this.#meter
-    const cooldownMs = cooldownMsOf(error)
-    if (cooldownMs === undefined) outcomes.onFailed(blamed, error, { isTimeout: this.limit?.error !== undefined })
-    else outcomes.onRefused(members, clock.now() + cooldownMs)
+  /** `../cooldowns/refusal.ts` counts a `RetryAfter`. */
+  #onError(error: unknown, blamed: number): void {
+    if (cooldownMsOf(error) !== undefined) return
+    this.#meter.outcomes.onFailed(blamed, error, { isTimeout: this.limit?.error !== undefined })
   }
 }
 

@@ -94,6 +94,11 @@ export class RateWindow implements Gate {
   blockUntil(at: number): void {
     this.#dueAt = Math.max(this.#dueAt, at)
   }
+
+  unblock(): void {
+    this.#dueAt = Number.NEGATIVE_INFINITY
+    wake(this)
+  }
 }
 
 /** Pays its costs at all gates in one instant, after the turns that have come before it. */

@@ -6,6 +6,8 @@
  */
 import { deferred } from '../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
+import type { PassedLimit } from '../cooldowns/passed-limits.js'
+import { waitInLane } from '../cooldowns/wait.js'
 import { type Gate, Turn } from './rate-window.js'
 
 /** The state of one limit, or of one of its keys. */
@@ -24,16 +26,13 @@ export interface Quota {
 }
 
 /** The cost that one delivery or batch owes to one limit. */
-export interface Toll {
+export interface Toll extends PassedLimit {
   readonly quota: () => Quota
-  readonly key: string | undefined
-  readonly isShared: boolean
   /** The operator has paid for the first call. */
   readonly isPrepaid: boolean
   /** The cost of a call with these members of the value. */
   readonly costOf: (members: Deliveries) => number
-  /** A step pays this toll, so later steps do not. */
-  isTaken: boolean
+  payer: object | undefined
 }
 
 /** The tolls of the work on one value. */
@@ -42,36 +41,48 @@ export class Tolls {
   #hasCalled = false
 
   /** Takes the tolls that no earlier step has taken. Returns `undefined` if there is none. */
-  static take(deliveries: Deliveries): Tolls | undefined {
+  static take(deliveries: Deliveries, payer: object): Tolls | undefined {
     let tolls: Set<Toll> | undefined
     for (const delivery of deliveries) {
       if (!delivery.passage.tolls) continue
       for (const toll of tollsOf(delivery)) {
-        if (!toll.isTaken) tolls = (tolls ?? new Set()).add(toll)
-        toll.isTaken = true
+        if (!toll.payer) tolls = (tolls ?? new Set()).add(toll)
+        toll.payer ??= payer
       }
     }
     return tolls && new Tolls(tolls)
+  }
+
+  /** A function without lanes takes no toll. But the repeat of its call counts, and so waits for a cooldown of the limit. */
+  static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
+    const tolls = new Tolls(new Set(tollsOf(delivery).filter(({ payer }) => !payer)))
+    tolls.#hasCalled = true
+    return tolls.#tolls.size > 0 ? tolls.#pay([delivery], ['passes']) : undefined
   }
 
   constructor(tolls: ReadonlySet<Toll>) {
     this.#tolls = tolls
   }
 
-  /**
-   * Pays for one call. Returns a promise if the call must wait. The deliveries are parked meanwhile, so a stop or the failure of
-   * another part releases them, and ends the wait.
-   */
+  /** Pays for one call. Returns a promise if the call must wait. */
   pay(deliveries: Deliveries): Promise<void> | undefined {
-    const kinds = this.#hasCalled ? (['passes', 'calls'] as const) : (['calls'] as const)
+    return this.#pay(deliveries, this.#hasCalled ? ['passes', 'calls'] : ['calls'])
+  }
+
+  #pay(deliveries: Deliveries, kinds: readonly ('passes' | 'calls')[]): Promise<void> | undefined {
     const turns = kinds.map((kind) => this.#turnOf(deliveries, kind))
     this.#hasCalled = true
     while (turns[0]?.tryPay()) turns.shift()
-    return turns.length === 0 ? undefined : waitFor(turns, deliveries)
+    if (turns.length === 0) return undefined
+    const tolls = [...this.#of(deliveries).keys()]
+    return waitInLane(deliveries, (announce) => {
+      announce(() => tolls.reduce((last, toll) => Math.max(last, toll.coolsUntil()), Number.NEGATIVE_INFINITY))
+      return waitFor(turns, deliveries)
+    })
   }
 
   /** The tolls of a call with these deliveries, each with its members. */
-  of(deliveries: Deliveries): ReadonlyMap<Toll, Deliveries> {
+  #of(deliveries: Deliveries): ReadonlyMap<Toll, Deliveries> {
     const members = new Map<Toll, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
       for (const toll of tollsOf(delivery))
@@ -81,7 +92,7 @@ export class Tolls {
 
   #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
     const costs = new Map<Gate, number>()
-    for (const [toll, members] of this.of(deliveries)) {
+    for (const [toll, members] of this.#of(deliveries)) {
       const gate = toll.quota()[kind]
       if (this.#hasCalled || !toll.isPrepaid) costs.set(gate, (costs.get(gate) ?? 0) + toll.costOf(members))
     }
@@ -96,7 +107,6 @@ function tollsOf({ passage }: DeliveryHandle<unknown>): readonly Toll[] {
 async function waitFor(turns: readonly Turn[], deliveries: Deliveries): Promise<void> {
   // With `autoAck` a message is acked by now, so its call must happen.
   const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
-  for (const { held } of waiting) held.park()
   const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]
   for (const turn of turns) {
     const paid = deferred()

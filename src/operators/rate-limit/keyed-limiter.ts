@@ -6,6 +6,7 @@
  */
 import { deliveriesOf, withFailure } from '../../engine/claims/delivery.js'
 import type { Scope } from '../../engine/consumer/scope.js'
+import { forgetWait, tellStop } from '../../engine/cooldowns/wait.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import type { Wait } from '../../engine/lanes/waiting-room.js'
 import { Turn } from '../../engine/work/rate-window.js'
@@ -65,6 +66,7 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
     for (const each of members) this.#lookAhead.add(each)
     this.#queues.set(key, (queue ?? new Set<Waiter<V>>()).add(waiter))
     void Promise.all(members.map(({ held }) => held.whenOver())).then(() => this.#leave(key, waiter) && this.onChange())
+    tellStop(members, charged.coolsUntil)
     if (!queue) this.#takeTurn(key)
   }
 
@@ -84,6 +86,7 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
     if (!this.#queues.get(key)?.delete(waiter)) return false
     for (const wait of waiter.waits) this.waiting.remove(wait)
     for (const each of deliveriesOf(waiter.value)) this.#lookAhead.remove(each)
+    forgetWait(deliveriesOf(waiter.value))
     waiter.turn?.leave()
     if (waiter.turn) this.#resting.push(key)
     return true

@@ -7,6 +7,7 @@
  *   shared-quota.ts    counts in a store, with permits.ts, booker.ts and limit-store.ts
  */
 import { callSync } from '../../contract/arguments.js'
+import { bookKeyOf } from '../../contract/bookings.js'
 import { describeValue, PipelineError } from '../../contract/errors.js'
 import { describeName } from '../../contract/safe-text.js'
 import { type AnyDelivery, type Deliveries, mapDeliveries, withOnly } from '../../engine/claims/delivery.js'
@@ -27,10 +28,13 @@ export interface Charged<V> {
   readonly value: V
   readonly cost: number
   readonly gate: () => Gate
+  readonly coolsUntil: () => number
 }
 
 export class Limit<V> {
   readonly #quotas = new Map<string | undefined, Quota>()
+  /** The ends of the cooldowns that this process has begun. */
+  readonly #cooldowns = new WeakMap<Quota, number>()
   #sweepAt = FIRST_SWEEP
 
   constructor(
@@ -66,12 +70,27 @@ export class Limit<V> {
     const isPrepaid = isShared && !step && !stage
     const costOf = (members: Deliveries): number =>
       members.length === sound.length ? cost : (this.#costOfSome(value, sound, members) ?? cost)
-    const toll: Toll = { quota, key, isShared, isPrepaid, costOf, isTaken: false }
+    const coolsUntil = (): number => this.#cooldowns.get(quota()) ?? Number.NEGATIVE_INFINITY
+    const coolDown = (ms: number): void => {
+      const now = first.held.queue.clock.now()
+      this.#cooldowns.set(quota(), Math.max(coolsUntil(), now + ms))
+      quota().coolDown(ms, now)
+    }
+    const endCooldown = (): void => this.#endCooldown(quota(), key)
+    const toll: Toll = { quota, key, isShared, isPrepaid, costOf, payer: undefined, coolsUntil, coolDown, endCooldown }
     return {
       value: mapDeliveries(value, (each) => each.with(each.payload, { tolls: [...(each.passage.tolls ?? []), toll] })),
       cost,
+      coolsUntil,
       gate: () => (isPrepaid && quota().passesAsCalls) || quota().passes,
     }
+  }
+
+  /** If the store of a shared limit cannot be reached, the cooldown just runs to its end. */
+  #endCooldown(quota: Quota, key: string | undefined): void {
+    this.#cooldowns.delete(quota)
+    if (quota instanceof LocalQuota) quota.endCooldown()
+    else if (this.store?.isInUse) this.store.book(bookKeyOf(key), () => ({ cooldownMs: 0 })).catch(() => {})
   }
 
   #costOfSome(value: V, sound: Deliveries, members: Deliveries): number | undefined {

@@ -22,6 +22,11 @@ export class LocalQuota implements Quota {
     this.calls.blockUntil(now + ms)
   }
 
+  endCooldown(): void {
+    this.passes.unblock()
+    this.calls.unblock()
+  }
+
   isIdle(now: number): boolean {
     return [this.passes, this.calls].every((each) => each.line.size === 0 && each.delayMs(this.terms.limit, now) <= 0)
   }

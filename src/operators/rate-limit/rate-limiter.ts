@@ -14,6 +14,7 @@ import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
 import type { Scope } from '../../engine/consumer/scope.js'
 import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
+import { forgetWait, tellStop } from '../../engine/cooldowns/wait.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { Meter } from '../../engine/reporting/meter.js'
@@ -152,7 +153,7 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     }
   }
 
-  #pass({ value, cost, gate }: Charged<V>, claims: readonly HeldClaim[]): void {
+  #pass({ value, cost, gate, coolsUntil }: Charged<V>, claims: readonly HeldClaim[]): void {
     this.#lastCost = cost
     const turn = new Turn([[gate(), cost]], this.#clock)
     const passOn = (): void => {
@@ -170,11 +171,14 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     }
     this.#turns.add(leave)
     this.#waitingCost += cost
+    tellStop(deliveriesOf(value), coolsUntil)
     turn.wait(() => {
+      forgetWait(deliveriesOf(value))
       passOn()
       leave()
     })
     void Promise.all(claims.map((held) => held.whenOver())).then(() => {
+      forgetWait(deliveriesOf(value))
       // With `autoAck`, a message that an RxJS operator has seen is acked, and will not come back.
       if (!claims.some(({ options, endedAs }) => options.autoAck && endedAs === 'acked')) leave()
     })

@@ -34,8 +34,8 @@ export interface ActivationContext {
 export class RunDelivery extends DeliveryHandle<undefined> {
   readonly #headers: Readonly<Record<string, string>>
 
-  constructor({ root, renewals }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
-    super(root, renewals, undefined)
+  constructor({ root, renewals, policies }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
+    super(root, renewals, undefined, { policies })
     this.#headers = headers
   }
 

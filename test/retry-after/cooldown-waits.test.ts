@@ -1,8 +1,8 @@
 /** The waits for the cooldowns of one step. The test moves the clock, so it can look between the end of a cooldown and its timer. */
 import { expect, it, vi } from 'vitest'
-import { deferred } from '../../../src/engine/async/deferred.js'
-import { CooldownWaits } from '../../../src/engine/cooldowns/cooldown-waits.js'
-import { HandClock } from '../../support/hand-clock.js'
+import { deferred } from '../../src/engine/async/deferred.js'
+import { CooldownWaits } from '../../src/engine/cooldowns/cooldown-waits.js'
+import { HandClock } from '../support/hand-clock.js'
 
 /** Begins a cooldown of so many milliseconds for each key. */
 function cooling(msByKey: Record<string, number>) {
@@ -142,7 +142,7 @@ it.each([
   cooldowns.causedBy(claimOf('a')).isStored = true
   clock.advance(ms)
   cooldowns.begin(claimOf('a'), 10, true)
-  expect(cooldowns.causedBy(claimOf('a'))).toMatchObject({ isStored, inPlace: true, leftMs: 10 })
+  expect(cooldowns.causedBy(claimOf('a'))).toMatchObject({ isStored, isFinal: true, leftMs: 10 })
 })
 
 it('a look-up checks one other cooldown on average, however many keys cool down', () => {

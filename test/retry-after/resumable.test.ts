@@ -17,9 +17,9 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { failsFirst, recorder } from './calls.js'
-import { numbers, stopAt, upTo, wait, worker } from './kit.js'
-import { limitedApi, payloads, rows } from './limited-api.js'
+import { failsFirst, recorder } from '../stages/calls.js'
+import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { limitedApi, payloads, rows } from '../stages/limited-api.js'
 
 const LONG_MS = 10_000
 const IDLE = { until: 'idle' } as const

@@ -15,10 +15,10 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
+import { failsFirst, recorder } from '../stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { rows } from '../stages/limited-api.js'
 import { countRemembered } from '../support/remembered.js'
-import { failsFirst, recorder } from './calls.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
-import { rows } from './limited-api.js'
 
 describe('a poison message whose retry in place always meets the limit', () => {
   const steps = [

@@ -1,0 +1,44 @@
+/**
+ * The way of each `RetryAfter`, whether a step has thrown it, a function without lanes, or user code has passed it to `delivery.fail`.
+ */
+import { cooldownMsOf } from '../../contract/checks.js'
+import { RetryAfter } from '../../contract/errors.js'
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import type { Decision, Policies } from '../claims/failure.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import { cooldownsOf } from './consumer-cooldowns.js'
+import { limitsToCool, type Refusal, wayBack, withoutLimits } from './rules.js'
+
+/** Tells the limits and the report. Returns `undefined` if the error is a failure. */
+export function meetRefusal(members: Deliveries, error: unknown): Refusal | undefined {
+  const ms = cooldownMsOf(error)
+  const [first] = members
+  if (ms === undefined || !first) return undefined
+  const { held } = first
+  // The outage of a codec says nothing about the service of a limit.
+  const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace) : withoutLimits(ms)
+  for (const limit of refusal.limits) limit.coolDown(refusal.limitMs)
+  if (!refusal.isForLimitOnly) for (const { root } of members) cooldownsOf(root).resumes.expect(root, refusal.limits)
+  held.step?.outcomes?.onRefused(members.length, held.queue.clock.now() + ms)
+  return refusal
+}
+
+/** How a refused delivery ends that does not stay in its lane. */
+export function releaseOf({ held }: Pick<AnyDelivery, 'held'>, refusal: Refusal): Decision {
+  const { command } = wayBack(held, refusal)
+  return { kind: 'release', command, ...(!refusal.isForLimitOnly && { cooldownMs: refusal.queueMs }) }
+}
+
+/** Settles in this tick, before a neighbour can begin its work. */
+export async function sendBack(held: HeldClaim, refusal: Refusal): Promise<undefined> {
+  await held.settle(wayBack(held, refusal).command).catch((error) => held.reporter.onError(error))
+}
+
+/** For `delivery.fail`. Millrace has made no call that it could repeat. */
+function onRefused(delivery: AnyDelivery, error: unknown): Decision | undefined {
+  const refusal = meetRefusal([delivery], error)
+  return refusal && releaseOf(delivery, refusal)
+}
+
+/** The policies of a delivery that has passed no operator. */
+export const FROM_SOURCE: { readonly policies: Policies } = Object.freeze({ policies: Object.freeze({ onRefused }) })

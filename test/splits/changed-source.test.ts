@@ -77,6 +77,19 @@ it('an edited file whose reader breaks off at each page does not use up its atte
     expect(await state()).toBe('done')
   }))
 
+it('the process warns if a requeued file has died at its checkpoint, where no edit can show', () =>
+  marbles(async (helpers) => {
+    const { files, work, warnings } = await fileOf(helpers, 0, { maxDeliveries: 1 })
+    function* breaksOff() {
+      yield* [0, checkpoint(1)]
+      throw new Error('bad line')
+    }
+    await work([flatMapPayload(breaksOff, { resumable }), mergeMap(worker(1), 1)], 99)
+    await files.retry('file')
+    await work([reading(() => upTo(3)), mergeMap(worker(1), 1)], 99)
+    expect(warnings).toEqual([expect.stringContaining('cannot notice an edit')])
+  }))
+
 it('each correction of a dead file is noticed, however many there are', () =>
   marbles(async (helpers) => {
     const { files, work, state } = await fileOf(helpers, 0, { maxDeliveries: 1 })

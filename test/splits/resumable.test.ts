@@ -1,4 +1,15 @@
-import { batch, broadcast, checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, rateLimit } from 'millrace'
+import {
+  batch,
+  broadcast,
+  checkpoint,
+  flatMapPayload,
+  mapParts,
+  mapPayload,
+  mergeMap,
+  pipe,
+  RetryAfter,
+  rateLimit,
+} from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait, worker } from '../stages/kit.js'
@@ -121,6 +132,20 @@ describe('a failure', () => {
       }),
   )
 
+  it('of the reader uses up no attempt while its rows wait out a RetryAfter', () =>
+    marbles(async (helpers) => {
+      const { work, state } = await fileOf(helpers, 0)
+      const [save, refusals] = [worker(1), [new RetryAfter(20_000)]]
+      function* breaksOff() {
+        const count = Math.min(10, save.done.length + 4)
+        yield* upTo(count)
+        if (count < 10) throw new Error('connection reset')
+      }
+      const limited = (members) => (refusals.length > 0 ? Promise.reject(refusals.pop()) : save(members))
+      await work([flatMapPayload(breaksOff, { resumable }), batch({ size: 20, withinMs: 20 }), mergeMap(limited, 1)])
+      expect([await state(), save.done]).toEqual(['done', upTo(10)])
+    }))
+
   it('ends a file whose items change in each attempt', () =>
     marbles(async (helpers) => {
       const { work, state } = await fileOf(helpers, 10)
@@ -184,6 +209,18 @@ describe('a split that returns other items than before', () => {
       expect(save.done).toEqual([3, 2, 1])
     }),
   )
+
+  it('warns of rows that show no difference', () =>
+    marbles(async (helpers) => {
+      const { work, warnings } = await fileOf(helpers, 0)
+      class Model {
+        kind = 'row'
+        #id = Symbol()
+        idOf = () => this.#id
+      }
+      await work([flatMapPayload(() => [new Model(), new Model()], { resumable }), mergeMap(worker(1), 1)])
+      expect(warnings).toEqual([expect.stringContaining('look equal')])
+    }))
 
   it('reads a large object that its items share only a few times', () =>
     marbles(async (helpers) => {

@@ -201,6 +201,18 @@ it('a file that has died at max may set as many rows aside after its requeue', (
     ])
   }))
 
+it('max holds although the reader has failed first', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, state, setAside } = await fileOf(helpers, 0)
+    function* breaksOffOnce(_, { attempt }) {
+      yield* upTo(3)
+      if (attempt === 1) throw new Error('connection reset')
+    }
+    const split = flatMapPayload(breaksOffOnce, { resumable: true, setAside: { to: badRows, when, max: 1 } })
+    await work([split, mergeMap(({ payload }) => wait(5 + payload).then(() => parse([1, 2], payload)), 4)])
+    expect([await state(), await setAside()]).toEqual(['dead', [1]])
+  }))
+
 it('a file that dies at max goes to the queue of deadLetter({ to })', () =>
   marbles(async (helpers) => {
     const { badRows, work, state } = await fileOf(helpers, 9)

@@ -140,6 +140,27 @@ describe.each([1, 4])('with %i lanes, a split that fills one object again loses 
   )
 })
 
+it('a split that fills one array with rows that look equal is noticed too', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 0)
+    function* chunks(_, __, chunk = [{}]) {
+      for (const _ of upTo(2)) yield chunk.fill({})
+    }
+    await work([flatMapPayload(chunks), mergeMap(() => wait(5), 1)])
+    expect(warnings).toEqual([expect.stringContaining('Yield a new object')])
+  }))
+
+it('the process warns if setAside stores instances of a class that a step has changed', () =>
+  marbles(async (helpers) => {
+    const { badRows, work, warnings } = await fileOf(helpers, 0)
+    class Row {
+      price = 1
+    }
+    const save = ({ payload: [row], deadLetter }) => row && deadLetter(`${++row.price} is too much`)
+    await work([flatMapPayload(() => [[new Row()], []], { setAside: { to: badRows } }), mergeMap(save, 1)])
+    expect(warnings).toEqual(inPlace)
+  }))
+
 it('a split may yield the same object twice', () =>
   marbles(async (helpers) => {
     const { work, warnings } = await fileOf(helpers, 0)

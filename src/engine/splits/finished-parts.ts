@@ -112,10 +112,21 @@ export class FinishedParts implements OpenSplit {
     return this.#suspects
   }
 
+  /** People correct a file before they requeue it, and no stored item can show whether this checkpoint is still right. */
+  get isRequeuedBlindly(): boolean {
+    const { from, firstItem } = this.#checkpoints.start
+    return from !== undefined && firstItem === undefined && this.#whole.deliveryCount === 1
+  }
+
+  /** Whether an item looks like the first item of the split. */
+  isHead(identity: unknown): boolean {
+    return this.#head !== undefined && this.#head === this.fingerprints.of(0, identity)
+  }
+
   /** Call it before the first `take`, or with no `item` if the split has ended without one. Forgets the parts that are in doubt. */
   forgetIfMissed(item?: { readonly identity: unknown }): Change | undefined {
     if (!this.#checkpoints.start.from) return undefined
-    const isIgnored = item && this.#next > 0 && this.#isHead(item.identity)
+    const isIgnored = item && this.#next > 0 && this.isHead(item.identity)
     const seek = isIgnored
       ? 'missed'
       : this.#checkpoints.checkSeek(item && this.fingerprints.of(this.#next, item.identity))
@@ -135,7 +146,7 @@ export class FinishedParts implements OpenSplit {
     const followsCheckpoint = this.#checkpoints.onItem(index, fingerprint)
     if (index === 0) this.#head = fingerprint
     // If each page begins with the same item, such as a header, that item says nothing about the position.
-    else if (followsCheckpoint && this.#isHead(identity)) this.#head = undefined
+    else if (followsCheckpoint && this.isHead(identity)) this.#head = undefined
     this.#readSum = add(this.#readSum, fingerprint)
     if (isDone) this.#unmatchedSum = subtract(this.#unmatchedSum, fingerprint)
     else this.#open.set(index, fingerprint)
@@ -214,10 +225,6 @@ export class FinishedParts implements OpenSplit {
 
   get #firstOpen(): number {
     return this.#open.keys().next().value ?? this.#end
-  }
-
-  #isHead(identity: unknown): boolean {
-    return this.#head !== undefined && this.#head === this.fingerprints.of(0, identity)
   }
 
   #forget(): void {

@@ -177,10 +177,10 @@ export class Parts implements Siblings, Split {
     else this.#onVerdict(part, verdict)
   }
 
-  /** A failure counts for more than a release. Of two failures, or of two releases, the first counts. */
+  /** A failure counts for more than a release, and that of an item for more than that of its reader. Otherwise the first counts. */
   #onVerdict(part: HeldClaim, verdict: Verdict): void {
     const before = this.#verdict
-    if (!before || (before.as === 'released' && verdict.as !== 'released')) {
+    if (!before || (verdict.as !== 'released' && (before.as === 'released' || this.#hasOnlyReaderFailed))) {
       this.#verdict = verdict
       this.failedPart = part
     }
@@ -198,12 +198,19 @@ export class Parts implements Siblings, Split {
     return index < 0 ? Number.POSITIVE_INFINITY : index
   }
 
+  /** The reader of a resumable split has failed, and the items before that failure are finishing. */
+  get #hasOnlyReaderFailed(): boolean {
+    return this.hasVerdict && this.#keptBelow === Number.POSITIVE_INFINITY
+  }
+
   #isDropped({ index }: PartClaim): boolean {
     return this.hasVerdict && (index < 0 || index >= this.#keptBelow)
   }
 
   async #settle(): Promise<void> {
     const { held } = this.#delivery
+    // A retry would come back within the cooldown, and the reader would fail again before any part could run.
+    if (this.#cut && this.#hasOnlyReaderFailed) this.#verdict = this.failedPart = undefined
     if (this.#isDraining) this.#verdict ??= this.#cut?.verdict ?? DRAINED
     if (this.aside) this.#finishAside(this.aside)
     // Cleans up first, so that the next attempt does not overlap with that.
@@ -225,7 +232,7 @@ export class Parts implements Siblings, Split {
     if (this.isHalted && aside.hasOpenParts) this.#verdict ??= DRAINED
     const verdict = !this.#verdict && aside.finish(this.count)
     if (verdict) this.#onVerdict(verdict.part ?? this.splitting, verdict)
-    if (this.#verdict) aside.beforeReturn()
+    if (this.#verdict) aside.beforeReturn(this.#verdict)
   }
 
   async #runCleanUp(): Promise<void> {

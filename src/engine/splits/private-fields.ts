@@ -3,6 +3,9 @@
  */
 import { isDate } from 'node:util/types'
 
+/** A compiler for an older target turns `this.#id` into a call such as `__privateGet`. */
+const PRIVATE_ACCESS = /\.#|_(classP|p)rivate/
+
 /** Leaves out objects other than dates and bytes, because they could lead back to the instance. */
 export function privateFieldsOf(instance: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {}
@@ -20,15 +23,20 @@ export function privateFieldsOf(instance: object): Record<string, unknown> {
 
 const gettersOfClasses = new WeakMap<object, readonly string[]>()
 
-/** A compiler for an older target turns `#id` into a call such as `__privateGet`. */
 function privateGettersOf(prototype: object | null): readonly string[] {
   if (!prototype || !Object.getPrototypeOf(prototype)) return []
   const known = gettersOfClasses.get(prototype)
   if (known) return known
   const getters = Object.entries(Object.getOwnPropertyDescriptors(prototype))
-    .filter(([, { get }]) => get && /\.#|__(classP|p)rivate/.test(String(get)))
+    .filter(([, { get }]) => get && PRIVATE_ACCESS.test(String(get)))
     .map(([name]) => name)
     .concat(privateGettersOf(Object.getPrototypeOf(prototype)))
   gettersOfClasses.set(prototype, getters)
   return getters
+}
+
+/** Whether the item, or the first row in it, is of a class with private members. */
+export function hasPrivateMembers(item: unknown): boolean {
+  const row: unknown = Array.isArray(item) ? item[0] : item
+  return typeof row === 'object' && row !== null && PRIVATE_ACCESS.test(String(row.constructor))
 }

@@ -3,8 +3,7 @@
  *
  * From then on each part gets a copy. Other splits pay for no copies, and keep the identity of their items.
  */
-import { isDeepStrictEqual } from 'node:util'
-import { isPlain } from '../work/originals.js'
+import { hasSameFields, isPlain } from '../work/originals.js'
 
 /** Watches the items of one call of a split. */
 export class ReusedItems {
@@ -21,7 +20,7 @@ export class ReusedItems {
     this.#last = item
     this.#copyOfLast = isSame || !this.#hasSeenObject ? copyOf(item) : undefined
     this.#hasSeenObject = true
-    return before !== undefined && !isDeepStrictEqual(before, this.#copyOfLast)
+    return before !== undefined && !hasSameContent(before as object, item)
   }
 }
 
@@ -30,6 +29,11 @@ export function copyOf(item: unknown): unknown {
   if (Array.isArray(item)) return item.slice()
   if (item instanceof Uint8Array) return Uint8Array.prototype.slice.call(item)
   return isPlain(item) ? Object.create(Object.getPrototypeOf(item), Object.getOwnPropertyDescriptors(item)) : item
+}
+
+function hasSameContent(one: object, other: object): boolean {
+  if (one instanceof Uint8Array && other instanceof Uint8Array) return Buffer.compare(one, other) === 0
+  return hasSameFields(one, other)
 }
 
 function hasSameMemory(one: object, other: unknown): boolean {

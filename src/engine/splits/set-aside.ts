@@ -118,11 +118,11 @@ export class SetAside implements Aside {
   }
 
   /** Call it before the message returns to its queue. */
-  beforeReturn(): void {
+  beforeReturn({ as }: Verdict): void {
     const { finished } = this.#split
     const overtaken = this.#suspects?.overtaken ?? []
     if (overtaken.length > 0) finished?.keepSuspects(overtaken)
-    if (this.#hasTooMany) finished?.onTooManyBadParts()
+    if (this.#hasTooMany && as === 'dead-lettered') finished?.onTooManyBadParts()
   }
 
   /** The item as the split has made it. */

@@ -29,6 +29,7 @@ import { type Change, FinishedParts } from './finished-parts.js'
 import { type Items, readerOf } from './items.js'
 import type { Owner } from './owner.js'
 import { Parts } from './parts.js'
+import { hasPrivateMembers } from './private-fields.js'
 import { copyOf, ReusedItems } from './reused-items.js'
 import { SetAside, type SetAsidePlan } from './set-aside.js'
 import { Splitter } from './splitter.js'
@@ -56,6 +57,11 @@ const CHANGES: Record<Change, string> = {
     'has not gone on with the item that followed its checkpoint, so all its parts run again. ' +
     'Seek to delivery.cursor, and do not edit a file that is half done. If the items change, pass resumable: { by }.',
 }
+
+const LOOK_ALIKE =
+  'has items that look equal, because their fields are private. So it could skip the wrong ones. Pass resumable: { by }.'
+const UNCHECKED_SEEK =
+  'goes on from a checkpoint whose next item it has never read, so it cannot notice an edit. If the file was edited, enqueue it anew.'
 
 /** A stop that finds a split still skipping finished items after so long causes a warning. */
 const SLOW_CATCH_UP_MS = 3_000
@@ -161,6 +167,7 @@ class MessageSplit<T> {
     if (!finished) return this.#putPart(item)
     const identity = this.#identityOf(item)
     if (!this.#hasCheckedSeek && this.#restartAfter(this.#checkSeek({ identity }))) return undefined
+    if (finished.next === 1 && finished.isHead(identity) && hasPrivateMembers(identity)) this.#warn(LOOK_ALIKE)
     const index = finished.take(identity)
     if (index !== undefined) return this.#putPart(item, index)
     this.#hasSkipped = true
@@ -190,6 +197,7 @@ class MessageSplit<T> {
   #checkSeek(item?: { readonly identity: unknown }): Change | undefined {
     if (this.#hasCheckedSeek) return undefined
     this.#hasCheckedSeek = true
+    if (this.#finished?.isRequeuedBlindly) this.#warn(UNCHECKED_SEEK)
     return this.#finished?.forgetIfMissed(item)
   }
 

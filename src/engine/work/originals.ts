@@ -25,8 +25,7 @@ export class Originals {
 
   /** Returns `undefined` for a payload that has no fields to change. `ownsAll`: no other payload shares an object with this one. */
   record(payload: unknown, ownsAll: boolean): Original | undefined {
-    const hasFields = typeof payload === 'object' && payload !== null && !ArrayBuffer.isView(payload)
-    const original = hasFields ? new Original(payload, ownsAll) : undefined
+    const original = hasFields(payload) ? new Original(payload, ownsAll) : undefined
     this.#fieldsToRecord -= 1 + (original?.size ?? 0)
     return original
   }
@@ -89,7 +88,8 @@ export class Original {
     const fields = fieldsOf(object)
     this.#records.set(object, fields)
     this.size += fields.length
-    if (isPlain(object)) for (const value of fields) if (isPlain(value)) children.add(value)
+    const isChild = Array.isArray(object) ? hasFields : isPlain
+    if (isPlain(object)) for (const value of fields) if (isChild(value)) children.add(value)
     return fields.length
   }
 }
@@ -104,6 +104,10 @@ export function warnOfChange({ claim, reporter }: HeldClaim, consequence: string
 /** The items of an array, or the names and the values of an object in turn. */
 type Fields = readonly unknown[]
 
+function hasFields(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
+}
+
 export function isPlain(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false
   const prototype = Object.getPrototypeOf(value)
@@ -116,6 +120,10 @@ function fieldsOf(object: object): Fields {
   const fields: unknown[] = []
   for (const name of Object.keys(object)) fields.push(name, Object.getOwnPropertyDescriptor(object, name)?.value)
   return fields
+}
+
+export function hasSameFields(one: object, other: object): boolean {
+  return isSame(fieldsOf(one), fieldsOf(other))
 }
 
 function isSame(one: Fields, other: Fields): boolean {

@@ -76,12 +76,12 @@ async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<U
   // In an edited file, the checkpoint would point to another row.
   if ((await stat(path)).mtimeMs !== modifiedAt) throw new BadFile('the file has changed. Import it again')
   const header = await findHeader(path, COLUMNS)
-  checkQuotes(header, header.delimiter)
+  checkQuotes(header, header)
   const indexes = COLUMNS.map((column) => header.cells.indexOf(column))
   const width = header.cells.findLastIndex(Boolean) + 1
   let count = 0
   for await (const { cells, end } of readRows(path, header, (cursor as Position | undefined) ?? header.end)) {
-    checkQuotes({ cells, end }, header.delimiter)
+    checkQuotes({ cells, end }, header)
     const [email = '', name = '', city = ''] = indexes.map((index) => cells[index])
     yield { row: end.row, email, name, city, surplus: cells.slice(width).join(' ').trim() }
     if (++count % 1_000 === 0) yield checkpoint(end)
@@ -89,12 +89,13 @@ async function* customersOf({ path, modifiedAt }: Upload, { cursor }: Delivery<U
 }
 
 /**
- * An unclosed quote swallows all rows up to the next quote, also in a column that nobody reads. That cell has several lines, and either
- * looks like rows, or has kept its opening quote because it was closed badly.
+ * An unclosed quote swallows all rows up to the next quote, also in a column that nobody reads. That cell has several lines. Also, it
+ * looks like rows, or a bad end has left its opening quote in it, or its row has too many cells.
  */
-function checkQuotes({ cells, end }: Row, delimiter: string): void {
-  const hasRows = (cell: string) => cell.includes('@') && cell.split(delimiter).length >= COLUMNS.length
-  if (cells.some((cell) => /[\r\n]/.test(cell) && (cell.startsWith('"') || hasRows(cell))))
+function checkQuotes({ cells, end }: Row, header: Row & { readonly delimiter: string }): void {
+  const hasRows = (cell: string) => cell.includes('@') && cell.split(header.delimiter).length >= COLUMNS.length
+  const isTooWide = cells.slice(header.cells.length).some(Boolean)
+  if (cells.some((cell) => /[\r\n]/.test(cell) && (hasRows(cell) || cell.startsWith('"') || isTooWide)))
     throw new BadFile(`row ${end.row} has an unclosed quote. Close it, or put that cell on one line`)
 }
 

@@ -69,6 +69,7 @@ it.each([
   ['row 2 has an unclosed quote', 'email,name,city,note\na@b,Al,Rome,"big\nc@d,Bo,Oslo,\ne@f,Cy,Bern,"small"\n'],
   ['row 2 has an unclosed quote', 'email,name,city,note\na@b,Al,Rome,"big\nno mail,"Bo"\n'],
   ['row 2 has an unclosed quote', 'note,email,name,city\n"big,a@b,Al,Rome\n27",c@d,Bo,Oslo\n'],
+  ['row 2 has an unclosed quote', 'note,email,name,city\n,a@b,Al,"Rome\n27",c@d,Bo,Oslo\n'],
   ['row 1 has an unclosed quote', 'email,name,city,"note\na@b,Al,Rome,"big"\nc@d,Bo,Oslo,\n'],
 ])('fails a file at once with "%s"', async (reason, content) => {
   expect((await importFile(upload(content))).end).toMatchObject({

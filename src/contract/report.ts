@@ -81,6 +81,8 @@ export interface StepDetails extends StepCounts {
   readonly lastError?: string
   /** The wait of a `RetryAfter` of this step reaches into the time of this report. */
   readonly isCoolingDown: boolean
+  /** Present while `outlastOutages` lets messages wait for this step. A source stands in for a loop, and for a function without lanes. */
+  readonly outage?: OutageReport
   /** For how many milliseconds its oldest call in flight has worked. A split begins anew at each item. */
   readonly runningMs: number
   /** Absent until a call has succeeded. */
@@ -103,6 +105,19 @@ export interface StepDetails extends StepCounts {
   readonly ordering: number
   /** For a source: the share of the time since its stop. */
   readonly stopped: number
+}
+
+/** The longest wait of a step for a service. */
+export interface OutageReport {
+  /** The `name` of the step, or else that of its operator, or `'handler'`. */
+  readonly step: string
+  /** When its calls began to fail, in milliseconds since the epoch. */
+  readonly since: number
+  /** The error of the last failure, in at most 200 characters. */
+  readonly error: string
+  /** A message that waits, and its key. If the service is up, that message may be bad. */
+  readonly id: string
+  readonly key?: string
 }
 
 /** How many milliseconds the successful calls of a step take. If even the quickest become slower, they queue up in their service. */

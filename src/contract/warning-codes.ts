@@ -49,6 +49,13 @@ export type WarningCode =
    */
   | 'MILLRACE_CIRCUIT_OPENED'
   /**
+   * A service seems to be down, and `outlastOutages` lets its messages wait. The warning names the step, the error and one message.
+   * If the service is up, that message may be bad: cancel it, or it waits for `maxMs`. Event: `backend-warning`.
+   *
+   * Intended: `ignoreWarnings`.
+   */
+  | 'MILLRACE_OUTAGE'
+  /**
    * A codec or a schema cannot work now. The message waits, and loses no attempt. Event: `codec-unavailable`.
    *
    * Intended: `ignoreWarnings`.

@@ -34,7 +34,7 @@ export function keepsRetrying({ claim }: HeldClaim): boolean {
 
 export function warnIfRepeating(held: Returning, command: Command): void {
   const isUncounted = command.kind === 'release' || (command.kind === 'requeue' && !command.countAttempt)
-  if (!isUncounted || (held.abortReason && !held.isStopping)) return
+  if (!isUncounted || command.isOutage || (held.abortReason && !held.isStopping)) return
   const lostWork = held.isStopping ? describeLossAtStop(held) : describeLostWork(held, command)
   if (!lostWork) return
   const message = `message ${describeName(held.claim.id)} goes back uncounted, and may repeat for ever. ${lostWork}`

@@ -36,7 +36,7 @@ export interface StepLanes {
   readonly onFreeLane?: (listener: () => void) => void
 }
 
-export function lanesOf({ concurrency }: StepLanes): number {
+export function lanesOf({ concurrency }: Pick<StepLanes, 'concurrency'>): number {
   return typeof concurrency === 'number' ? concurrency : concurrency.value
 }
 

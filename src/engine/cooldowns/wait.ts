@@ -10,19 +10,20 @@ export type Announce = (until: () => number) => void
 
 /**
  * Fulfils when `wait` does. The deliveries are parked meanwhile, so a stop, a cancel or the failure of another part releases them.
- * `wait` must end then. With `keepsOrder`, no later part overtakes one that a stop gives up.
+ * `wait` must end then. With `keepsOrder`, no later part overtakes one that a stop gives up. Without `isLogged`, the
+ * caller tells other processes itself.
  */
 export async function waitInLane(
   deliveries: Deliveries,
   wait: (announce: Announce) => Promise<unknown>,
-  keepsOrder = false,
+  { keepsOrder = false, isLogged = true } = {},
 ): Promise<void> {
   const waiting = deliveries.filter(({ held }) => held.isHeld)
   const unseen = waiting.filter(({ held }) => !held.isSeen)
   for (const { held } of waiting) if (held.isSeen) held.park()
   for (const { held } of unseen) held.beginWait(() => true)
   await wait((until) => {
-    for (const { held, root, renewals } of waiting) if (held.isHeld) renewals.onLaneWait(root, until())
+    for (const { held, root, renewals } of waiting) if (held.isHeld && isLogged) renewals.onLaneWait(root, until())
     tellStop(waiting, until, keepsOrder)
   })
   forgetWait(waiting)

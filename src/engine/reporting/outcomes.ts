@@ -1,18 +1,20 @@
 /**
  * Counts how the calls of one step end, and remembers how long they take.
  */
-import type { CallTimes, StepCounts, StepDetails } from '../../contract/report.js'
+import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/report.js'
 import { printable, shortened } from '../../contract/safe-text.js'
 import { describeReason } from './describe.js'
 
 /** The quickest of so many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16
 const MAX_ERROR_LENGTH = 200
+/** How long a probe may take, as far as the report is concerned. */
+const PROBE_MS = 30_000
 
 export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedOut: 0, refused: 0, repeated: 0 }
 
 type OutcomeDetails = StepCounts &
-  Pick<StepDetails, 'batchSize' | 'failedInARow' | 'lastError' | 'isCoolingDown' | 'callMs'>
+  Pick<StepDetails, 'batchSize' | 'failedInARow' | 'lastError' | 'isCoolingDown' | 'callMs' | 'outage'>
 
 export class Outcomes {
   timeoutMs: number | undefined
@@ -21,6 +23,8 @@ export class Outcomes {
   #failedInARow = 0
   #lastError: unknown
   #coolsUntil = Number.NEGATIVE_INFINITY
+  /** For each service: its outage, and when its next probe is due. */
+  readonly #outages = new Map<object, { readonly outage: OutageReport; readonly until: number }>()
   #slowestMs = 0
   /** Only the largest calls are timed, because a smaller batch is quicker. */
   #timed = { size: 0, count: 0, firstMs: 0, latestMs: [] as number[] }
@@ -46,6 +50,14 @@ export class Outcomes {
   onRefused(count: number, until: number): void {
     this.#counts.refused += count
     this.#coolsUntil = Math.max(this.#coolsUntil, until)
+  }
+
+  onOutage(service: object, outage: OutageReport, until: number): void {
+    this.#outages.set(service, { outage, until: Math.max(until, this.#outages.get(service)?.until ?? until) })
+  }
+
+  onOutageEnded(service: object): void {
+    this.#outages.delete(service)
   }
 
   /** A call with `size` members has succeeded after `ms`. */
@@ -76,8 +88,18 @@ export class Outcomes {
       ...(this.#lastError !== undefined && {
         lastError: shortened(printable(describeReason(this.#lastError)), MAX_ERROR_LENGTH),
       }),
+      ...this.#longestOutage(since),
       ...(this.#timed.count > 0 && { callMs: this.#callTimes() }),
     }
+  }
+
+  /** Forgets the outages whose probe is overdue, because another worker may have got their messages. */
+  #longestOutage(now: number): Pick<StepDetails, 'outage'> {
+    for (const [service, { until }] of this.#outages) if (until + PROBE_MS < now) this.#outages.delete(service)
+    const [first] = [...this.#outages.values()].sort((one, other) => one.outage.since - other.outage.since)
+    return first
+      ? { outage: { ...first.outage, error: shortened(printable(first.outage.error), MAX_ERROR_LENGTH) } }
+      : {}
   }
 
   #callTimes(): CallTimes {

@@ -45,6 +45,7 @@ function sumDetails(rows: readonly Row[]): StepDetails {
   const { feeds, prefetchOff } = rows[0] as Row
   const lastError = rows.find((row) => row.lastError !== undefined)?.lastError
   const blocking = rows.find((row) => row.blocking)?.blocking
+  const [outage] = rows.flatMap((row) => row.outage ?? []).sort((one, other) => one.since - other.since)
   const times = rows.flatMap(({ callMs }) => callMs ?? [])
   // A worker that has joined an overloaded service has never seen a quick call.
   const first = Math.min(...times.map((each) => each.first))
@@ -66,6 +67,7 @@ function sumDetails(rows: readonly Row[]): StepDetails {
     ...(lastError !== undefined && { lastError }),
     ...(prefetchOff && { prefetchOff }),
     ...rankKeys(rows.flatMap(({ waitingKeys = [] }) => waitingKeys)),
+    ...(outage && { outage }),
     ...(blocking && { blocking }),
     ...(times[0] && { callMs: { ...times[0], first, slowest, latest: meanOf(times, 'latest') } }),
   }

@@ -2,6 +2,7 @@
  * Finds the failures, refusals and keys that limit a pipeline. Its times alone would mislead: a step whose calls fail at once looks idle,
  * and one whose calls time out or repeat looks short of lanes.
  */
+import { describeName } from '../../contract/safe-text.js'
 import {
   type Finding,
   highest,
@@ -19,8 +20,24 @@ import {
 const COLLAPSED = 0.9
 
 export function findTrouble(readings: Readings, byTime: Finding): Finding | undefined {
-  if (byTime.change === 'fix-failures' || byTime.change === 'resume') return undefined
+  if (byTime.change === 'resume') return undefined
+  const outage = findOutage(readings)
+  if (outage || byTime.change === 'fix-failures') return outage
   return findBlockingKey(readings) ?? findFailures(readings, byTime) ?? findRefusals(readings, byTime)
+}
+
+/** While other messages succeed in the step, the outage of one key or one message is not what limits the pipeline. */
+function findOutage(readings: Readings): Finding | undefined {
+  const at = readings.findLast(({ outage, succeeded }) => outage && succeeded === 0)
+  if (!at?.outage) return undefined
+  const { step, id, error } = at.outage
+  const sentence = `Messages wait out an outage in ${describeName(step)}, and lose no attempt: ${error}.`
+  return {
+    kind: 'limit',
+    at,
+    sentence,
+    remedy: `Bring the service back. If it is up, message ${describeName(id)} may be bad.`,
+  }
 }
 
 /** Backpressure spreads the key to the steps upstream, so the last step is the cause. */

@@ -1,5 +1,5 @@
 /**
- * How a claimed message tells other processes that it waits out a `RetryAfter` in a lane.
+ * How a claimed message tells other processes that it waits out a `RetryAfter` in a lane, and how any message tells them of an outage.
  *
  * The engine owns the progress of a split message until user code reports any, so the wait goes there. The progress of any other message
  * belongs to user code. Such a message gets a line in its log instead, but only for a long wait, because a log keeps few lines.
@@ -7,16 +7,41 @@
 import { asBuffer } from '../../contract/codec.js'
 import type { StoredMessage } from '../../contract/driver.js'
 import { isPartsProgress } from '../../contract/parts-progress.js'
+import type { OutageReport } from '../../contract/report.js'
 
 const WAIT_LINE = 'Millrace waits out a RetryAfter of '
+
+const OUTAGE_LINE = /^Millrace waits out an outage of (\d+) s in ("(?:[^"\\]|\\.)*"): (.*)$/s
 
 export interface PartsProgress {
   readonly partsDone: number
   readonly waitsUntil?: number
 }
 
+export type StoredOutage = Pick<OutageReport, 'step' | 'since' | 'error'>
+
 export function waitLine(ms: number): string {
   return `${WAIT_LINE}${Math.round(ms / 1_000)} s`
+}
+
+/** `ms` is how long the step has failed so far. */
+export function outageLine({ step, ms, error }: { step: string; ms: number; error: string }): string {
+  return `Millrace waits out an outage of ${Math.round(ms / 1_000)} s in ${JSON.stringify(step)}: ${error}`
+}
+
+/**
+ * The outage for which `outlastOutages` has let the message wait in its present attempt. Each worker logs that once. The outage may be
+ * over if the message is claimed, or is ready and blocked by no limit.
+ */
+export function outageOf({ log, attempt }: Pick<StoredMessage, 'log' | 'attempt'>): StoredOutage | undefined {
+  const outages = (log ?? []).flatMap((line) => {
+    const [, seconds, step, error] = (line.attempt === attempt && OUTAGE_LINE.exec(line.text)) || []
+    // User code can log any text, so the name is not parsed as JSON.
+    const name = step?.slice(1, -1).replaceAll(/\\(["\\])/g, '$1')
+    return name === undefined ? [] : { step: name, since: line.at - 1_000 * Number(seconds), error: error ?? '' }
+  })
+  const last = outages.at(-1)
+  return last && { ...last, since: Math.min(...outages.map(({ since }) => since)) }
 }
 
 /** `undefined` for a progress that user code has reported. */

@@ -59,7 +59,7 @@ function endClaim(
       return 'ready'
     case 'requeue': {
       const { countAttempt, delayMs, reason = `attempt ${message.attempt} failed` } = command
-      if (!countAttempt) return returnUncounted(queue, message, delayMs)
+      if (!countAttempt) return returnUncounted(queue, message, delayMs, command.isWait)
       return failAttempt(queue, message, reason, delayMs, command.stack)
     }
     case 'dead-letter':

@@ -14,7 +14,7 @@ local function end_claim(queue, message, command)
     if QueueStore.has(queue, CLAIM_LIMITS) then KeyQueues.remove_start_of(queue, message, command.claim) end
     return QueueStore.restore(queue, message)
   elseif kind == 'requeue' then
-    if not command.countAttempt then return Upkeep.return_uncounted(queue, message, command.delayMs) end
+    if not command.countAttempt then return Upkeep.return_uncounted(queue, message, command.delayMs, command.isWait) end
     local reason = command.reason or 'attempt ' .. message.attempt .. ' failed'
     return Upkeep.fail_attempt(queue, message, reason, command.delayMs, command.stack)
   end

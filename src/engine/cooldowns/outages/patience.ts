@@ -1,0 +1,151 @@
+/**
+ * Carries out the rules of an outage for one lane. Members that go back are settled at once. Those that stay wait only when the lane has
+ * nothing else to do, so the other members of a batch still get their calls.
+ */
+import { deferred } from '../../async/deferred.js'
+import type { AnyDelivery, Deliveries } from '../../claims/delivery.js'
+import { type Decision, type Excuse, fail, outageDelay, report } from '../../claims/failure.js'
+import { waitInLane } from '../wait.js'
+import { type Hold, type Outages, outagesOf } from './outages.js'
+import { mayCoolQueue, type OutageCase, reasonToWaitInLane, repeatsPaidParts } from './rules.js'
+import { MAX_RARE_WAIT_MS, type Service, waitMsAfter } from './service.js'
+import type { CallingStep } from './step-health.js'
+
+/** Ends a delivery with `settle`, and fulfils when it has ended. */
+export type GoBack = (delivery: AnyDelivery, settle: () => Promise<unknown>, error?: unknown) => Promise<unknown>
+
+/** The lanes of each step that wait, or make a probe. They may belong to several consumers. */
+const waitingLanes = new WeakMap<CallingStep, Set<Patience>>()
+
+export class Patience {
+  readonly #staying = new Map<AnyDelivery, Hold>()
+  readonly #leaving: Promise<unknown>[] = []
+  /** The sets that count this lane. */
+  readonly #counts = new Set<Set<object>>()
+  #since: number | undefined
+
+  constructor(
+    readonly step: CallingStep,
+    readonly goBack: GoBack,
+  ) {}
+
+  get staying(): Deliveries {
+    return [...this.#staying.keys()]
+  }
+
+  /** Returns the members whose call may begin now. */
+  admit(members: Deliveries): Deliveries {
+    return members.filter((member) => {
+      const hold = outagesOf(member)?.holdOf(member, this.step)
+      if (hold) this.#onHeldBack(member, hold)
+      return !hold
+    })
+  }
+
+  /** The member's call has failed, and costs no attempt. */
+  onExcused(member: AnyDelivery, error: unknown, decision: Excuse): void {
+    const outages = outagesOf(member) as Outages
+    const hold = outages.holdAfter(member, this.step, decision.delayMs)
+    const outage = this.#caseOf(member, hold)
+    if (this.#tryStay(outage, hold)) return report(member, error, { kind: 'again', delayMs: decision.delayMs })
+    let { delayMs } = decision
+    if (repeatsPaidParts(member)) {
+      const now = member.held.queue.clock.now()
+      delayMs = Math.max(delayMs, Math.ceil(waitMsAfter(outage.serviceMs, MAX_RARE_WAIT_MS)))
+      hold.service.closeUntil(now + delayMs)
+    }
+    this.#leaving.push(this.goBack(member, () => fail(member, error, { ...decision, delayMs }), error))
+  }
+
+  /** Waits for the next probe, and returns the members that have stayed for it. They are parked. With none, the work is over. */
+  async nextRound(): Promise<Deliveries> {
+    await Promise.all(this.#leaving.splice(0))
+    const [members, holds] = [this.staying, [...this.#staying.values()]]
+    if (members.length === 0) this.end()
+    else await waitInLane(members, (announce) => sleep(members, holds, announce), { isLogged: false })
+    this.#staying.clear()
+    return members
+  }
+
+  end(): void {
+    for (const lanes of this.#counts) lanes.delete(this)
+    this.#counts.clear()
+  }
+
+  #onHeldBack(member: AnyDelivery, hold: Hold): void {
+    const outage = this.#caseOf(member, hold)
+    if (this.#tryStay(outage, hold)) return
+    const ms = Math.ceil(hold.until - member.held.queue.clock.now())
+    const decision: Decision = mayCoolQueue(outage)
+      ? { kind: 'release', cooldownMs: ms, command: { kind: 'release', delivered: true, restMs: ms, isOutage: true } }
+      : { kind: 'release', command: outageDelay(ms) }
+    this.#leaving.push(this.goBack(member, () => fail(member, undefined, decision)))
+  }
+
+  #tryStay(outage: OutageCase, hold: Hold): boolean {
+    const { delivery } = outage
+    if (!reasonToWaitInLane(outage)) {
+      if (this.#staying.size === 0) this.end()
+      return false
+    }
+    this.#since ??= delivery.held.queue.clock.now()
+    this.#staying.set(delivery, hold)
+    this.#countIn(waitingLanes, this.step)
+    if (hold.troubles.step === this.step) this.#countIn((outagesOf(delivery) as Outages).probers, hold.service)
+    return true
+  }
+
+  #countIn<K extends CallingStep | Service>(sets: WeakMap<K, Set<object>>, key: K): void {
+    const lanes = sets.get(key) ?? new Set()
+    sets.set(key, lanes.add(this))
+    this.#counts.add(lanes)
+  }
+
+  #caseOf(delivery: AnyDelivery, { troubles, service, until }: Hold): OutageCase {
+    const outages = outagesOf(delivery) as Outages
+    const { root } = delivery
+    const now = root.queue.clock.now()
+    const suspect = troubles.suspectOf(delivery, troubles.step !== this.step)
+    const others = waitingLanes.get(this.step)
+    const [lanes, waiting] = [this.step.site?.lanes() ?? 1, (others?.size ?? 0) + Number(!others?.has(this))]
+    const { provenAt, failingSince } = troubles.all
+    const hasBy = outages.options.by !== undefined
+    troubles.giveWay.onMet(root)
+    const asksForWay = waiting >= lanes && troubles.step === this.step && failingSince !== undefined
+    return {
+      delivery,
+      hasFailed: suspect !== undefined,
+      mayBeBad: service.symptom === 'unclear' || service.provenAt > (suspect?.since ?? now),
+      failsAlone: suspect?.failsAlone ?? false,
+      ownMs: now - (suspect?.since ?? now),
+      serviceMs: now - (service.failingSince ?? now),
+      inLaneMs: until - (this.#since ?? now),
+      mayBeSpared: hasBy || troubles.step.site?.isInBranch === true,
+      lanes,
+      waitingLanes: waiting,
+      othersSucceed: provenAt > outages.sinceOf(delivery, troubles, service),
+      givesWay: asksForWay && troubles.giveWay.ask(root, failingSince, !hasBy && this.#staying.size === 0),
+    }
+  }
+}
+
+/** Ends at the first of the holds, when a service opens early, or when all members have ended. */
+async function sleep(
+  members: Deliveries,
+  holds: readonly Hold[],
+  announce: (until: () => number) => void,
+): Promise<void> {
+  const { clock } = (members[0] as AnyDelivery).held.queue
+  const until = holds.reduce((first, { until }) => Math.min(first, until), Number.POSITIVE_INFINITY)
+  const services = new Set(holds.flatMap(({ service, troubles }) => [service, troubles.all]))
+  const due = deferred()
+  const wake = (): void => due.resolve()
+  // A timer may fire a millisecond early.
+  const timer = clock.after(Math.max(0, until - clock.now()) + 1, wake)
+  for (const { sleepers } of services) sleepers.add(wake)
+  void Promise.all(members.map(({ held }) => held.whenOver())).then(wake)
+  announce(() => until)
+  await due.promise
+  timer.stop()
+  for (const { sleepers } of services) sleepers.delete(wake)
+}

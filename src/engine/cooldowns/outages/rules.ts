@@ -1,0 +1,98 @@
+/**
+ * Decides where work waits while its service is down, under `outlastOutages`. The rules only read, and each answer names its reason.
+ *
+ * They are asked when a call has failed without costing an attempt, and in place of each call that a closed service holds back.
+ *
+ *     reasonToWaitInLane ──a reason──▶ the call waits in its lane, and is then asked for again
+ *            │ none
+ *            ▼
+ *     mayCoolQueue ──yes──▶ the message keeps its position, and its key or its queue cools down
+ *            │ no
+ *            ▼
+ *     the message is delayed alone, so another message makes the next probe
+ */
+import type { AnyDelivery } from '../../claims/delivery.js'
+import { PartClaim } from '../../claims/part-claim.js'
+import { cooldownKeyOf } from '../claim-groups.js'
+import { canCoolDown, cursorKeepsParts, MAX_SHORT_WAIT_MS } from '../rules.js'
+
+/**
+ * A resumable message whose parts have passed a stage waits out a longer outage in its store, and a shorter one in its lanes.
+ * @limit A message
+ */
+const MAX_PAID_PARTS_WAIT_MS = 900_000
+
+/** One message or part whose service fails. */
+export interface OutageCase {
+  readonly delivery: AnyDelivery
+  /** Its own call has failed, now or earlier. Otherwise only the calls of others have. */
+  readonly hasFailed: boolean
+  /** Its payload may be at fault: the error is a timeout or a 500, or its service has answered others since its first failure. */
+  readonly mayBeBad: boolean
+  /** Its service has answered others between its last two failures. */
+  readonly failsAlone: boolean
+  /** How long ago it has first failed, and how long its service has had no success. */
+  readonly ownMs: number
+  readonly serviceMs: number
+  /** How long this claim will have waited in its lane at the next probe. */
+  readonly inLaneMs: number
+  /** The option `by` is set, or the failing step is in a branch. So other messages of its key may not need the service. */
+  readonly mayBeSpared: boolean
+  /** The lanes of the step, and how many would wait, including this one. */
+  readonly lanes: number
+  readonly waitingLanes: number
+  /** A call of the step has succeeded since the trouble began, for any key. */
+  readonly othersSucceed: boolean
+  /** The step lets a message in that it has not tried yet. See `give-way.ts`. */
+  readonly givesWay: boolean
+}
+
+export function reasonToWaitInLane(outage: OutageCase): 'keeps-work' | 'cannot-cool' | undefined {
+  const { delivery, inLaneMs } = outage
+  if (inLaneMs >= delivery.held.options.maxLeaseMs) return undefined
+  if (isFresh(delivery)) {
+    // The lane takes the place of the cooldown. Otherwise the worker would take in the whole backlog, only to delay it.
+    const blocksNobody = delivery.key === undefined && holdsForWholeKey(outage)
+    return blocksNobody && !canCoolDown(delivery.held) ? 'cannot-cool' : undefined
+  }
+  return storeKeepsWork(outage) || blocksOthers(outage) ? undefined : 'keeps-work'
+}
+
+/** A message that has failed itself goes to the back. And a cooldown would release the paid messages that wait in their lanes. */
+export function mayCoolQueue(outage: OutageCase): boolean {
+  const { held, key } = outage.delivery
+  const hasOwnCooldown = key === undefined || cooldownKeyOf(held) === key
+  return holdsForWholeKey(outage) && isFresh(outage.delivery) && hasOwnCooldown && canCoolDown(held)
+}
+
+/** A whole message that has passed no stage and no async function, or the split of such a message. Its release repeats nothing. */
+export function isFresh({ held, root }: AnyDelivery): boolean {
+  const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
+  return isWhole && root.callsPassed === 0
+}
+
+/** A release of this part repeats finished parts, or a stage that it has passed. */
+export function repeatsPaidParts(delivery: AnyDelivery): boolean {
+  const { held, root } = delivery
+  if (!held.wouldRepeatParts) return false
+  // The split counts as the first call of each part.
+  return held === root || !cursorKeepsParts(delivery) || held.callsPassed > 1 || root.stagesPassed > 0
+}
+
+function holdsForWholeKey({ hasFailed, mayBeSpared }: OutageCase): boolean {
+  return !hasFailed && !mayBeSpared
+}
+
+/** A resumable message needs no lane, once the outage is longer than a new delivery is worth. */
+function storeKeepsWork({ delivery, serviceMs }: OutageCase): boolean {
+  if (delivery.held === delivery.root || !cursorKeepsParts(delivery)) return false
+  return serviceMs > (repeatsPaidParts(delivery) ? MAX_PAID_PARTS_WAIT_MS : MAX_SHORT_WAIT_MS)
+}
+
+function blocksOthers(outage: OutageCase): boolean {
+  const { mayBeBad, failsAlone, ownMs, lanes, waitingLanes, othersSucceed, givesWay } = outage
+  // It may hold the last place of its key, in a `bulkhead` or under `perKey`. Only other messages can show that it is bad.
+  if (mayBeBad && !failsAlone && ownMs > MAX_SHORT_WAIT_MS) return true
+  if (othersSucceed) return waitingLanes > lanes / 2
+  return waitingLanes >= lanes && (mayBeBad || givesWay)
+}

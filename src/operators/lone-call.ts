@@ -1,0 +1,163 @@
+/**
+ * The calls of a function without lanes, such as that of `filter`. They wait for a service as the calls of a stage do.
+ */
+import { isolate } from '../contract/background.js'
+import { isThenable } from '../engine/async/deferred.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import { decide, fail, isExcused, joinPolicies, type Policies } from '../engine/claims/failure.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { PartClaim } from '../engine/claims/part-claim.js'
+import { lanesOf } from '../engine/consumer/demand.js'
+import type { Scope } from '../engine/consumer/scope.js'
+import { outagesOf } from '../engine/cooldowns/outages/outages.js'
+import { Patience } from '../engine/cooldowns/outages/patience.js'
+import type { CallingStep } from '../engine/cooldowns/outages/step-health.js'
+import { meetRefusal, sendBack } from '../engine/cooldowns/refusal.js'
+import { StepCooldowns } from '../engine/cooldowns/step-cooldowns.js'
+import { Tolls } from '../engine/work/tolls.js'
+
+export type Compute<T, A> = (delivery: DeliveryHandle<T>, index: number) => A | PromiseLike<A>
+export type Apply<T, R, A> = (
+  delivery: DeliveryHandle<T>,
+  answer: A,
+) => DeliveryHandle<R> | undefined | Promise<undefined>
+
+/** `undefined`: the delivery has ended. */
+type Changed<R> = DeliveryHandle<R> | undefined | Promise<DeliveryHandle<R> | undefined>
+
+/** The work on one delivery. */
+interface Call<T> {
+  readonly delivery: DeliveryHandle<T>
+  readonly index: number
+  /** The call runs again, and has not paid its limits for that. */
+  owesToll: boolean
+  patience: Patience | undefined
+}
+
+/** One subscription of the operator. */
+export class LoneCalls<T, R, A> {
+  readonly #cooldowns: StepCooldowns
+  readonly #step: CallingStep
+  readonly #policiesBehind: Policies
+
+  constructor(
+    name: string,
+    scope: Scope,
+    readonly compute: Compute<T, A>,
+    readonly apply: Apply<T, R, A>,
+  ) {
+    const { wantsOrder, step } = scope.demand
+    this.#cooldowns = new StepCooldowns(wantsOrder ? { order: 'ordered' } : undefined)
+    // A delivery that waits here keeps a lane of the next step waiting.
+    const site = { lanes: () => (step ? lanesOf(step) : 1), isInBranch: scope.inlet !== undefined }
+    this.#step = { name: undefined, stage: name, site }
+    this.#policiesBehind = scope.policies
+  }
+
+  change(delivery: DeliveryHandle<T>, index: number): Changed<R> {
+    const { failure } = delivery.passage
+    if (failure) return failed(delivery, failure.error)
+    return this.#attempt({ delivery, index, owesToll: false, patience: undefined })
+  }
+
+  #attempt(call: Call<T>): Changed<R> {
+    const { delivery } = call
+    const { held, root } = delivery
+    // As in a stage, no call begins whose result would be dropped.
+    if ((held.isHeldBack || root.isCancelled) && !delivery.tryDeliver()) return undefined
+    const judged = this.#underOutages(delivery)
+    if (judged && outagesOf(judged)?.isTroubled(judged) && this.#patienceOf(call).admit([judged]).length === 0)
+      return this.#outlast(call)
+    const waiting = this.#cooldowns.waitFor([delivery]) ?? this.#payRepeat(call)
+    if (waiting !== undefined) return waiting.then(() => (held.isHeld ? this.#attempt(call) : undefined))
+    if (held instanceof PartClaim) held.onCallBegan(this.#cooldowns)
+    try {
+      const answer = isolate(() => this.compute(delivery, call.index))
+      if (!isThenable(answer)) return this.#onAnswer(delivery, answer)
+      setInCall(held, true)
+      const applied = Promise.resolve(answer).then((value) => {
+        setInCall(held, false)
+        for (const circuit of delivery.policies.circuits ?? []) circuit.onPassed(held)
+        held.onCallPassed()
+        return this.#onAnswer(delivery, value as A)
+      })
+      // A function that never answers must not keep a lane waiting.
+      return held.whileLive(applied.catch((error) => this.#onError(call, error)))
+    } catch (error) {
+      return this.#onError(call, error)
+    }
+  }
+
+  #payRepeat(call: Call<T>): Promise<void> | undefined {
+    if (!call.owesToll) return undefined
+    call.owesToll = false
+    return Tolls.payRepeat(call.delivery)
+  }
+
+  #onAnswer(delivery: DeliveryHandle<T>, answer: A): Changed<R> {
+    if (delivery.held instanceof PartClaim) delivery.held.onCallSucceeded()
+    outagesOf(this.#underOutages(delivery))?.onReturned(delivery, this.#step)
+    return this.apply(delivery, answer)
+  }
+
+  /** A failure travels downstream to the policies. A wait for a service begins here, or else later messages would overtake it. */
+  #onError(call: Call<T>, error: unknown): Changed<R> {
+    const { delivery } = call
+    const { held } = delivery
+    const mayStay = held.isHeld && !held.abortReason
+    setInCall(held, false)
+    call.owesToll = true
+    const refusal = meetRefusal([delivery], error)
+    if (refusal)
+      return mayStay && this.#cooldowns.tryStay([delivery], refusal) ? this.#attempt(call) : sendBack(held, refusal)
+    const judged = this.#underOutages(delivery)
+    const mayBeOutage = mayStay && judged && outagesOf(judged)?.symptomOf(judged, error)
+    return mayBeOutage ? this.#askPolicies(call, judged, error) : failed(delivery, error)
+  }
+
+  async #askPolicies(call: Call<T>, judged: DeliveryHandle<T>, error: unknown): Promise<DeliveryHandle<R> | undefined> {
+    const decision = await decide(judged, error, undefined, this.#step)
+    if (!isExcused(decision)) return void (await settleAlone(judged, () => fail(judged, error, decision)))
+    this.#patienceOf(call).onExcused(judged, error, decision)
+    return this.#outlast(call)
+  }
+
+  async #outlast(call: Call<T>): Promise<DeliveryHandle<R> | undefined> {
+    const patience = this.#patienceOf(call)
+    try {
+      const [stayed] = await patience.nextRound()
+      return stayed?.held.isHeld ? await this.#attempt(call) : undefined
+    } finally {
+      patience.end()
+    }
+  }
+
+  /** The delivery with the policies downstream, if it has `outlastOutages` on either side. */
+  #underOutages(delivery: DeliveryHandle<T>): DeliveryHandle<T> | undefined {
+    const { payload, policies } = delivery
+    if (!policies.outages && !this.#policiesBehind.outages) return undefined
+    return delivery.with(payload, { policies: joinPolicies(policies, this.#policiesBehind) })
+  }
+
+  #patienceOf(call: Call<T>): Patience {
+    call.patience ??= patienceOf(this.#step)
+    return call.patience
+  }
+}
+
+/** For an operator that has no lanes. */
+export function patienceOf(step: CallingStep): Patience {
+  return new Patience(step, settleAlone)
+}
+
+function settleAlone({ held }: DeliveryHandle<unknown>, settle: () => Promise<unknown>): Promise<unknown> {
+  return settle().catch((error) => held.reporter.onError(error))
+}
+
+function setInCall(held: HeldClaim, isInCall: boolean): void {
+  if (held instanceof PartClaim) held.isInCall = isInCall
+}
+
+function failed(delivery: DeliveryHandle<unknown>, error: unknown): DeliveryHandle<never> {
+  return delivery.with(undefined as never, { failure: { error } })
+}

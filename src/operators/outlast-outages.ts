@@ -1,0 +1,68 @@
+import type { Observable } from 'rxjs'
+import { notAsync } from '../contract/arguments.js'
+import type { Flow } from '../contract/flow.js'
+import { checkOptions, duration, type Rules } from '../contract/options.js'
+import type { OutlastOutagesOptions } from '../contract/outage.js'
+import { type AnyDelivery, DeliveryHandle, deliveriesOf } from '../engine/claims/delivery.js'
+import { NO_STEP, Outages } from '../engine/cooldowns/outages/outages.js'
+import { DerivedFlow } from '../engine/flow/flow.js'
+import { patienceOf } from './lone-call.js'
+import { type DeliveriesBeforeTheHandler, policyOperator, transform } from './transform.js'
+
+export const outageOptions = { when: notAsync, by: notAsync, maxMs: duration(1) } satisfies Rules<OutlastOutagesOptions>
+
+/**
+ * Lets messages wait while a service is down, without using up their attempts.
+ *
+ * ```text
+ * outlastOutages(), mergeMap(charge, 1)
+ *
+ * queue     a
+ * ```
+ *
+ * The service refuses the connection for `a`. The message waits in its queue for about a second, and keeps all its attempts.
+ *
+ * ```ts
+ * pipe(orders.source(), outlastOutages(), mergeMap(charge, 8, { timeoutMs: 5_000 }))
+ * ```
+ *
+ * - **Holds:** no messages of its own. A message or a part that has passed a stage waits in the lane of the failing step,
+ *   so that the stage does not run again. Other messages wait in their queue.
+ * - **Order:** later messages overtake one that waits. If the queue has the option `perKey: { concurrency: 1 }`, later
+ *   messages with the same key wait for it.
+ * - **Failure:** a refused connection, a 503 or an `Outage` costs no attempt. A timeout, a reset or another 5xx costs one
+ *   only if the message keeps failing while others with its key succeed. All other errors count as usual.
+ * - **Stop:** a message that waits in a lane is released at once, unless its next call is due within `drainMs`.
+ *
+ * This failure policy may be anywhere upstream of the handler. It decides after `deadLetter({ when })` and
+ * `retryInPlace`. A call that hangs fails only if its step has a `timeoutMs`.
+ */
+export function outlastOutages(
+  options: OutlastOutagesOptions = {},
+): <V extends DeliveriesBeforeTheHandler>(source: Observable<V>) => Flow<V> {
+  const outages = new Outages(checkOptions(options, 'outlastOutages', outageOptions))
+  const addPolicy = policyOperator('outlastOutages', (before) => ({ ...before, outages }))
+  return (source) => {
+    const flow = addPolicy(source)
+    return new DerivedFlow(flow.clock, (scope) => {
+      const feedsLoop = !scope.demand.stage && !scope.demand.handler
+      return transform(flow, (value) => passOn(value, outages, feedsLoop)).read(scope)
+    })
+  }
+}
+
+/** A loop has no step that could ask before its call, and only an ack shows that the call has succeeded. */
+function passOn<V>(value: V, outages: Outages, feedsLoop: boolean): V | Promise<V | undefined> {
+  const members = deliveriesOf(value)
+  if (!members[0] || !outages.isTroubled(members[0])) return value
+  for (const member of members)
+    void member.held.whenOver().then(() => member.held.wasHandled && outages.onReturned(member, NO_STEP))
+  return feedsLoop && value instanceof DeliveryHandle ? (whenAdmitted(value) as Promise<V | undefined>) : value
+}
+
+async function whenAdmitted(delivery: AnyDelivery): Promise<AnyDelivery | undefined> {
+  const patience = patienceOf(NO_STEP)
+  while (patience.admit([delivery]).length === 0) if ((await patience.nextRound()).length === 0) return undefined
+  patience.end()
+  return delivery
+}

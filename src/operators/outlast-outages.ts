@@ -17,10 +17,13 @@ export const outageOptions = { when: notAsync, by: notAsync, maxMs: duration(1) 
  * ```text
  * outlastOutages(), mergeMap(charge, 1)
  *
- * queue     a
+ * queue     ab
+ * charge 1  a#b=
+ * claim a   ^-! requeued
+ * claim b     ^-! acked
  * ```
  *
- * The service refuses the connection for `a`. The message waits in its queue for about a second, and keeps all its attempts.
+ * The service refuses the connection for `a`. So `a` waits in its queue for about a second, and keeps all its attempts.
  *
  * ```ts
  * pipe(orders.source(), outlastOutages(), mergeMap(charge, 8, { timeoutMs: 5_000 }))

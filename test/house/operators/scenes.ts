@@ -1,4 +1,5 @@
 /** The functions that the diagram of each operator calls. The index lists the operators in these groups, and in this order. */
+import { Outage } from 'millrace'
 import type { Scene } from './play.js'
 
 const PARTS = { a: ['1', '2', '3'], b: ['4', '5'] }
@@ -56,6 +57,12 @@ export const GROUPS: Record<string, Record<string, Scene>> = {
     retryInPlace: { names: (run) => ({ charge: run.work('charge', 2, { fails: ['a', 'a'] }) }) },
     deadLetter: {
       names: (run) => ({ isRefused: (_, { id }) => id === 'a', charge: run.work('charge', 3, { fails: ['a', 'b'] }) }),
+    },
+    outlastOutages: {
+      names: (run) => {
+        const charge = run.work('charge', 2, { fails: ['a'] })
+        return { charge: (delivery) => charge(delivery).catch(() => Promise.reject(new Outage())) }
+      },
     },
     circuitBreaker: { names: (run) => ({ charge: run.work('charge', 3, { fails: ['a', 'b'] }) }) },
   },

@@ -15,7 +15,7 @@ import type { Decision, OutagePolicy } from '../../claims/failure.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { Announcer } from './announce.js'
 import { GiveWay } from './give-way.js'
-import { isFresh } from './rules.js'
+import { delayAlone, isFresh } from './rules.js'
 import { MAX_PROBE_WAIT_MS, type Service, waitMsAfter } from './service.js'
 import { type CallingStep, remember, StepHealth } from './step-health.js'
 import { type Symptom, symptomOf } from './symptoms.js'
@@ -54,6 +54,7 @@ class Knowledge {
 
 export class Outages implements OutagePolicy {
   readonly #consumers = new WeakMap<object, Knowledge>()
+  readonly #holds = new WeakMap<object, Hold>()
   /** The lanes of each service that keep paid work, and make its probes. */
   readonly probers = new WeakMap<Service, Set<object>>()
 
@@ -109,10 +110,14 @@ export class Outages implements OutagePolicy {
     const { clock } = held.queue
     const now = clock.now()
     const ownMs = waitMsAfter(now - (troubles.suspectOf(delivery)?.since ?? now)) * (1 - JITTER * clock.random())
-    const delayMs = Math.ceil(Math.max(service.isDown ? 0 : ownMs, troubles.closedUntil(service) - now))
-    troubles.announcer.onWait(delivery, service, { since, until: now + delayMs })
-    this.noteWait(root, now + delayMs)
-    return { kind: 'requeue', delayMs, isExcused: true }
+    const hold = {
+      troubles,
+      service,
+      until: Math.max(service.isDown ? now : now + ownMs, troubles.closedUntil(service)),
+    }
+    this.#holds.set(held, hold)
+    troubles.announcer.onWait(delivery, service, { since, until: hold.until })
+    return { kind: 'requeue', delayMs: this.onLeaving(delivery, hold, hold.until - now), isExcused: true }
   }
 
   /** A call has returned. The function may have failed the message by hand. */
@@ -148,10 +153,17 @@ export class Outages implements OutagePolicy {
   }
 
   /** The hold of a delivery whose failure was just excused. */
-  holdAfter({ root }: AnyDelivery, step: CallingStep, delayMs: number): Hold {
-    const troubles = this.#troublesOf(root, step)
-    const service = troubles.serviceOf(this.nameOf(root)) as Service
-    return { troubles, service, until: root.queue.clock.now() + delayMs }
+  holdAfter({ held }: AnyDelivery): Hold {
+    return this.#holds.get(held) as Hold
+  }
+
+  /** Returns the delay of a message that waits alone, for a probe in `ms`. */
+  onLeaving(delivery: AnyDelivery, { service }: Hold, ms: number): number {
+    const now = delivery.held.queue.clock.now()
+    const isSurelyDown = service.isDown && service.symptom === 'down'
+    const delayMs = delayAlone(delivery, ms, isSurelyDown ? 1 : service.onReturn(delivery.id, now))
+    this.noteWait(delivery.root, now + delayMs)
+    return delayMs
   }
 
   noteWait({ workload, claim: { id, deliveryCount } }: StoreClaim, until: number): void {
@@ -170,14 +182,14 @@ export class Outages implements OutagePolicy {
     if (!service) return undefined
     const now = delivery.held.queue.clock.now()
     // Only a call can tell a good message from a run of bad ones. So after unclear errors, each message gets its first call.
-    if (service.symptom === 'unclear' && !troubles.suspectOf(delivery, isUpstream)) return undefined
+    const wasTried = troubles.suspectOf(delivery, isUpstream) || (isFresh(delivery) && returnsOf(delivery.root) > 1)
+    if (service.symptom === 'unclear' && !wasTried) return undefined
     const hasProber = isUpstream && service.isDown && Boolean(this.probers.get(service)?.size)
     const closedUntil = troubles.closedUntil(service)
     const until = closedUntil <= now && hasProber ? now + waitMsAfter(0) : closedUntil
     const since = this.sinceOf(delivery, troubles, service)
     if (until <= now || this.#isOverdue(delivery.root, since)) return undefined
     troubles.announcer.onWait(delivery, service, { since, until })
-    this.noteWait(delivery.root, until)
     return { troubles, service, until }
   }
 
@@ -190,10 +202,11 @@ export class Outages implements OutagePolicy {
   }
 
   /** A restart forgets `since`. But the store counts the returns of a message, and each of them has followed a wait. */
-  #isOverdue({ claim, queue }: StoreClaim, since: number): boolean {
+  #isOverdue(root: StoreClaim, since: number): boolean {
+    const { claim, queue } = root
     const { maxMs = 86_400_000 } = this.options
     const now = queue.clock.now()
-    const returns = claim.deliveryCount - claim.attempt
+    const returns = returnsOf(root)
     const returnsMs = (1 - JITTER) * returns * Math.min(returns * waitMsAfter(0), MAX_PROBE_WAIT_MS)
     // Some brokers give no times.
     return !(now - claim.enqueuedAt < maxMs) && Math.max(now - since, returnsMs) >= maxMs
@@ -215,6 +228,11 @@ export class Outages implements OutagePolicy {
     known.steps.set(step, troubles)
     return troubles
   }
+}
+
+/** How often the message has gone back without costing an attempt, in any process. */
+function returnsOf({ claim }: StoreClaim): number {
+  return claim.deliveryCount - claim.attempt
 }
 
 export function outagesOf(delivery: AnyDelivery | undefined): Outages | undefined {

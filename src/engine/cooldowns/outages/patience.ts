@@ -7,8 +7,8 @@ import type { AnyDelivery, Deliveries } from '../../claims/delivery.js'
 import { type Decision, type Excuse, fail, outageDelay, report } from '../../claims/failure.js'
 import { waitInLane } from '../wait.js'
 import { type Hold, type Outages, outagesOf } from './outages.js'
-import { mayCoolQueue, type OutageCase, reasonToWaitInLane, repeatsPaidParts } from './rules.js'
-import { MAX_RARE_WAIT_MS, type Service, waitMsAfter } from './service.js'
+import { mayCoolQueue, type OutageCase, reasonToWaitInLane, repeatsPaidWork } from './rules.js'
+import { MAX_PROBE_WAIT_MS, MAX_RARE_WAIT_MS, type Service, waitMsAfter } from './service.js'
 import type { CallingStep } from './step-health.js'
 
 /** Ends a delivery with `settle`, and fulfils when it has ended. */
@@ -45,15 +45,17 @@ export class Patience {
   /** The member's call has failed, and costs no attempt. */
   onExcused(member: AnyDelivery, error: unknown, decision: Excuse): void {
     const outages = outagesOf(member) as Outages
-    const hold = outages.holdAfter(member, this.step, decision.delayMs)
+    const hold = outages.holdAfter(member)
     const outage = this.#caseOf(member, hold)
-    if (this.#tryStay(outage, hold)) return report(member, error, { kind: 'again', delayMs: decision.delayMs })
-    let { delayMs } = decision
-    if (repeatsPaidParts(member)) {
-      const now = member.held.queue.clock.now()
-      delayMs = Math.max(delayMs, Math.ceil(waitMsAfter(outage.serviceMs, MAX_RARE_WAIT_MS)))
-      hold.service.closeUntil(now + delayMs)
-    }
+    const now = member.held.queue.clock.now()
+    if (this.#tryStay(outage, hold))
+      return report(member, error, { kind: 'again', delayMs: Math.ceil(hold.until - now) })
+    const isCostly = repeatsPaidWork(member)
+    // The next probe of a file would pay for many parts again.
+    if (isCostly && member.held.wouldRepeatParts)
+      hold.service.closeUntil(now + waitMsAfter(outage.serviceMs, MAX_RARE_WAIT_MS))
+    const rareMs = isCostly ? waitMsAfter(outage.ownMs, MAX_RARE_WAIT_MS) : 0
+    const delayMs = rareMs > MAX_PROBE_WAIT_MS ? outages.onLeaving(member, hold, rareMs) : decision.delayMs
     this.#leaving.push(this.goBack(member, () => fail(member, error, { ...decision, delayMs }), error))
   }
 
@@ -75,10 +77,12 @@ export class Patience {
   #onHeldBack(member: AnyDelivery, hold: Hold): void {
     const outage = this.#caseOf(member, hold)
     if (this.#tryStay(outage, hold)) return
+    const outages = outagesOf(member) as Outages
     const ms = Math.ceil(hold.until - member.held.queue.clock.now())
+    outages.noteWait(member.root, hold.until)
     const decision: Decision = mayCoolQueue(outage)
       ? { kind: 'release', cooldownMs: ms, command: { kind: 'release', delivered: true, restMs: ms, isOutage: true } }
-      : { kind: 'release', command: outageDelay(ms) }
+      : { kind: 'release', command: outageDelay(outages.onLeaving(member, hold, ms)) }
     this.#leaving.push(this.goBack(member, () => fail(member, undefined, decision)))
   }
 
@@ -88,10 +92,12 @@ export class Patience {
       if (this.#staying.size === 0) this.end()
       return false
     }
+    const outages = outagesOf(delivery) as Outages
+    outages.noteWait(delivery.root, hold.until)
     this.#since ??= delivery.held.queue.clock.now()
     this.#staying.set(delivery, hold)
     this.#countIn(waitingLanes, this.step)
-    if (hold.troubles.step === this.step) this.#countIn((outagesOf(delivery) as Outages).probers, hold.service)
+    if (hold.troubles.step === this.step) this.#countIn(outages.probers, hold.service)
     return true
   }
 
@@ -117,7 +123,7 @@ export class Patience {
       hasFailed: suspect !== undefined,
       mayBeBad: service.symptom === 'unclear' || service.provenAt > (suspect?.since ?? now),
       failsAlone: suspect?.failsAlone ?? false,
-      ownMs: now - (suspect?.since ?? now),
+      ownMs: until - (suspect?.since ?? now),
       serviceMs: now - (service.failingSince ?? now),
       inLaneMs: until - (this.#since ?? now),
       mayBeSpared: hasBy || troubles.step.site?.isInBranch === true,

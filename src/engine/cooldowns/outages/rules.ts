@@ -31,8 +31,9 @@ export interface OutageCase {
   readonly mayBeBad: boolean
   /** Its service has answered others between its last two failures. */
   readonly failsAlone: boolean
-  /** How long ago it has first failed, and how long its service has had no success. */
+  /** How long after its first failure the next probe is due. */
   readonly ownMs: number
+  /** How long its service has had no success. */
   readonly serviceMs: number
   /** How long this claim will have waited in its lane at the next probe. */
   readonly inLaneMs: number
@@ -65,28 +66,38 @@ export function mayCoolQueue(outage: OutageCase): boolean {
   return holdsForWholeKey(outage) && isFresh(outage.delivery) && hasOwnCooldown && canCoolDown(held)
 }
 
+/**
+ * Under `perKey.concurrency`, a delayed message keeps its place in its key. So the messages that may be bad share their delay, and a later
+ * message gets its call within about one delay. A concurrency of 1 asks for order, so nothing may pass there.
+ */
+export function delayAlone({ key, held }: AnyDelivery, ms: number, rivals: number): number {
+  const { concurrency, whenFailed } = held.queue.settings?.perKey ?? {}
+  const keepsPlace = key !== undefined && whenFailed === 'wait' && concurrency && concurrency > 1
+  return Math.ceil(keepsPlace ? ms * Math.min(1, concurrency / rivals) : ms)
+}
+
 /** A whole message that has passed no stage and no async function, or the split of such a message. Its release repeats nothing. */
 export function isFresh({ held, root }: AnyDelivery): boolean {
   const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
   return isWhole && root.callsPassed === 0
 }
 
-/** A release of this part repeats finished parts, or a stage that it has passed. */
-export function repeatsPaidParts(delivery: AnyDelivery): boolean {
+/** A release repeats a stage, an async function or finished parts. The split of a resumable message does not count. */
+export function repeatsPaidWork(delivery: AnyDelivery): boolean {
   const { held, root } = delivery
-  if (!held.wouldRepeatParts) return false
+  if (held === root || !cursorKeepsParts(delivery)) return !isFresh(delivery)
   // The split counts as the first call of each part.
-  return held === root || !cursorKeepsParts(delivery) || held.callsPassed > 1 || root.stagesPassed > 0
+  return held.callsPassed > 1 || root.stagesPassed > 0
 }
 
-function holdsForWholeKey({ hasFailed, mayBeSpared }: OutageCase): boolean {
-  return !hasFailed && !mayBeSpared
+function holdsForWholeKey({ hasFailed, mayBeBad, mayBeSpared }: OutageCase): boolean {
+  return !hasFailed && !mayBeBad && !mayBeSpared
 }
 
 /** A resumable message needs no lane, once the outage is longer than a new delivery is worth. */
 function storeKeepsWork({ delivery, serviceMs }: OutageCase): boolean {
   if (delivery.held === delivery.root || !cursorKeepsParts(delivery)) return false
-  return serviceMs > (repeatsPaidParts(delivery) ? MAX_PAID_PARTS_WAIT_MS : MAX_SHORT_WAIT_MS)
+  return serviceMs > (repeatsPaidWork(delivery) ? MAX_PAID_PARTS_WAIT_MS : MAX_SHORT_WAIT_MS)
 }
 
 function blocksOthers(outage: OutageCase): boolean {

@@ -48,6 +48,15 @@ export class Service {
   readonly sleepers = new Set<() => void>()
   /** Only a first failure counts, or else a few bad messages would look like an outage again and again. */
   #firstFailures = 0
+  /** The ids of the messages that have gone back lately: in this period, and in the one before. */
+  #returned = { since: Number.NEGATIVE_INFINITY, ids: new Set<string>(), countBefore: 0 }
+
+  /** Returns about how many messages take turns at this service. */
+  onReturn(id: string, now: number): number {
+    const { since, ids } = this.#returned
+    if (now - since > 2 * MAX_PROBE_WAIT_MS) this.#returned = { since: now, ids: new Set(), countBefore: ids.size }
+    return Math.max(this.#returned.ids.add(id).size, this.#returned.countBefore)
+  }
 
   onFailure(now: number, symptom: Symptom, error: unknown, isFirst: boolean): void {
     this.failingSince ??= now

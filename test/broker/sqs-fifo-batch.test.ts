@@ -167,13 +167,48 @@ describe('a poison message under fifoBatch', () => {
     const calls = queue.callsOf(failFirst)
     await pass(1)
     queue.redrive.maxReceiveCount = 3
-    expect(await calls).toBe('0#1 0#2 0#3 1#3 2#3')
+    expect(await calls).toBe('0#1 0#2 0#3 1#2 2#2')
   })
 
   inFakeTime('has no followers if the role may not read the redrive policy', async () => {
     const queue = withRedrive()
     queue.client.getQueueAttributes.mockRejectedValue(Object.assign(new Error('denied'), { $fault: 'client' }))
     expect(await queue.callsOf(failFirst)).toBe('0#1 0#2 1#1 2#1')
+  })
+})
+
+describe('after a failure under fifoBatch', () => {
+  function withRedrive(count: number, groups: number) {
+    const queue = fifo(count, groups)
+    queue.redrive.maxReceiveCount = 6
+    const getQueueAttributes = async () => ({ Attributes: { RedrivePolicy: JSON.stringify(queue.redrive) } })
+    Object.assign(queue.client, { getQueueAttributes })
+    return queue
+  }
+
+  inFakeTime('an outage costs the followers one delivery', async () => {
+    const queue = withRedrive(10, 1)
+    let failures = 10
+    expect(await queue.callsOf(() => failures-- > 0 && fails())).toContain('0#6 1#2 1#3 1#4 1#5 1#6 2#2')
+    expect(queue.redrive.moved).toEqual([0])
+  })
+
+  inFakeTime('the outage of one group costs its followers two deliveries, while another group succeeds', async () => {
+    const queue = withRedrive(200, 2)
+    let failures = 5
+    const attempts = new Map<number, number>()
+    const work: Work = ({ payload, attempt }) => {
+      attempts.set(payload, attempt)
+      return payload % 2 === 0 && failures-- > 0 ? fails() : pass(30)
+    }
+    await consume(queue.source(), work, { ...LANES, retry: () => 1_000 })
+    expect([attempts.get(0), attempts.get(2)]).toEqual([6, 3])
+  })
+
+  inFakeTime('rare failures do not end the batches', async () => {
+    const queue = withRedrive(500, 50)
+    await queue.callsOf(({ payload, attempt }) => (payload % 101 === 0 && attempt === 1 ? fails() : pass(5)))
+    expect(queue.receives()).toBeLessThan(100)
   })
 })
 

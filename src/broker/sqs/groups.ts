@@ -9,10 +9,12 @@ import type { Broker } from '../broker.js'
 import type { Intake, Message } from '../pull/intake.js'
 import { Group } from './group.js'
 import type { Redrive } from './redrive.js'
+import { Setbacks } from './setbacks.js'
 
 export type Verbs = Pick<Broker<string>, 'ack' | 'release' | 'extend'>
 
 export class Groups implements Verbs {
+  readonly setbacks = new Setbacks()
   /** The groups that have followers, by the receipts of their heads. After an error a group stays, because the engine repeats the call. */
   readonly #byHead = new Map<string, Group>()
   readonly #advancing = new Set<Group>()
@@ -32,7 +34,10 @@ export class Groups implements Verbs {
       if (group) group.followers.push(message)
       else groups.set(message.key, new Group(message, intake, this.verbs))
     }
-    for (const group of groups.values()) this.#track(group)
+    for (const group of groups.values()) {
+      this.#track(group)
+      this.setbacks.onReceived(group.head, intake.leaseMs)
+    }
     return [...groups.values()].map(({ head }) => head)
   }
 
@@ -44,15 +49,19 @@ export class Groups implements Verbs {
   readonly ack = (receipt: string): unknown => {
     const group = this.#byHead.get(receipt)
     const answer = this.verbs.ack(receipt)
+    this.setbacks.onAcked(receipt)
     if (group) void this.#advanceAfter(answer, group)
     return answer
   }
 
-  readonly extend = (receipt: string, leaseMs: number): unknown =>
-    this.#byHead.get(receipt)?.extend(leaseMs) ?? this.verbs.extend(receipt, leaseMs)
+  readonly extend = (receipt: string, leaseMs: number): unknown => {
+    this.setbacks.onHidden(receipt, leaseMs)
+    return this.#byHead.get(receipt)?.extend(leaseMs) ?? this.verbs.extend(receipt, leaseMs)
+  }
 
   readonly release = (receipt: string, delayMs: number): unknown => {
     const group = this.#byHead.get(receipt)
+    this.setbacks.onReleased(receipt, delayMs)
     return group ? this.#releaseHead(group, delayMs) : this.verbs.release(receipt, delayMs)
   }
 

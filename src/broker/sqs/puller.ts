@@ -60,23 +60,24 @@ export class SqsPuller implements Puller {
   }
 
   #request(max: number, { waitMs }: ReceiveTerms): void {
+    const longMs = Math.max(waitMs, this.queue.waitMs)
     // A short poll asks only some servers of SQS, so only a long poll shows that the queue is empty.
     if (this.#width > 0 && waitMs === 0)
       while (this.#requested < max && this.#openRequests < this.#width)
-        this.#send(this.#sizeFor(max - this.#requested), 0)
-    else if (this.#openRequests === 0)
-      this.#send(this.queue.isFifo ? this.#sizeFor(max) : 1, Math.max(waitMs, this.queue.waitMs))
+        this.#send(this.#sizeFor(max - this.#requested, 0), 0)
+    else if (this.#openRequests === 0) this.#send(this.queue.isFifo ? this.#sizeFor(max, longMs) : 1, longMs)
   }
 
   /**
    * Quick handlers free their lanes one by one, and a request for each lane would cost up to ten times as much. So a request asks
    * for as many messages as the lanes have finished in the last second, and the intake keeps those that have no lane yet.
    */
-  #sizeFor(wanted: number): number {
-    const { isFifo, fifoBatch, claims, redrive } = this.queue
+  #sizeFor(wanted: number, waitMs: number): number {
+    const { isFifo, fifoBatch, claims, redrive, groups } = this.queue
     if (!isFifo) return Math.min(MAX_BATCH, Math.max(wanted, Math.min(claims.pace, this.#lanes)))
     // Under an unknown redrive policy, a poison message would take its followers along to the dead letter queue.
-    return redrive.isKnown ? Math.min(fifoBatch, Math.max(wanted, claims.pace)) : 1
+    if (!redrive.isKnown || groups?.setbacks.expectsFailure(waitMs)) return 1
+    return Math.min(fifoBatch, Math.max(wanted, claims.pace))
   }
 
   #send(size: number, waitMs: number): void {

@@ -39,7 +39,7 @@ export function ingest(
 
   return pipe(
     documents,
-    retryInPlace({ times: 3 }), // a later attempt would pay for the whole document again
+    retryInPlace({ times: 5, baseMs: 500 }), // a later attempt would pay for the whole document again
     mapParts(
       chunksOf,
       (chunks) =>

@@ -30,7 +30,7 @@ it.each([
   ['oneAtATime({ by })', () => oneAtATime(work)],
   ['rateLimit({ limit, perMs })', () => rateLimit(9)],
   ['retryInPlace.times', () => retryInPlace({})],
-  ['retryInPlace.times', () => retryInPlace({ times: 0 })],
+  ['retryInPlace.times', () => retryInPlace({ times: -1 })],
   ['retryLater', () => retryLater('soon')],
   ['route.by', () => route(async () => 'a', { a: work })],
   ['route.branches.a', () => route(work, { a: 9 })],

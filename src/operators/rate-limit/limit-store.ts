@@ -16,6 +16,7 @@ import type { Meter } from '../../engine/reporting/meter.js'
 import type { Reporter } from '../../engine/reporting/reporter.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
 import { BookingLine } from './booking-line.js'
+import { SharedValidity } from './shared-validity.js'
 
 /** After so long without an answer, the process warns. It keeps trying. */
 const BOUND_MS = 3_000
@@ -40,6 +41,7 @@ export class LimitStore {
   clock: Clock = REAL_CLOCK
   /** About the longest of the recent round trips. */
   tripMs = 0
+  readonly validity = new SharedValidity()
   readonly line = new BookingLine()
   readonly #pipelines = new Map<Pipeline, Reporter>()
   #nameCheckAt: number | undefined

@@ -8,6 +8,7 @@ import type { Timer } from '../../contract/clock.js'
 import { msOf, type Terms } from '../../engine/work/rate-window.js'
 import type { Booker } from './booker.js'
 import type { Answer, LimitStore } from './limit-store.js'
+import type { SharedValidity } from './shared-validity.js'
 
 /** The store gives out no later permits, because a worker that has one does not hear of a new cooldown. */
 const WITHIN_MS = 50
@@ -50,6 +51,7 @@ export class Permits {
   constructor(
     readonly terms: Terms,
     readonly booker: Booker,
+    readonly shared?: SharedValidity,
   ) {}
 
   /** How long a call must wait. `waiting` counts the calls in line. */
@@ -75,7 +77,7 @@ export class Permits {
   #wishFor(id: string, cost: number): Wish {
     const { limit, perMs } = this.terms
     const { tripMs } = this.booker.store
-    const validMs = 1.5 * tripMs + this.#validMs + marginMsOf(this.terms)
+    const validMs = 1.5 * tripMs + Math.max(this.#validMs, this.shared?.ms ?? 0) + marginMsOf(this.terms)
     return { kind: 'permit', id, limit, perMs, cost, validMs, withinMs: WITHIN_MS + 2 * tripMs }
   }
 
@@ -99,6 +101,7 @@ export class Permits {
     expiry.stop()
     const until = answer.now + (usedAt ?? endsAt) - answer.sentAt + marginMsOf(this.terms)
     this.booker.onSpent({ id, cost: used, until })
+    this.shared?.onEnded(usedAt === undefined ? 'unused' : 'used')
     if (usedAt !== undefined) this.#validMs = Math.max(MIN_VALID_MS, 0.8 * this.#validMs)
     else if (now > endsAt) this.#validMs = Math.min(MAX_VALID_MS, 2 * this.#validMs)
   }

@@ -40,7 +40,7 @@ export class SharedQuota implements Quota {
       this.calls.add(cost, now)
     })
     this.#booker = new Booker(store, key, [this.calls, this.passes, this.passesAsCalls])
-    const permits = new Permits(terms, this.#booker)
+    const permits = new Permits(terms, this.#booker, key === undefined ? undefined : store.validity)
   }
 
   dueAt(now: number): number {

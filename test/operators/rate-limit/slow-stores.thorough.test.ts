@@ -83,3 +83,15 @@ it.each([1, 2, 3])('a costly call gets its turns among cheap ones while the dela
     expect(peakOf(fleet.calls, 1_000)).toBeLessThanOrEqual(20)
   }, seed * 7_919),
 )
+
+it('permits outlast the wait for a lane, so that few calls book again in their lanes', () =>
+  onFleet(async (fleet) => {
+    fleet.network.tripMs = 10
+    await fleet.fill(upTo(800).map((n) => n % 100))
+    fleet.start(1, (backend) => [
+      rateLimit({ name: 'crawl', backend, ...RATE, by: ({ payload }) => payload }),
+      mergeMap(() => fleet.call() ?? wait(5), 8),
+    ])
+    await wait(3_800)
+    expect(fleet.calls).toHaveLength(800)
+  }))

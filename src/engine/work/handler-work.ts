@@ -199,6 +199,9 @@ export class HandlerWork<V, R> extends Work<V, R> {
   }
 
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
+    for (const { held, policies, settled } of deliveries)
+      if (policies.circuits && (!settled || held.endedAs === 'acked'))
+        for (const circuit of policies.circuits) circuit.onPassed(held, deliveries.length)
     const result = this.#resultOf(value)
     const ack: Settle = ({ held, root }) => {
       if (root.ackWatch) return root.ackWatch.finish()

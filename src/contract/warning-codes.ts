@@ -88,7 +88,8 @@ export type WarningCode =
   /**
    * A call in the background has failed, such as an ack that the store has refused (event `error`). Or `oneAtATime` or `bulkhead` finds no
    * key in its deliveries. Or a `rateLimit` meets a cost far above its limit, or its store refuses it, or a different limit has its
-   * name. Or a sink has stopped without waiting for a source that `share` or a custom Observable hides.
+   * name. Or all calls fail too slowly for the window of a `circuitBreaker`. Or a sink has stopped without waiting for a source
+   * that `share` or a custom Observable hides.
    *
    * Intended: `ignoreWarnings`.
    */

@@ -34,6 +34,7 @@ export const DIFFERENCES: readonly Difference[] = [
         'stages/types.test-d.ts(62,3): error TS2578',
         'get an error that shows the call mergeMap(handler, n',
       ],
+      b358e522: ['the error says retryInPlace.times'],
     },
     reason: 'The test expects an error for an input that has got a meaning.',
     line: 'accept an input that an earlier one refused',
@@ -112,5 +113,10 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { '45f73e93': ['fails all members with one call if the function returns [1]'] },
     reason: 'One missing row made dead letters of all good members of its batch.',
     line: 'runs again with fewer members',
+  },
+  {
+    tests: { b358e522: ['keeps its position if maxReceiveCount has been raised since the start'] },
+    reason: 'The test expects followers to use up a delivery at each failure of their head.',
+    line: 'receives single messages after a failure',
   },
 ]

@@ -16,6 +16,7 @@ const FAMILIES = {
   isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
   flaws: 'as --isolation, but each pipeline departs from the recipe in one point',
   advice: 'change a pipeline as its report advises, and compare the rates of its acks',
+  imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
 }
 
 const command = new Command('npm run simulate --')

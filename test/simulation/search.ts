@@ -4,6 +4,9 @@ import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
 import { playAdvice } from './advice/play.js'
 import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
+import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
+import { ImportPlay } from './imports/play.js'
+import type { ImportScenario } from './imports/scenario.js'
 import { FLAWED_SCENARIOS, ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
 import { playPair } from './isolation/play.js'
 import type { IsolationScenario } from './isolation/recipe.js'
@@ -28,11 +31,12 @@ const FAMILIES = {
   isolation: ISOLATION_SCENARIOS,
   flaws: FLAWED_SCENARIOS,
   advice: ADVICE_SCENARIOS,
+  imports: IMPORT_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario | AdviceScenario
+type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario | AdviceScenario | ImportScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -69,6 +73,7 @@ function scenarioOf(seed: number): AnyScenario {
 
 function play(scenario: AnyScenario): Promise<Played> {
   if ('handlers' in scenario) return playAdvice(scenario)
+  if ('shifts' in scenario) return new ImportPlay(scenario).run()
   if ('trouble' in scenario) return playPair(scenario)
   if ('pipeline' in scenario) return new PipelinePlay(scenario).run()
   return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()

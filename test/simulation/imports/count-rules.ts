@@ -10,7 +10,7 @@ import type { Split } from './scenario.js'
 export const COUNT_RULES: Record<string, Rule> = {
   *'the step after a mapParts gets exact counts'(journal) {
     for (const counted of journal.all('counted')) {
-      const { job, counts, setting } = counted
+      const { job, counts = NONE, setting } = counted
       const split = setting.splits.find((each) => each.job === job) as Split
       const items = itemsFor(split, setting.lines)
       const rejected = rejectedOf(counts, journal)

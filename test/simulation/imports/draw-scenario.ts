@@ -23,9 +23,9 @@ export const IMPORT_SCENARIOS = new Scenarios(drawScenario, {
 
 function drawScenario(random: Random): ImportScenario {
   const rows = 5 + random.below(56)
-  const shape = random.chance(0.04) ? 'private' : random.pick(SHAPES)
-  // Nobody could read a private row in the queue of bad rows.
-  const canSetAside = shape !== 'private'
+  const shape = random.pick<Shape>(random.chance(0.08) ? ['private', 'opaque'] : SHAPES)
+  // Nobody could read an opaque row in the queue of bad rows.
+  const canSetAside = shape !== 'opaque'
   const jobs = JOBS.slice(0, random.pick([1, 1, 2, 2, 2, 3]))
   const shifts = Array.from({ length: 1 + random.below(4) }, () => drawShift(random, jobs, rows))
   return {
@@ -40,7 +40,7 @@ function drawScenario(random: Random): ImportScenario {
       { deploy: random.maybe(0.2, drawDeploy(random, jobs)), edit: random.maybe(0.3, drawEdit(random)) },
       { edit: { kind: random.pick(['delete the bad rows', 'correct the bad rows']), seed: 0 } },
     ],
-    maxDeliveries: random.pick([2, 3, 5]),
+    maxDeliveries: random.pick([3, 5, 5]),
     retryAfterMs: random.pick([10, 500, 20_000]),
     drainMs: random.maybe(0.5, 1_000),
     latencyMs: random.maybe(0.5, random.span(40)),

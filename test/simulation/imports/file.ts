@@ -63,7 +63,6 @@ class Article {
   ) {}
 }
 
-/** All these rows look equal from outside. */
 class PrivateArticle {
   readonly kind = 'article'
   readonly #id: number
@@ -87,6 +86,32 @@ class PrivateArticle {
   }
 }
 
+/** As the row of an ORM. Only its methods reach its fields, so all these rows look equal. */
+class OpaqueArticle {
+  readonly kind = 'article'
+  readonly #fields: Map<string, number>
+
+  constructor(line: Line) {
+    this.#fields = new Map(Object.entries(line))
+  }
+
+  get id(): number {
+    return this.fields().get('id') as number
+  }
+
+  get price(): number {
+    return this.fields().get('price') as number
+  }
+
+  set price(price: number) {
+    this.fields().set('price', price)
+  }
+
+  fields(): Map<string, number> {
+    return this.#fields
+  }
+}
+
 export const SHAPES = {
   plain: (line) => ({ ...line }),
   date: (line) => ({ ...line, extra: new Date(86_400_000) }),
@@ -94,6 +119,7 @@ export const SHAPES = {
   buffer: (line) => ({ ...line, extra: Buffer.from('photo') }),
   instance: ({ id, price }) => new Article(id, price),
   private: (line) => new PrivateArticle(line),
+  opaque: (line) => new OpaqueArticle(line),
 } satisfies Record<string, (line: Line) => Row>
 
 export function rowsIn(item: Item): Row[] {

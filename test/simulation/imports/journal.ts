@@ -25,7 +25,7 @@ export type Note =
   | { type: 'failed'; job: string; why: 'bad row' | 'outage' | '429' | 'last step' }
   | { type: 'saved'; job: string; lines: readonly Line[] }
   | { type: 'counted'; job: string; counts: Counts }
-  | { type: 'warned'; code: string; message: string }
+  | { type: 'warned'; message: string }
   // The people. They look at the file after each worker, and at the bad rows in the end.
   | { type: 'started'; jobs: readonly string[]; edit: string | undefined }
   | { type: 'stopped' | 'killed' | 'acked' }

@@ -9,33 +9,40 @@ import type { ImportScenario, Split } from './scenario.js'
 type Mistake = (harm: Harm, journal: Journal, scenario: ImportScenario) => boolean
 
 interface Warned {
+  /** Matches the code and the text of the warning. */
   readonly warning: RegExp
   isMade(split: Split, scenario: ImportScenario): boolean
-  explains(harm: Harm): boolean
+  readonly explains: Mistake
 }
 
 /** Millrace cannot prevent these mistakes. Each excuses a harm only if a worker has given its warning. */
 export const WARNED: Record<string, Warned> = {
   'code changes a payload in place': {
-    warning: /in place/,
+    warning: /^MILLRACE_PAYLOAD_CHANGED/,
     isMade: changesInPlace,
     explains: ({ split, kind }) => kind === 'changed' || Boolean(split.handler.splices || split.reader.reusesChunk),
   },
   'all rows look equal': {
-    warning: /look equal/,
+    warning: /look (equal|alike)/,
     isMade: looksEqual,
     explains: ({ kind }) => kind !== 'changed',
   },
+  'several splits have no name': {
+    warning: /a name of its own/,
+    isMade: (split, { splits }) => !split.isNamed && splits.some((other) => other !== split && !other.isNamed),
+    explains: (harm, journal) => replacesNamesake(harm, journal, (count) => count > 1),
+  },
 }
 
-/** No library can see these mistakes, because all that it gets to see is the same as in a right program. */
+/** No library can see these mistakes, because a right program can look just the same. */
 export const UNSEEN: Record<string, Mistake> = {
   'an edit before a stored checkpoint that leaves the next item in its place': editedBeforeCheckpoint,
-  'an edit of a finished row that keeps the id that `by` returns': ({ split, kind }) =>
-    kind === 'stale' && split.resumable?.by === 'id',
-  'a deploy that puts one unnamed split in the place of another, in a pipeline that looks the same': tookPlaceOfTwin,
-  'a step that changes a private field in place': ({ split, kind }, _, { shape }) =>
-    kind === 'changed' && shape === 'private' && changesInPlace(split),
+  'an edit of a finished row that keeps the id that `by` returns': ({ split, kind }, journal) =>
+    split.resumable?.by === 'id' && (kind === 'stale' || (kind === 'dead' && diedOfBadRowsTwice(journal))),
+  'a deploy that replaces the only unnamed split of an operator with another one': (harm, journal) =>
+    replacesNamesake(harm, journal, (count) => count === 1),
+  'a step that changes in place a field that only a method shows': ({ split, kind }, _, { shape }) =>
+    kind === 'changed' && shape === 'opaque' && changesInPlace(split),
 }
 
 export function changesInPlace({ reader, stage, handler }: Split): boolean {
@@ -43,7 +50,7 @@ export function changesInPlace({ reader, stage, handler }: Split): boolean {
 }
 
 export function looksEqual({ resumable }: Split, { shape }: ImportScenario): boolean {
-  return resumable !== undefined && (resumable.by ? resumable.by === 'NaN' : shape === 'private')
+  return resumable !== undefined && (resumable.by ? resumable.by === 'NaN' : shape === 'opaque')
 }
 
 /** Up to this entry, the split has met no kill, no edit and no other pipeline, and its reader and its steps make no mistake. */
@@ -60,6 +67,11 @@ export function isUndisturbed(split: Split, { index, setting }: Entry, journal: 
     !journal.all('killed').some(isBefore) &&
     !journal.all('started').filter(isBefore).some(isOther)
   )
+}
+
+/** Each row was set aside, so a correction that stays unseen leaves the file dead. */
+function diedOfBadRowsTwice(journal: Journal): boolean {
+  return journal.all('died').filter(({ reason }) => reason.includes('each part was set aside')).length > 1
 }
 
 function editedBeforeCheckpoint({ split, kind, line }: Harm, journal: Journal): boolean {
@@ -86,16 +98,15 @@ function editedBeforeCheckpoint({ split, kind, line }: Harm, journal: Journal): 
   )
 }
 
-function tookPlaceOfTwin({ split, kind }: Harm, journal: Journal): boolean {
+/** The split stands where another one stood, among as many resumable splits without a name and with the same operator. */
+function replacesNamesake({ split, kind }: Harm, journal: Journal, isCount: (count: number) => boolean): boolean {
   const settings = [...new Set(journal.all('opened').map(({ setting }) => setting))]
-  const replaces = (now: Setting, then: Setting): boolean =>
-    then.number < now.number &&
-    outlineOf(then) === outlineOf(now) &&
-    now.splits.some((each, at) => each === split && then.splits[at] !== split)
-  return kind !== 'changed' && settings.some((now) => settings.some((then) => replaces(now, then)))
-}
-
-/** What a library sees of the splits of a pipeline. */
-function outlineOf({ splits }: Setting): string {
-  return splits.map((split) => `${split.isNamed && split.job} ${isFlat(split, splits)} ${!split.resumable}`).join()
+  const replaces = (now: Setting, then: Setting): boolean => {
+    const [after, before] = [now, then].map(({ splits }) =>
+      splits.filter((each) => each.resumable && !each.isNamed && isFlat(each, splits) === isFlat(split, now.splits)),
+    ) as [Split[], Split[]]
+    const at = after.indexOf(split)
+    return at >= 0 && before[at] !== split && before.length === after.length && isCount(after.length)
+  }
+  return kind !== 'changed' && settings.some((now, at) => settings.slice(0, at).some((then) => replaces(now, then)))
 }

@@ -5,7 +5,8 @@
  *   file.ts          the rows, and the edits of the file
  *   worker.ts        one process. It runs the operators of pipeline.ts, which call reader.ts and app.ts
  *   journal.ts       the notes of the workers and the people
- *   rules.ts         what must hold for the rows and the end of the file. A rule reports a breach.ts
+ *   rules.ts         what must hold for the rows. A rule reports a breach.ts
+ *   death-rules.ts   when a file may become a dead letter, and when it must
  *   count-rules.ts   what must hold for the counts
  *   repeat-rules.ts  what Millrace must not repeat, and not warn of
  *   mistakes.ts      the mistakes that excuse a wrong result: those that Millrace warns of, and those that it cannot see

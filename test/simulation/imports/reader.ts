@@ -23,19 +23,18 @@ export async function* read(app: App, split: Split, cursor: string | undefined) 
   const { job, reader } = split
   const { checkpoints, breaksAfter } = reader
   const lines = linesFor(split, app.setting.lines)
-  const saved = breaksAfter && !checkpoints ? app.journal.all('saved', job) : []
-  const finished = new Set(saved.flatMap((each) => each.lines.map(({ id }) => id)))
+  const breaksAt = breaksAfter && breaksAfter * (checkpoints ? 1 : app.journal.all('broke off', job).length + 1)
   const reused: Row[] = []
   let start = startOf(split, lines, cursor)
   let count = 0
   app.note({ type: 'opened', job, cursor, start })
   await sleep(FETCH_MS)
   for (const item of itemsFor(split, lines, start)) {
-    if (count === breaksAfter) breakOff(app, job)
+    if (count === breaksAt) breakOff(app, job)
     yield itemOf(reader, item.map(SHAPES[app.scenario.shape]), reused)
     reused.length = 0
     start += item.length
-    if (!item.every(({ id }) => finished.has(id))) count += 1
+    count += 1
     if (!checkpoints || count % checkpoints.page !== 0 || item.length < (reader.chunk ?? 1)) continue
     if (checkpoints.endsEmpty && start === lines.length) break
     const token = tokenOf(split, lines, start)

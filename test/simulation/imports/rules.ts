@@ -2,10 +2,11 @@
 import type { Violation } from '../../workload/checker/check.js'
 import type { Played } from '../play.js'
 import type { Breach, Harm, Rule } from './breach.js'
-import { isBad, isSame, type Line } from './file.js'
-import type { Entry, Journal } from './journal.js'
-import { changesInPlace, looksEqual, UNSEEN, WARNED } from './mistakes.js'
-import { itemsFor } from './reader.js'
+import { COUNT_RULES } from './count-rules.js'
+import { DEATH_RULES } from './death-rules.js'
+import { isSame, type Line } from './file.js'
+import type { Journal } from './journal.js'
+import { changesInPlace, UNSEEN, WARNED } from './mistakes.js'
 import { REPEAT_RULES } from './repeat-rules.js'
 import type { ImportScenario, Split } from './scenario.js'
 
@@ -32,12 +33,9 @@ const RULES: Record<string, Rule> = {
         yield { detail: `${id} is of the shape ${shape}, and its header is ${converted}` }
   },
 
-  *'a file whose reader makes progress does not die'(journal, scenario) {
-    for (const death of journal.all('died')) if (!mayDie(death, journal, scenario)) yield { detail: death.reason }
-  },
-
+  ...DEATH_RULES,
   ...REPEAT_RULES,
-  // ...COUNT_RULES,
+  ...COUNT_RULES,
 }
 
 export function judge(journal: Journal, scenario: ImportScenario): Pick<Played, 'violations' | 'counts'> {
@@ -60,7 +58,11 @@ export function judge(journal: Journal, scenario: ImportScenario): Pick<Played, 
 function excuseFor(harm: Harm, journal: Journal, scenario: ImportScenario): string | undefined {
   const warnings = journal.all('warned')
   for (const [mistake, { warning, isMade, explains }] of Object.entries(WARNED))
-    if (isMade(harm.split, scenario) && explains(harm) && warnings.some(({ message }) => warning.test(message)))
+    if (
+      isMade(harm.split, scenario) &&
+      explains(harm, journal, scenario) &&
+      warnings.some(({ message }) => warning.test(message))
+    )
       return `harmed with a warning (${mistake})`
   for (const [mistake, explains] of Object.entries(UNSEEN))
     if (explains(harm, journal, scenario)) return `harmed unseen (${mistake})`
@@ -91,35 +93,4 @@ function* wrongRowsIn(split: Split, file: readonly Line[], journal: Journal): It
     const detail = `${split.job} has ${found?.price ?? 'nothing'} for row ${line.id}, whose price is ${line.price}`
     yield { detail, harm: { split, kind: kind ?? 'missing', line } }
   }
-}
-
-/** Since its last requeue, the file has met something that no attempt can pass. */
-function mayDie({ index }: Entry<'died'>, journal: Journal, scenario: ImportScenario): boolean {
-  const since = journal.all('died').findLast((earlier) => earlier.index < index)?.index ?? -1
-  const isRecent = (entry: Entry): boolean => entry.index > since && entry.index < index
-  const splitOf = ({ job, setting }: Entry<'opened'>) => setting.splits.find((split) => split.job === job) as Split
-  const isFatal = (failure: Entry<'failed'>): boolean =>
-    failure.why === 'bad row' ? !canSetAside(splitOf(failure), failure.setting.lines) : failure.why !== '429'
-  const cannotResume = ({ resumable, reader }: Split) => !resumable || reader.checkpoints?.ignoresCursor
-  const breaks = journal.all('broke off').filter(isRecent)
-  const kills = journal.all('killed').filter(isRecent).length
-  return (
-    journal.all('failed').filter(isRecent).some(isFatal) ||
-    journal
-      .all('opened')
-      .filter(isRecent)
-      .map(splitOf)
-      .some((split) => looksEqual(split, scenario)) ||
-    breaks.map(splitOf).some(cannotResume) ||
-    // An attempt that has made progress still counts as the first.
-    (kills > 0 && kills + Math.min(1, breaks.length) >= scenario.maxDeliveries)
-  )
-}
-
-/** Without `when`, Millrace may take a bad row for an outage. */
-function canSetAside(split: Split, lines: readonly Line[]): boolean {
-  const { hasWhen, max = 100 } = split.setAside ?? {}
-  const items = itemsFor(split, lines)
-  const bad = items.filter((item) => item.some(isBad)).length
-  return hasWhen === true && bad <= max && bad < items.length
 }

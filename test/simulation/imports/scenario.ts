@@ -15,7 +15,7 @@ export interface Reader {
     /** The last token is `''`, with which the reader begins at the first row. */
     readonly endsEmpty?: true
   }
-  /** It loses its connection after so many items. Without checkpoints, only unfinished items count. */
+  /** It loses its connection after so many items. Without checkpoints, each connection gets that much further than the last. */
   readonly breaksAfter?: number
 }
 

@@ -26,7 +26,8 @@ export class Worker {
   async work(): Promise<void> {
     const { app, link: backend } = this
     const { maxDeliveries, drainMs } = app.scenario
-    const onWarning = ({ code, message }: MillraceWarning): void => app.note({ type: 'warned', code, message })
+    const onWarning = ({ code, message }: MillraceWarning): void =>
+      app.note({ type: 'warned', message: `${code} ${message}` })
     const onFailure = ({ error, setAsideTo }: Failure): void => {
       if (setAsideTo) app.note({ type: 'rejected', job: (error as { job: string }).job })
     }

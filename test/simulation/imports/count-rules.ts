@@ -10,7 +10,7 @@ import type { Split } from './scenario.js'
 export const COUNT_RULES: Record<string, Rule> = {
   *'the step after a mapParts gets exact counts'(journal) {
     for (const counted of journal.all('counted')) {
-      const { job, counts = NONE, setting } = counted
+      const { job, counts, setting } = counted
       const split = setting.splits.find((each) => each.job === job) as Split
       const items = itemsFor(split, setting.lines)
       const rejected = rejectedOf(counts, journal)
@@ -38,6 +38,22 @@ export const COUNT_RULES: Record<string, Rule> = {
       if (splits.length > 0 && !found.slice(Math.max(0, furthest)).some(isExact))
         yield { detail: `the splits have ${JSON.stringify(found)}, but explain says ${JSON.stringify(parts)}` }
     }
+  },
+
+  *'peek lists the bad rows of the counts'(journal) {
+    for (const { wanted, ids } of journal.all('listed'))
+      if (ids.toSorted().join() !== wanted.toSorted().join()) yield { detail: `it has listed ${ids} for ${wanted}` }
+  },
+
+  *'a part has the index of its item, in each attempt'(journal, { splits }) {
+    for (const split of splits)
+      for (const saved of journal.all('saved', split.job)) {
+        if (!isUndisturbed(split, saved, journal)) break
+        const items = itemsFor(split, saved.setting.lines)
+        const expected = saved.parts.flatMap((part) => items[Number(part)] ?? [])
+        if (JSON.stringify(expected) !== JSON.stringify(saved.lines))
+          yield { detail: `the parts ${saved.parts} have held ${JSON.stringify(saved.lines)}` }
+      }
   },
 }
 

@@ -23,7 +23,7 @@ export type Note =
   | { type: 'checkpoint'; job: string; cursor: string; start: number }
   | { type: 'broke off' | 'rejected'; job: string }
   | { type: 'failed'; job: string; why: 'bad row' | 'outage' | '429' | 'last step' }
-  | { type: 'saved'; job: string; lines: readonly Line[] }
+  | { type: 'saved'; job: string; lines: readonly Line[]; parts: readonly string[] }
   | { type: 'counted'; job: string; counts: Counts }
   | { type: 'warned'; message: string }
   // The people. They look at the file after each worker, and at the bad rows in the end.
@@ -32,6 +32,7 @@ export type Note =
   | { type: 'looked'; state: string; parts: Counts | undefined }
   | { type: 'died'; reason: string }
   | { type: 'set aside'; id: string; lines: readonly Line[]; converted: string | undefined }
+  | { type: 'listed'; wanted: readonly string[]; ids: readonly string[] }
   | { type: 'broken'; rule: string; detail: string }
 
 export type Entry<Type extends Note['type'] = Note['type']> = Note & {

@@ -58,7 +58,7 @@ function stepsOf(app: App, { job, stage, batch: batching, handler }: Split) {
     const factor = stage ? FACTOR ** 2 : FACTOR
     const lines = items.flatMap(rowsIn).map(({ id, price }) => ({ id, price: price / factor }))
     await app.call(job, lines)
-    app.note({ type: 'saved', job, lines })
+    app.note({ type: 'saved', job, lines, parts: [given].flat().map(({ part }) => String(part)) })
   }
   return [
     ...(stage ? [mapPayload(convert, { concurrency: stage.lanes })] : []),

@@ -63,11 +63,19 @@ export class ImportPlay {
     const files = new Queue<string>('files', { backend: this.#backend, maxDeliveries })
     await files.enqueue(FILE, { id: FILE })
     for (const shift of shifts) if (!(await this.#playShift(shift, files))) break
+    await this.#readBadRows()
+  }
+
+  async #readBadRows(): Promise<void> {
     const badRows = new Queue<Item>('bad-rows', { backend: this.#backend })
     for await (const { id, payload, headers } of badRows.peek()) {
       const lines = rowsIn(payload as Item)
       this.#journal.note(this.#setting, { type: 'set aside', id, lines, converted: headers['millrace-converted'] })
     }
+    const wanted = this.#journal.all('counted').at(-1)?.counts.setAsideIds ?? []
+    const ids: string[] = []
+    if (wanted.length > 0) for await (const { id } of badRows.peek({ ids: wanted })) ids.push(id)
+    this.#journal.note(this.#setting, { type: 'listed', wanted, ids })
   }
 
   /** Fulfils with true if the file needs another worker. */

@@ -41,8 +41,7 @@ export const UNSEEN: Record<string, Mistake> = {
     split.resumable?.by === 'id' && (kind === 'stale' || (kind === 'dead' && diedOfBadRowsTwice(journal))),
   'a deploy that replaces the only unnamed split of an operator with another one': (harm, journal) =>
     replacesNamesake(harm, journal, (count) => count === 1),
-  'a step that changes in place a field that only a method shows': ({ split, kind }, _, { shape }) =>
-    kind === 'changed' && shape === 'opaque' && changesInPlace(split),
+  'a change of a private field that only a method shows, by a step or in a file of one item': changedOpaqueRow,
 }
 
 export function changesInPlace({ reader, stage, handler }: Split): boolean {
@@ -72,6 +71,11 @@ export function isUndisturbed(split: Split, { index, setting }: Entry, journal: 
 /** Each row was set aside, so a correction that stays unseen leaves the file dead. */
 function diedOfBadRowsTwice(journal: Journal): boolean {
   return journal.all('died').filter(({ reason }) => reason.includes('each part was set aside')).length > 1
+}
+
+function changedOpaqueRow({ split, kind }: Harm, journal: Journal, { shape }: ImportScenario): boolean {
+  const hadOneItem = journal.all('opened', split.job).some(({ setting }) => itemsFor(split, setting.lines).length === 1)
+  return shape === 'opaque' && (kind === 'changed' ? changesInPlace(split) : hadOneItem && !split.resumable?.by)
 }
 
 function editedBeforeCheckpoint({ split, kind, line }: Harm, journal: Journal): boolean {

@@ -35,7 +35,7 @@ function drawScenario(random: Random): ImportScenario {
     shape,
     splits: jobs.map((job) => drawSplit(random, job, canSetAside)),
     shifts: [
-      { ...shifts[0], deploy: drawDeploy(random, jobs), edit: undefined },
+      { ...shifts[0], deploy: random.chance(0.6) ? jobs : drawDeploy(random, jobs), edit: undefined },
       ...shifts.slice(1),
       { deploy: random.maybe(0.2, drawDeploy(random, jobs)), edit: random.maybe(0.3, drawEdit(random)) },
       { edit: { kind: random.pick(['delete the bad rows', 'correct the bad rows']), seed: 0 } },
@@ -101,7 +101,8 @@ function drawShift(random: Random, jobs: readonly string[], rows: number): Shift
 }
 
 function drawDeploy(random: Random, jobs: readonly string[]): string[] {
-  return random.shuffled(jobs).slice(random.chance(0.4) ? 0 : random.below(jobs.length))
+  if (jobs.length > 1 && random.chance(0.3)) return jobs.slice(1)
+  return random.shuffled(jobs).slice(random.chance(0.5) ? 0 : random.below(jobs.length))
 }
 
 function drawEdit(random: Random): Edit {

@@ -18,9 +18,10 @@ export interface Counts {
 }
 
 export type Note =
-  // A worker.
+  // A worker. An item is `taken` when the split asks for the next one.
   | { type: 'opened'; job: string; cursor: string | undefined; start: number }
   | { type: 'checkpoint'; job: string; cursor: string; start: number }
+  | { type: 'taken'; job: string; start: number }
   | { type: 'broke off' | 'rejected'; job: string }
   | { type: 'failed'; job: string; why: 'bad row' | 'outage' | '429' | 'last step' }
   | { type: 'saved'; job: string; lines: readonly Line[]; parts: readonly string[] }

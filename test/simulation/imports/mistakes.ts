@@ -1,10 +1,10 @@
 /** The mistakes of a user that excuse a wrong result. No other mistake does. */
 import type { Harm } from './breach.js'
-import { isSame, type Line } from './file.js'
 import type { Entry, Journal, Setting } from './journal.js'
 import { isFlat } from './pipeline.js'
-import { itemsFor, linesFor } from './reader.js'
+import { itemsFor } from './reader.js'
 import type { ImportScenario, Split } from './scenario.js'
+import { seeksPastEdit } from './seeks.js'
 
 type Mistake = (harm: Harm, journal: Journal, scenario: ImportScenario) => boolean
 
@@ -27,6 +27,11 @@ export const WARNED: Record<string, Warned> = {
     isMade: looksEqual,
     explains: ({ kind }) => kind !== 'changed',
   },
+  'a dead letter is edited before a checkpoint that was stored before its next item was read': {
+    warning: /cannot notice an edit/,
+    isMade: ({ reader }) => reader.checkpoints !== undefined,
+    explains: (harm, journal) => seeksPastEdit(harm, journal).some(({ isBlind, isRequeued }) => isBlind && isRequeued),
+  },
   'several splits have no name': {
     warning: /a name of its own/,
     isMade: (split, { splits }) => !split.isNamed && splits.some((other) => other !== split && !other.isNamed),
@@ -34,14 +39,23 @@ export const WARNED: Record<string, Warned> = {
   },
 }
 
-/** No library can see these mistakes, because a right program can look just the same. */
+/** Millrace cannot see these mistakes, so they excuse a harm without a warning. Keep each as narrow as it can be. */
 export const UNSEEN: Record<string, Mistake> = {
-  'an edit before a stored checkpoint that leaves the next item in its place': editedBeforeCheckpoint,
+  'an edit before a stored checkpoint that leaves the next item in its place': (harm, journal) =>
+    seeksPastEdit(harm, journal).some(({ keepsNextItem }) => keepsNextItem),
+  'an edit before a checkpoint that was stored before its next item was read, unless the file is dead': (
+    harm,
+    journal,
+  ) => seeksPastEdit(harm, journal).some(({ isBlind, isRequeued }) => isBlind && !isRequeued),
   'an edit of a finished row that keeps the id that `by` returns': ({ split, kind }, journal) =>
     split.resumable?.by === 'id' && (kind === 'stale' || (kind === 'dead' && diedOfBadRowsTwice(journal))),
   'a deploy that replaces the only unnamed split of an operator with another one': (harm, journal) =>
     replacesNamesake(harm, journal, (count) => count === 1),
-  'a change of a private field that only a method shows, by a step or in a file of one item': changedOpaqueRow,
+  'a step that changes a private field in place': ({ split, kind }, _, { shape }) =>
+    kind === 'changed' && (shape === 'private' || shape === 'opaque') && changesInPlace(split),
+  'a file of one item, whose reader empties that item or whose private fields are edited': (harm, journal, scenario) =>
+    (harm.split.reader.reusesChunk === true || (harm.kind !== 'changed' && looksEqual(harm.split, scenario))) &&
+    journal.all('opened', harm.split.job).some(({ setting }) => itemsFor(harm.split, setting.lines).length === 1),
 }
 
 export function changesInPlace({ reader, stage, handler }: Split): boolean {
@@ -71,35 +85,6 @@ export function isUndisturbed(split: Split, { index, setting }: Entry, journal: 
 /** Each row was set aside, so a correction that stays unseen leaves the file dead. */
 function diedOfBadRowsTwice(journal: Journal): boolean {
   return journal.all('died').filter(({ reason }) => reason.includes('each part was set aside')).length > 1
-}
-
-function changedOpaqueRow({ split, kind }: Harm, journal: Journal, { shape }: ImportScenario): boolean {
-  const hadOneItem = journal.all('opened', split.job).some(({ setting }) => itemsFor(split, setting.lines).length === 1)
-  return shape === 'opaque' && (kind === 'changed' ? changesInPlace(split) : hadOneItem && !split.resumable?.by)
-}
-
-function editedBeforeCheckpoint({ split, kind, line }: Harm, journal: Journal): boolean {
-  const identityOf = (item: Line[] = []) => JSON.stringify(split.resumable?.by ? item.map(({ id }) => id) : item)
-  const viewOf = ({ setting, start }: { setting: Setting; start: number }) => ({
-    passed: linesFor(split, setting.lines).slice(0, start),
-    next: identityOf(itemsFor(split, setting.lines, start)[0]),
-  })
-  const checkpoints = journal.all('checkpoint', split.job)
-  const hidesEdit = (then: ReturnType<typeof viewOf>, now: ReturnType<typeof viewOf>): boolean => {
-    const has = ({ passed }: typeof now) => passed.some((each) => isSame(each, line))
-    if (then.next !== now.next) return false
-    return line ? has(now) && !has(then) : JSON.stringify(then.passed) !== JSON.stringify(now.passed)
-  }
-  return (
-    kind !== 'changed' &&
-    journal
-      .all('opened', split.job)
-      .some((opened) =>
-        checkpoints
-          .filter(({ cursor, setting }) => cursor === opened.cursor && setting.number < opened.setting.number)
-          .some((stored) => hidesEdit(viewOf(stored), viewOf(opened))),
-      )
-  )
 }
 
 /** The split stands where another one stood, among as many resumable splits without a name and with the same operator. */

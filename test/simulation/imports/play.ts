@@ -10,6 +10,7 @@
  *   count-rules.ts   what must hold for the counts
  *   repeat-rules.ts  what Millrace must not repeat, and not warn of
  *   mistakes.ts      the mistakes that excuse a wrong result: those that Millrace warns of, and those that it cannot see
+ *   seeks.ts         the edits that a checkpoint has hidden
  *
  * planted-faults.ts lists the faults that test these rules.
  */

@@ -32,6 +32,7 @@ export async function* read(app: App, split: Split, cursor: string | undefined) 
   for (const item of itemsFor(split, lines, start)) {
     if (count === breaksAt) breakOff(app, job)
     yield itemOf(reader, item.map(SHAPES[app.scenario.shape]), reused)
+    app.note({ type: 'taken', job, start })
     reused.length = 0
     start += item.length
     count += 1

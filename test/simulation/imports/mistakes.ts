@@ -23,7 +23,7 @@ export const WARNED: Record<string, Warned> = {
     explains: ({ split, kind }) => kind === 'changed' || Boolean(split.handler.splices || split.reader.reusesChunk),
   },
   'all rows look equal': {
-    warning: /look (equal|alike)/,
+    warning: /look equal/,
     isMade: looksEqual,
     explains: ({ kind }) => kind !== 'changed',
   },

@@ -49,6 +49,20 @@ describe('the search for a bad row', () => {
       expect(sorted(saved)).toEqual(inCents(20, 7))
     }))
 
+  it('restores a date', () =>
+    marbles(async (helpers) => {
+      const { work } = await fileOf(helpers, 0)
+      const saved: number[] = []
+      function addTerm(members) {
+        const dues = members.map(({ payload: { due } }) => due.setTime(due.getTime() + 30))
+        if (members.length > 1) throw new Error('too large')
+        saved.push(...dues)
+      }
+      const split = flatMapPayload(() => [{ due: new Date(0) }, { due: new Date(1) }])
+      await work([split, batch({ size: 2, withinMs: 5 }), mergeMap(addTerm, 1)])
+      expect(saved).toEqual([30, 31])
+    }))
+
   it('leaves an object inside the rows alone, because they may share it, and warns', () =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 2, { maxDeliveries: 1 })

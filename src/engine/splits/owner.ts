@@ -57,7 +57,7 @@ function codeOf({ among, at = 0 }: Owner): number | undefined {
 
 function warn({ id, held }: AnyDelivery, { name }: Owner, problem: string): void {
   const message =
-    `message ${describeName(id)} has progress of several splits that are all called ${describeName(name)}, and ${problem}. ` +
+    `message ${describeName(id)} has progress under the name ${describeName(name)}, which several splits share or have shared, and ${problem}. ` +
     'Give each resumable split a name of its own.'
   held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
 }

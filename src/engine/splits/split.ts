@@ -51,11 +51,11 @@ const refilling = new WeakSet<SplitPlan<never>['itemsOf']>()
 
 const CHANGES: Record<Change, string> = {
   items:
-    'has returned other items than before, so its finished parts run again. ' +
-    'Give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
+    'has returned other items than before, so its finished parts run again, perhaps under other indexes. ' +
+    'If no edit of the file is the cause, give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
   checkpoint:
-    'has not gone on with the item that followed its checkpoint, so all its parts run again. ' +
-    'Seek to delivery.cursor, and do not edit a file that is half done. If the items change, pass resumable: { by }.',
+    'has not gone on with the item that followed its checkpoint, so all its parts run again, perhaps under other indexes. ' +
+    'If no edit of the file is the cause, seek to delivery.cursor. If the items change, pass resumable: { by }.',
 }
 
 const LOOK_ALIKE =

@@ -45,7 +45,7 @@ const tooLarge = new WeakSet<object>()
 
 /**
  * The fields of one payload at one instant. An object inside a part may belong to other parts too, as a counter of the whole file does.
- * So a part owns only its own fields, and the rows of an array. The record watches the other objects, but never restores them.
+ * So a part owns only its own fields and dates, and the rows of an array. The record watches the other objects, but never restores them.
  */
 export class Original {
   size = 0
@@ -79,7 +79,7 @@ export class Original {
     for (const object of this.#owned) {
       const fields = this.#records.get(object) as Fields
       // An instance of a class may have private state that depends on its fields.
-      if (isPlain(object) && !isSame(fieldsOf(object), fields)) write(object, fields)
+      if ((isPlain(object) || object instanceof Date) && !isSame(fieldsOf(object), fields)) write(object, fields)
     }
   }
 
@@ -89,7 +89,10 @@ export class Original {
     this.#records.set(object, fields)
     this.size += fields.length
     const isChild = Array.isArray(object) ? hasFields : isPlain
-    if (isPlain(object)) for (const value of fields) if (isChild(value)) children.add(value)
+    for (const value of isPlain(object) ? fields : []) {
+      if (value instanceof Date && this.#owned.has(object)) this.#owned.add(value)
+      else if (isChild(value)) children.add(value)
+    }
     return fields.length
   }
 }
@@ -101,7 +104,7 @@ export function warnOfChange({ claim, reporter }: HeldClaim, consequence: string
   reporter.emit({ type: 'backend-warning', code: 'MILLRACE_PAYLOAD_CHANGED', message })
 }
 
-/** The items of an array, or the names and the values of an object in turn. */
+/** The items of an array, the time of a date, or the names and the values of an object in turn. */
 type Fields = readonly unknown[]
 
 function hasFields(value: unknown): value is object {
@@ -117,6 +120,7 @@ export function isPlain(value: unknown): value is object {
 /** Calls no getter, because a getter may do work. */
 function fieldsOf(object: object): Fields {
   if (Array.isArray(object)) return Array.from(object)
+  if (object instanceof Date) return [object.getTime()]
   const fields: unknown[] = []
   for (const name of Object.keys(object)) fields.push(name, Object.getOwnPropertyDescriptor(object, name)?.value)
   return fields
@@ -131,6 +135,7 @@ function isSame(one: Fields, other: Fields): boolean {
 }
 
 function write(object: object, fields: Fields): void {
+  if (object instanceof Date) return void object.setTime(fields[0] as number)
   if (Array.isArray(object)) {
     Reflect.set(object, 'length', fields.length)
     for (const [index, value] of fields.entries()) Reflect.set(object, index, value)

@@ -54,7 +54,8 @@ export async function compareCrawls(backend: Backend, callMs: number): Promise<s
   const rates = (['local', 'shared'] as const).map(
     (kind) => spreadOf(rounds.map((round) => round[kind].perSecond)).median,
   )
-  const ratio = spreadOf(rounds.map(({ local, shared }) => shared.perSecond / local.perSecond)).median
+  // A trial may be too short for any call.
+  const ratio = spreadOf(rounds.map(({ local, shared }) => shared.perSecond / (local.perSecond || 1))).median
   const peak = Math.max(...rounds.map(({ shared }) => shared.peak))
   const isMet = ratio >= KEYS_GOAL && peak <= HOST_RATE.limit
   return [

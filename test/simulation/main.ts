@@ -17,6 +17,7 @@ const FAMILIES = {
   flaws: 'as --isolation, but each pipeline departs from the recipe in one point',
   advice: 'change a pipeline as its report advises, and compare the rates of its acks',
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
+  outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
 }
 
 const command = new Command('npm run simulate --')

@@ -11,6 +11,8 @@ import { FLAWED_SCENARIOS, ISOLATION_SCENARIOS } from './isolation/draw-scenario
 import { playPair } from './isolation/play.js'
 import type { IsolationScenario } from './isolation/recipe.js'
 import { type Delay, MAX_DELAY_MS } from './isolation/rules.js'
+import { playOutage } from './outages/play.js'
+import { OUTAGE_SCENARIOS, type OutageScenario } from './outages/scenario.js'
 import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
@@ -32,11 +34,19 @@ const FAMILIES = {
   flaws: FLAWED_SCENARIOS,
   advice: ADVICE_SCENARIOS,
   imports: IMPORT_SCENARIOS,
+  outages: OUTAGE_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario = Scenario | ProgramScenario | PipelineScenario | IsolationScenario | AdviceScenario | ImportScenario
+type AnyScenario =
+  | Scenario
+  | ProgramScenario
+  | PipelineScenario
+  | IsolationScenario
+  | AdviceScenario
+  | ImportScenario
+  | OutageScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -72,6 +82,7 @@ function scenarioOf(seed: number): AnyScenario {
 }
 
 function play(scenario: AnyScenario): Promise<Played> {
+  if ('outlast' in scenario) return playOutage(scenario)
   if ('handlers' in scenario) return playAdvice(scenario)
   if ('shifts' in scenario) return new ImportPlay(scenario).run()
   if ('trouble' in scenario) return playPair(scenario)

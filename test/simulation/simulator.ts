@@ -10,7 +10,8 @@
  *   pipelines/         draws and plays a tree of operators instead, and checks its effects
  *   isolation/         plays such a tree with and without one troubled key, and compares the other keys
  *   imports/           imports one file through the ordinary mistakes of its user, and checks its rows
- *   shrinking.ts       makes the scenarios of these four smaller
+ *   outages/           plays a pipeline under `outlastOutages` through outages, deploys and poison
+ *   shrinking.ts       makes the scenarios of these five smaller
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store

@@ -1,0 +1,23 @@
+/** The planted faults that only the plays with outages find. */
+const family = 'outages'
+
+export const OUTAGE_FAULTS = {
+  'no-outlast-outages': {
+    family,
+    file: 'test/simulation/outages/pipeline.ts',
+    changes: { 'outlast && policyOf(outlast)': 'undefined' },
+    rule: 'no good message dies or is set aside',
+  },
+  'each-error-is-an-outage': {
+    family,
+    file: 'src/engine/cooldowns/outages/outages.ts',
+    changes: { 'return symptomOf(error) ??': "return symptomOf(error) ?? 'unclear' ??" },
+    rule: 'ordinary poison dies as fast as without the option',
+  },
+  'rare-probes': {
+    family,
+    file: 'src/engine/cooldowns/outages/service.ts',
+    changes: { 'Math.min(maxMs, Math.max(FIRST_WAIT_MS, Math.sqrt(4_000 * failingMs)))': 'FIRST_WAIT_MS + failingMs' },
+    rule: 'work flows again within a minute of ten minutes of refused connections',
+  },
+} as const

@@ -45,7 +45,9 @@ export class Suspects {
 
   /** `'failed'`: the message must fail, as it would without `setAside`. */
   judge(failure: PartFailure): 'bad' | 'suspect' | 'failed' {
-    const { part, call, isLastAttempt } = failure
+    const { part, call, isLastAttempt, isSingledOut } = failure
+    // The other parts have finished while this one waited, so none is left that could overtake it.
+    if (isSingledOut && isLastAttempt) return 'bad'
     if ((this.#overtaken.get(part.index) ?? 0) + 1 >= MAX_FAILURES) return 'bad'
     if (this.#isOvertaken(call)) this.#onOvertaken(failure)
     else this.#waiting.set(part.index, failure)

@@ -5,7 +5,7 @@
  * That repeats paid work, and the other message fails too if the outage is general. So a step gives way after 4 s, 32 s, 4 min and so on.
  */
 import type { StoreClaim } from '../../claims/store-claim.js'
-import { MAX_PROBE_WAIT_MS, type Service } from './service.js'
+import { type Service, waitMsAfter } from './service.js'
 
 const FIRST_MS = 4_000
 const FACTOR = 8
@@ -30,17 +30,18 @@ export class GiveWay {
     if (isNewService || this.#to === 'message') this.#until = Number.NEGATIVE_INFINITY
   }
 
-  /** Call it when the last lane is about to wait. Nothing has succeeded in the step `since` then. */
-  ask(root: StoreClaim, since: number, mayAskStore: boolean): boolean {
+  /** Call it when the last lane is about to wait. `all` stands for all services of the step. */
+  ask(root: StoreClaim, all: Service, mayAskStore: boolean): boolean {
     const now = root.queue.clock.now()
+    const since = all.failingSince ?? now
     if (since !== this.#since) [this.#since, this.#count, this.#until] = [since, 0, Number.NEGATIVE_INFINITY]
     if (now < this.#until) return true
-    if (mayAskStore && root.claim.key !== undefined) void this.#askStore(root)
+    if (mayAskStore && root.claim.key !== undefined) void this.#askStore(root, all)
     const to = now - since >= FIRST_MS * FACTOR ** this.#count && this.#findWaiting(root)
     if (!to) return false
     this.#count += 1
     this.#to = to
-    this.#until = now + MAX_PROBE_WAIT_MS
+    this.#until = now + waitMsAfter(now - since)
     return true
   }
 
@@ -50,9 +51,9 @@ export class GiveWay {
     return services.some((service) => !service?.isDown) ? 'message' : undefined
   }
 
-  /** The answer serves the next round. A broker cannot tell, so any key may wait there. */
-  async #askStore({ queue }: StoreClaim): Promise<void> {
-    if (queue.backend.features.longPolls) this.#storeHasOthers = true
+  /** The answer serves the next round. A broker cannot tell, so another key is assumed to wait there until two keys have failed. */
+  async #askStore({ queue }: StoreClaim, all: Service): Promise<void> {
+    if (queue.backend.features.longPolls) this.#storeHasOthers = !all.hasSeveralFailed
     else {
       // A store that cannot answer has its own warning.
       const stats = await queue.request((driver) => driver.stats(), { boundMs: FIRST_MS }).catch(() => undefined)

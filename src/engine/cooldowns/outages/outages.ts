@@ -1,7 +1,7 @@
 /**
  * The failure policy `outlastOutages`: it decides which failures cost no attempt, and which calls need not be made.
  *
- * It holds no message and no timer, and has no state until a call fails. Each worker judges by its own calls.
+ * It holds no message and no timer, and keeps next to no state until a call fails. Each worker judges by its own calls.
  *
  *   symptoms.ts      reads from an error whether a service may be down
  *   step-health.ts   the services of one step. service.ts tells a bad message from an outage
@@ -15,6 +15,7 @@ import type { Decision, OutagePolicy } from '../../claims/failure.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { Announcer } from './announce.js'
 import { GiveWay } from './give-way.js'
+import { Overtakers } from './overtakers.js'
 import { delayAlone, isFresh } from './rules.js'
 import { MAX_PROBE_WAIT_MS, type Service, waitMsAfter } from './service.js'
 import { type CallingStep, remember, StepHealth } from './step-health.js'
@@ -54,6 +55,8 @@ class Knowledge {
 
 export class Outages implements OutagePolicy {
   readonly #consumers = new WeakMap<object, Knowledge>()
+  readonly #overtakers = new Overtakers()
+  readonly #singledOut = new WeakSet<object>()
   readonly #holds = new WeakMap<object, Hold>()
   /** The lanes of each service that keep paid work, and make its probes. */
   readonly probers = new WeakMap<Service, Set<object>>()
@@ -103,7 +106,8 @@ export class Outages implements OutagePolicy {
     const [troubles, name] = [this.#troublesOf(root, step), this.nameOf(root)]
     const isFirst = troubles.suspectOf(delivery) === undefined
     if (isFirst) troubles.giveWay.onFirstFailure(troubles.serviceOf(name)?.failingSince === undefined)
-    if (troubles.onFailure(delivery, name, symptom, error)) return undefined
+    const wasOvertaken = this.#overtakers.haveOvertaken(held, step)
+    if (troubles.onFailure(delivery, { name, symptom, error, wasOvertaken })) return void this.#singledOut.add(held)
     const service = troubles.serviceOf(name) as Service
     const since = this.sinceOf(delivery, troubles, service)
     if (this.#isOverdue(root, since)) return undefined
@@ -120,11 +124,17 @@ export class Outages implements OutagePolicy {
     return { kind: 'requeue', delayMs: this.onLeaving(delivery, hold, hold.until - now), isExcused: true }
   }
 
+  hasSingledOut(held: object): boolean {
+    return this.#singledOut.has(held)
+  }
+
   /** A call has returned. The function may have failed the message by hand. */
   onReturned(delivery: AnyDelivery, step: CallingStep): void {
     const { held, root } = delivery
+    if (held.abortReason || (held.endedAs ?? 'acked') !== 'acked') return
+    this.#overtakers.onSuccess(held, step)
     const troubles = this.#find(root, step)
-    if (!troubles || held.abortReason || (held.endedAs ?? 'acked') !== 'acked') return
+    if (!troubles) return
     const name = this.nameOf(root)
     troubles.onSuccess(delivery, name)
     troubles.announcer.onSuccess(troubles.serviceOf(name))

@@ -130,7 +130,7 @@ export class Patience {
       lanes,
       waitingLanes: waiting,
       othersSucceed: provenAt > outages.sinceOf(delivery, troubles, service),
-      givesWay: asksForWay && troubles.giveWay.ask(root, failingSince, !hasBy && this.#staying.size === 0),
+      givesWay: asksForWay && troubles.giveWay.ask(root, troubles.all, !hasBy && this.#staying.size === 0),
     }
   }
 }

@@ -11,7 +11,7 @@
 import type { Symptom } from './symptoms.js'
 
 /** So many calls in a row are no chance. */
-const STREAK = 5
+export const STREAK = 5
 /** Quick failures may overtake slow successes. So a service is down only after so long without a success, or after so many failures. */
 const FIRST_WAIT_MS = 1_000
 const MAX_BURST = 50
@@ -50,6 +50,10 @@ export class Service {
   #firstFailures = 0
   /** The ids of the messages that have gone back lately: in this period, and in the one before. */
   #returned = { since: Number.NEGATIVE_INFINITY, ids: new Set<string>(), countBefore: 0 }
+
+  get hasSeveralFailed(): boolean {
+    return this.#firstFailures > 1
+  }
 
   /** Returns about how many messages take turns at this service. */
   onReturn(id: string, now: number): number {
@@ -104,9 +108,11 @@ export class Suspect {
   constructor(
     readonly since: number,
     service: Counts,
+    wasOvertaken: boolean,
   ) {
     this.failedAt = since
-    this.#first = this.#last = countsOf(service)
+    this.#last = countsOf(service)
+    this.#first = { ...this.#last, successes: service.successes - (wasOvertaken ? STREAK : 0) }
   }
 
   /** Returns whether the evidence blames the message: it keeps failing while others succeed, and no other failure has healed. */

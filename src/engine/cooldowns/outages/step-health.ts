@@ -20,6 +20,14 @@ export interface StepSite {
   readonly isInBranch: boolean
 }
 
+interface FailedCall {
+  /** The name of the service. */
+  readonly name: string | undefined
+  readonly symptom: Symptom
+  readonly error: unknown
+  readonly wasOvertaken: boolean
+}
+
 /** Another worker may finish a message, so nothing else would remove its entry. */
 const MAX_ENTRIES = 10_000
 
@@ -46,11 +54,11 @@ export class StepHealth {
   }
 
   /** Returns whether the evidence blames the message. Such a failure says nothing about the service. */
-  onFailure(delivery: AnyDelivery, name: string | undefined, symptom: Symptom, error: unknown): boolean {
+  onFailure(delivery: AnyDelivery, { name, symptom, error, wasOvertaken }: FailedCall): boolean {
     const now = delivery.held.queue.clock.now()
     const service = this.#services.get(name) ?? new Service()
     const known = this.suspectOf(delivery)
-    const suspect = known ?? new Suspect(now, service)
+    const suspect = known ?? new Suspect(now, service, wasOvertaken)
     remember(this.#services, name, service)
     remember(this.#suspects, delivery.id, suspect)
     remember(this.#suspects, nameOf(delivery), suspect)

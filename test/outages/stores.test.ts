@@ -26,4 +26,13 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s', (kind) 
     const summary = await queue.work(ship, { concurrency: 4, outlastOutages: true, signal: stop.signal, ...quiet })
     expect(summary).toMatchObject({ acked: 70, deadLettered: 0 })
   })
+
+  it.skipIf(kind === 'etcd')('two bad messages do not keep the two places of their key', async () => {
+    const queue = queueOn<string>(stores.empty(kind).backend(), { perKey: { concurrency: 2 } })
+    await queue.enqueueAll(['bad', 'bad', 'good'].map((payload) => ({ payload, key: 'anna' })))
+    const stop = new AbortController()
+    const ship = ({ payload }) => (payload === 'good' ? stop.abort() : Promise.reject({ status: 500 }))
+    const summary = await queue.work(ship, { concurrency: 2, outlastOutages: true, signal: stop.signal, ...quiet })
+    expect(summary).toMatchObject({ acked: 1, deadLettered: 0 })
+  })
 })

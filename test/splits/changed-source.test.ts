@@ -30,7 +30,8 @@ it.each([
       const save = worker(10)
       await work([reading(() => upTo(50)), mergeMap(worker(10), 1)], ms)
       const { acked, requeued } = await work([reading(() => edited), mergeMap(save, 1)])
-      expect([save.done, acked, requeued, warnings.length]).toEqual([edited, 1, 0, 1])
+      expect([save.done, acked, requeued]).toEqual([edited, 1, 0])
+      expect(warnings.at(-1)).toContain('so all its parts run again')
     }
   }),
 )

@@ -47,9 +47,9 @@ export class Reporter {
     return this.#progressedAt
   }
 
-  /** Emits an event, and warns if it shows a problem. */
-  emit(event: OwnEvent): void {
-    if (!this.events.emit(event)) this.warnings.warn(event)
+  /** Emits an event, and warns if it shows a problem. A warning with one `subject` hides none with another. */
+  emit(event: OwnEvent, subject?: string): void {
+    if (!this.events.emit(event)) this.warnings.warn(event, subject)
   }
 
   onError(error: unknown): void {

@@ -59,5 +59,5 @@ function warn({ id, held }: AnyDelivery, { name }: Owner, problem: string): void
   const message =
     `message ${describeName(id)} has progress under the name ${describeName(name)}, which several splits share or have shared, and ${problem}. ` +
     'Give each resumable split a name of its own.'
-  held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message })
+  held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message }, problem)
 }

@@ -243,6 +243,6 @@ class MessageSplit<T> {
 
   #warn(text: string, code: WarningCode = 'MILLRACE_STALLED'): void {
     const message = `the split of message ${describeName(this.#whole.id)} ${text}`
-    this.#whole.held.reporter.emit({ type: 'backend-warning', code, message })
+    this.#whole.held.reporter.emit({ type: 'backend-warning', code, message }, text)
   }
 }

@@ -4,6 +4,7 @@
  * A copy of each payload would slow every pipeline for the sake of a few. So a step records only a sample of its payloads, until one of
  * them has changed. From then on it records all.
  */
+import { isDate } from 'node:util/types'
 import { describeName } from '../../contract/safe-text.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 
@@ -79,7 +80,7 @@ export class Original {
     for (const object of this.#owned) {
       const fields = this.#records.get(object) as Fields
       // An instance of a class may have private state that depends on its fields.
-      if ((isPlain(object) || object instanceof Date) && !isSame(fieldsOf(object), fields)) write(object, fields)
+      if ((isDate(object) || isPlain(object)) && !isSame(fieldsOf(object), fields)) write(object, fields)
     }
   }
 
@@ -90,7 +91,7 @@ export class Original {
     this.size += fields.length
     const isChild = Array.isArray(object) ? hasFields : isPlain
     for (const value of isPlain(object) ? fields : []) {
-      if (value instanceof Date && this.#owned.has(object)) this.#owned.add(value)
+      if (isDate(value) && this.#owned.has(object)) this.#owned.add(value)
       else if (isChild(value)) children.add(value)
     }
     return fields.length
@@ -120,7 +121,7 @@ export function isPlain(value: unknown): value is object {
 /** Calls no getter, because a getter may do work. */
 function fieldsOf(object: object): Fields {
   if (Array.isArray(object)) return Array.from(object)
-  if (object instanceof Date) return [object.getTime()]
+  if (isDate(object)) return [object.getTime()]
   const fields: unknown[] = []
   for (const name of Object.keys(object)) fields.push(name, Object.getOwnPropertyDescriptor(object, name)?.value)
   return fields
@@ -135,7 +136,7 @@ function isSame(one: Fields, other: Fields): boolean {
 }
 
 function write(object: object, fields: Fields): void {
-  if (object instanceof Date) return void object.setTime(fields[0] as number)
+  if (isDate(object)) return void object.setTime(fields[0] as number)
   if (Array.isArray(object)) {
     Reflect.set(object, 'length', fields.length)
     for (const [index, value] of fields.entries()) Reflect.set(object, index, value)

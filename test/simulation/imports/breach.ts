@@ -15,6 +15,6 @@ export interface Breach {
 export interface Harm {
   readonly split: Split
   /** `'stale'`: the row was saved or set aside as an earlier version of the file had it. `'changed'`: as no version had it. */
-  readonly kind: 'missing' | 'stale' | 'changed' | 'miscounted' | 'dead'
+  readonly kind: 'missing' | 'stale' | 'changed' | 'miscounted' | 'dead' | 'endless'
   readonly line?: Line
 }

@@ -29,7 +29,7 @@ export type Note =
   | { type: 'warned'; message: string }
   // The people. They look at the file after each worker, and at the bad rows in the end.
   | { type: 'started'; jobs: readonly string[]; edit: string | undefined }
-  | { type: 'stopped' | 'killed' | 'acked' }
+  | { type: 'stopped' | 'killed' | 'acked' | 'circling' }
   | { type: 'looked'; state: string; parts: Counts | undefined }
   | { type: 'died'; reason: string }
   | { type: 'set aside'; id: string; lines: readonly Line[]; converted: string | undefined }

@@ -39,6 +39,9 @@ export const WARNED: Record<string, Warned> = {
   },
 }
 
+/** The only mistake that excuses endless repeats. A scroll API rightly returns the same token for each page. */
+export const ENDLESS = 'a reader that ignores its cursor, if its rows look equal or its first row was edited'
+
 /** Millrace cannot see these mistakes, so they excuse a harm without a warning. Keep each as narrow as it can be. */
 export const UNSEEN: Record<string, Mistake> = {
   'an edit before a stored checkpoint that leaves the next item in its place': (harm, journal) =>
@@ -56,6 +59,12 @@ export const UNSEEN: Record<string, Mistake> = {
   'a file of one item, whose reader empties that item or whose private fields are edited': (harm, journal, scenario) =>
     (harm.split.reader.reusesChunk === true || (harm.kind !== 'changed' && looksEqual(harm.split, scenario))) &&
     journal.all('opened', harm.split.job).some(({ setting }) => itemsFor(harm.split, setting.lines).length === 1),
+  [ENDLESS]: ({ split, kind }, journal, scenario) => {
+    const heads = journal
+      .all('opened', split.job)
+      .map(({ setting }) => JSON.stringify(itemsFor(split, setting.lines)[0]))
+    return kind === 'endless' && (looksEqual(split, scenario) || new Set(heads).size > 1)
+  },
 }
 
 export function changesInPlace({ reader, stage, handler }: Split): boolean {

@@ -91,7 +91,7 @@ export class ImportPlay {
     do await sleep(LOOK_EVERY_MS)
     while (!worker.hasEnded)
     if (isCircling()) {
-      this.#break('no endless repeats', `one worker has opened the file ${MAX_READS} times`)
+      worker.app.note({ type: 'circling' })
       return false
     }
     const explained = await files.explain(FILE)

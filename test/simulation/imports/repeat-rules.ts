@@ -1,10 +1,19 @@
-/** Millrace may repeat a row or warn when it is in doubt. These rules keep it from doubting a right program. */
+/** Millrace may repeat a row or warn when it is in doubt. These rules bound the repeats, and keep it from doubting a right program. */
 
 import type { Rule } from './breach.js'
 import { isBad } from './file.js'
+import type { Entry } from './journal.js'
 import { changesInPlace, isUndisturbed, WARNED } from './mistakes.js'
 
 export const REPEAT_RULES: Record<string, Rule> = {
+  *'no endless repeats'(journal) {
+    for (const { setting } of journal.all('circling')) {
+      const { job } = journal.all('opened').at(-1) as Entry<'opened'>
+      const split = setting.splits.find(({ reader }) => reader.checkpoints?.ignoresCursor)
+      yield { detail: `${job} opens the file again and again`, harm: split && { split, kind: 'endless' } }
+    }
+  },
+
   *'a resumable split repeats no saved row without a cause'(journal, { splits }) {
     for (const split of splits.filter(({ resumable }) => resumable)) {
       const seen = new Set<number>()

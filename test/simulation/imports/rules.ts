@@ -6,7 +6,7 @@ import { COUNT_RULES } from './count-rules.js'
 import { DEATH_RULES } from './death-rules.js'
 import { isSame, type Line } from './file.js'
 import type { Journal } from './journal.js'
-import { changesInPlace, UNSEEN, WARNED } from './mistakes.js'
+import { changesInPlace, ENDLESS, UNSEEN, WARNED } from './mistakes.js'
 import { REPEAT_RULES } from './repeat-rules.js'
 import type { ImportScenario, Split } from './scenario.js'
 
@@ -56,6 +56,8 @@ export function judge(journal: Journal, scenario: ImportScenario): Pick<Played, 
 }
 
 function excuseFor(harm: Harm, journal: Journal, scenario: ImportScenario): string | undefined {
+  if (harm.kind === 'endless')
+    return UNSEEN[ENDLESS](harm, journal, scenario) ? `harmed unseen (${ENDLESS})` : undefined
   const warnings = journal.all('warned')
   for (const [mistake, { warning, isMade, explains }] of Object.entries(WARNED))
     if (

@@ -93,7 +93,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Messages of queue {{ $labels.queue }} fail.
+          summary: Messages of queue {{ $labels.queue }} fail, or wait out an outage.
           description: The dashboard and millrace status name the most frequent error.
 
       - alert: MillraceNearlyFull

@@ -74,7 +74,7 @@ export type WarningCode =
    */
   | 'MILLRACE_CRON_DIALECT'
   /**
-   * A message has become a dead letter. Events: `failed` and `decode-failed`.
+   * A message has become a dead letter. If its error looks like an outage, the warning suggests `outlastOutages`. Events: `failed` and `decode-failed`.
    *
    * Intended: pass `onFailure`. For a payload that does not decode, use `ignoreWarnings`.
    */

@@ -1,6 +1,7 @@
 /**
- * Groups errors that differ only in numbers and ids.
+ * Reads errors that the store has as text. Groups those that differ only in numbers and ids.
  */
+import { symptomOf } from '../engine/cooldowns/outages/symptoms.js'
 
 const PLACEHOLDER = '#'
 const NO_REASON = '(no reason)'
@@ -35,6 +36,14 @@ export function groupOf(error: string): string {
 function isStatus(number: string, at: number, line: string): boolean {
   STATUS.lastIndex = at
   return STATUS.exec(line)?.[0] === number
+}
+
+/** Takes the text of `describeReason`, and finds the names, codes and statuses of its errors again. */
+export function looksLikeOutage(error: string): boolean {
+  const message = error.slice(0, MAX_GROUPED_LENGTH)
+  const codes = message.match(/\b(?:E[A-Z_]{4,}|UND_ERR_\w+|[A-Z]\w*Error)\b|(?<=\b(?:code|status|HTTP) )\w+/g) ?? []
+  if (/\bOutage: /.test(message)) return true
+  return [{ message }, ...codes.map((code) => ({ code }))].some((each) => symptomOf(each) !== undefined)
 }
 
 export function firstLine(error: string, maxLength = MAX_LENGTH): string {

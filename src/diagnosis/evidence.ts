@@ -5,8 +5,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
 import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
-import { waitEndOf } from '../engine/store/stored-wait.js'
-import { firstLine, groupOf } from './errors.js'
+import { outageOf, waitEndOf } from '../engine/store/stored-wait.js'
+import { firstLine, groupOf, looksLikeOutage } from './errors.js'
+import { type OutageWait, outageWaitOf } from './outage.js'
 import type { Pipeline } from './pipelines.js'
 
 /** A dead letter counts as a present trouble for so long. */
@@ -32,6 +33,7 @@ export interface Details {
   readonly hold: Hold | undefined
   readonly deaths: Failures | undefined
   readonly retries: Failures | undefined
+  readonly outageWaits: readonly OutageWait[]
   readonly pipelines: readonly Pipeline[]
 }
 
@@ -50,6 +52,8 @@ interface Hold {
   readonly id: string
   readonly key: string | undefined
   readonly until: number | undefined
+  /** Has one entry if the limit is the cooldown of an outage. */
+  readonly outageWaits: readonly OutageWait[]
 }
 
 /** The newest dead letters, or the next retries. */
@@ -64,6 +68,8 @@ export interface Failures {
   readonly group: string
   readonly error: string
   readonly id: string
+  /** That error looks like an outage, and no message shows that its worker has `outlastOutages`. */
+  readonly couldOutlast: boolean
   /** The most frequent key, and how many of the messages have it. */
   readonly key: string | undefined
   readonly countOfKey: number
@@ -75,6 +81,7 @@ interface Failed {
   readonly error: string
   readonly at: number
   readonly attempts: number
+  readonly log: StoredMessage['log']
 }
 
 /** `before` is the last answer for this queue. It shows whether the progress of a claim has changed. */
@@ -84,30 +91,48 @@ export async function readDetails(
   before?: Details,
   published?: Promise<readonly Pipeline[]>,
 ): Promise<Details> {
-  const [settings, claimed, hold, deaths, retries, pipelines = []] = await Promise.all([
+  const [settings, waiting, deaths, pipelines = []] = await Promise.all([
     driver.settings({}),
-    stats.claimed > 0 ? readClaims(driver) : [],
-    stats.limited > 0 && !stats.paused ? readHold(driver) : undefined,
+    readWaiting(driver, stats),
     stats.dead > 0 ? readDeaths(driver, at) : undefined,
-    stats.delayed > 0 ? readRetries(driver) : undefined,
     published,
   ])
+  const { claimed, delayed, hold, outageWaits } = waiting
   const usedBytes = settings.limits.maxBytes === null ? undefined : await driver.usedBytes()
-  const claims = claimed.slice(0, MAX_CLAIMS_KEPT).map((claim) => withQuietTime(claim, at, before))
+  const claims = claimed.slice(0, MAX_CLAIMS_KEPT).map((claim) => withQuietTime(claimOf(claim), at, before))
   const medianClaimedAt = claimed[Math.max(1, Math.floor(claimed.length / 2))]?.claimedAt
-  return { settings, usedBytes, claims, medianClaimedAt, hold, deaths, retries, pipelines }
+  return {
+    settings,
+    usedBytes,
+    claims,
+    medianClaimedAt,
+    hold,
+    deaths,
+    retries: retriesOf(delayed),
+    outageWaits,
+    pipelines,
+  }
 }
 
-/** The store lists the oldest claim first. */
-async function readClaims(driver: WholeDriver): Promise<SeenClaim[]> {
-  const { items } = await driver.list('claimed', { limit: 2 * MAX_CLAIMS_KEPT })
-  return items.map((message) => {
-    const { id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 } = message
-    const times = { claimedAt, quietSince: claimedAt, waitsUntil: waitEndOf(message) }
-    // The copy lets go of the reply, which has the payloads too.
-    const optional = { ...(key !== undefined && { key }), ...(progress && { progress: Uint8Array.from(progress) }) }
-    return { id, attempt, consumer, ...times, ...optional, ...(cursor && { cursor }) }
-  })
+/** Reads the oldest claims, the next delayed messages, and the first limit. Keep no listed message, because it has its payload. */
+export async function readWaiting(driver: WholeDriver, stats: QueueStats) {
+  const list = async (state: 'claimed' | 'delayed', limit: number) =>
+    stats[state] > 0 ? (await driver.list(state, { limit })).items : []
+  const [claimed, hold, delayed] = await Promise.all([
+    list('claimed', 2 * MAX_CLAIMS_KEPT),
+    stats.limited > 0 && !stats.paused ? readHold(driver) : undefined,
+    list('delayed', PROBE),
+  ])
+  const outageWaits = [...(hold?.outageWaits ?? []), ...[...claimed, ...delayed].flatMap(outageWaitOf)]
+  return { claimed, delayed, hold, outageWaits }
+}
+
+function claimOf(message: StoredMessage): SeenClaim {
+  const { id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 } = message
+  const times = { claimedAt, quietSince: claimedAt, waitsUntil: waitEndOf(message) }
+  // The copy lets go of the reply, which has the payloads too.
+  const optional = { ...(key !== undefined && { key }), ...(progress && { progress: Uint8Array.from(progress) }) }
+  return { id, attempt, consumer, ...times, ...optional, ...(cursor && { cursor }) }
 }
 
 function withQuietTime(claim: SeenClaim, now: number, before: Details | undefined): SeenClaim {
@@ -122,10 +147,13 @@ function withQuietTime(claim: SeenClaim, now: number, before: Details | undefine
 async function readHold(driver: WholeDriver): Promise<Hold | undefined> {
   const { items } = await driver.list('ready', { limit: PROBE })
   const firsts = items.filter(({ key }, index) => items.findIndex((each) => each.key === key) === index)
-  for (const { id, key } of firsts.slice(0, MAX_KEYS_TRIED)) {
+  for (const message of firsts.slice(0, MAX_KEYS_TRIED)) {
+    const { id, key } = message
     const why = await driver.explain(id)
-    if (why.state === 'paused') return { limit: 'pause', id, key, until: undefined }
-    if (why.state === 'limited') return { limit: why.limit, id, key, until: why.until }
+    if (why.state === 'paused') return { limit: 'pause', id, key, until: undefined, outageWaits: [] }
+    if (why.state !== 'limited') continue
+    const outageWaits = why.limit === 'retryAfter' ? outageWaitOf(message) : []
+    return { limit: why.limit, id, key, until: why.until, outageWaits }
   }
   return undefined
 }
@@ -136,14 +164,13 @@ async function readDeaths(driver: WholeDriver, now: number): Promise<Failures | 
     : await driver.lastDeadLetters(PROBE)
   const recent = newest.filter(({ deadAt }) => deadAt > now - LATELY_MS)
   return summarize(
-    recent.map(({ id, key, reason, deadAt, attempts }) => ({ id, key, error: reason, at: deadAt, attempts })),
+    recent.map(({ id, key, reason, deadAt, attempts, log }) => ({ id, key, error: reason, at: deadAt, attempts, log })),
   )
 }
 
-async function readRetries(driver: WholeDriver): Promise<Failures | undefined> {
-  const { items } = await driver.list('delayed', { limit: PROBE })
-  const all = items.map(({ id, key, lastError = '', dueAt = 0, attempt }) => {
-    return { id, key, error: lastError, at: dueAt, attempts: attempt - 1 }
+function retriesOf(delayed: readonly StoredMessage[]): Failures | undefined {
+  const all = delayed.map(({ id, key, lastError = '', dueAt = 0, attempt, log }) => {
+    return { id, key, error: lastError, at: dueAt, attempts: attempt - 1, log }
   })
   return summarize(all.filter(({ attempts }) => attempts > 0))
 }
@@ -162,9 +189,14 @@ function summarize(failed: readonly Failed[]): Failures | undefined {
     group,
     error: firstLine(example.error),
     id: example.id,
+    couldOutlast: looksLikeOutage(example.error) && !failed.some(hasWaited),
     key: failed[ofKey.index]?.key,
     countOfKey: ofKey.count,
   }
+}
+
+function hasWaited({ log = [] }: Failed): boolean {
+  return log.some((line) => outageOf({ log: [line], attempt: line.attempt }))
 }
 
 function mostFrequent(values: readonly unknown[]): { index: number; count: number } {

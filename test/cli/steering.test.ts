@@ -1,5 +1,6 @@
 /** The verbs that find a trouble of a queue and mend it. */
 import { describe, expect, it } from 'vitest'
+import { outageLine } from '../../src/engine/store/stored-wait.js'
 import { messagesOf, millrace, openStore, paste } from './in-process.js'
 
 describe('retry', () => {
@@ -170,4 +171,18 @@ describe('dead', () => {
     expect(out).toContain('\nKey: blue\nHeaders:\n  trace: x\\u001b\nPayload: 1\n')
     expect(out).toMatch(/\nStack of the last error:\n +at .*steering\.test/)
   })
+})
+
+it('status and why name an outage as text, and offer the line that makes a probe', async () => {
+  const { url, queue } = await openStore()
+  await queue.enqueue(1, { id: 'a' })
+  const delivery = await queue.receive()
+  delivery.log(outageLine({ step: 'charge', ms: 600_000, error: 'Error: \x1b[2Jdown' }))
+  await delivery.requeue({ delayMs: 1e7, countAttempt: false })
+  const [status, why] = [(await millrace('status', url)).out, (await millrace('why', url, 'q', 'a')).out]
+  for (const out of [status, why]) {
+    expect(out).toMatch(/Step "charge" has waited out an outage for 10 min.*Cause: Error: \\u001b\[2Jdown/s)
+    expect(out).not.toContain('\x1b')
+  }
+  expect((await paste(status)).out).toBe('a is ready now, without its delay.\n')
 })

@@ -7,6 +7,7 @@ import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
 import { type Facts, FEW, raise, WAIT_MS, waiting } from './facts.js'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
+import { isStalledByOutage } from './outage.js'
 
 /** A shorter wait may be a burst, or a deploy. */
 const LONG_WAIT_MS = 10_000
@@ -17,7 +18,7 @@ export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend } = facts
   if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS) return undefined
   if (isAbandoned(facts, trend)) return noConsumer(facts)
-  if (isHeldOnPurpose(facts, trend)) return undefined
+  if (isHeldOnPurpose(facts, trend) || isStalledByOutage(facts)) return undefined
   const { arrived, finished, lanes } = trend
   const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
   const noise = isLong ? 1 : Math.max(FEW, arrived / 10)

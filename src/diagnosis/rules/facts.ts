@@ -3,6 +3,7 @@
  */
 import type { QueueStats } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
+import { describeName } from '../../contract/safe-text.js'
 import type { Details, SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'
@@ -25,6 +26,11 @@ export interface Facts extends Details {
 export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {
   const wait = duration(oldestReadyAgeMs)
   return ready === 1 ? `1 message has waited for ${wait}.` : `${amount(ready)} messages wait, the oldest for ${wait}.`
+}
+
+/** Begins a sentence. */
+export function nameOf({ id, key }: { readonly id: string; readonly key?: string | undefined }): string {
+  return `Message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
 }
 
 /** A sentence to append, if the message is split. */

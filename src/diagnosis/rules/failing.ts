@@ -1,14 +1,39 @@
 /**
- * Messages have died lately, or wait for a retry: `failing`.
+ * Messages have died lately, wait for a retry, or wait out an outage: `failing`.
  */
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
+import { OUTLAST_ADVICE } from '../../engine/reporting/warnings.js'
 import { type Failures, LATELY_MS } from '../evidence.js'
+import { describeCause, describeOutage, describePlace, outageRemedy } from '../outage.js'
 import { age, amount, count, countIs, MINUTE_MS } from '../words.js'
-import { type Facts, FEW, MOST } from './facts.js'
+import { type Facts, FEW, MOST, nameOf } from './facts.js'
+import { findOutage, isStalledByOutage } from './outage.js'
 
+/** An outage that stalls a queue for so long is an alarm, as a backlog that old is. */
+const LONG_OUTAGE_MS = 5 * MINUTE_MS
+
+/** A queue has one finding of each code, and a sentence has room for one error, at its end. */
 export function failing(facts: Facts): Finding | undefined {
-  return dying(facts) ?? dyingUnkept(facts) ?? retrying(facts)
+  const [outage, deaths] = [findOutage(facts), dying(facts) ?? dyingUnkept(facts)]
+  if (!outage) return deaths ?? retrying(facts)
+  const { queue, now, stats, trend } = facts
+  const head = describeOutage(outage, now)
+  if (deaths?.severity === 'alarm') return { ...deaths, sentence: `${head} ${deaths.sentence}` }
+  const isGrave = now - outage.since >= LONG_OUTAGE_MS && !trend?.finished && isStalledByOutage(facts)
+  const isStored = 'place' in outage
+  const sentences = [
+    head,
+    isStored && `${nameOf(outage)} ${describePlace(outage)}.`,
+    deaths && stats.dead > 0 && `The queue also has ${count(stats.dead, 'dead letter')}.`,
+    describeCause(outage),
+  ]
+  return {
+    code: 'failing',
+    severity: isGrave ? 'alarm' : 'warning',
+    sentence: sentences.filter(Boolean).join(' '),
+    remedy: isStored ? outageRemedy(queue, outage) : { text: 'Bring the service back, and the work goes on.' },
+  }
 }
 
 function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined {
@@ -23,7 +48,7 @@ function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined
     severity: doMostFailForGood ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
     sentence: `${died}. ${keyOf(deaths, 'latest')}${errorOf(deaths)}`,
     remedy: {
-      text: 'Mend the cause, and then requeue the dead letters.',
+      text: `${outlastAdvice(deaths)}Mend the cause, and then requeue the dead letters.`,
       action: { verb: 'dead', queue, error: deaths.group },
     },
   }
@@ -50,8 +75,15 @@ function retrying({ queue, stats, trend, retries }: Facts): Finding | undefined 
     code: 'failing',
     severity: retries.maxAttempts < FEW && (trend?.finished ?? 0) > retries.count ? 'note' : 'warning',
     sentence: `${failed} failed, and will be tried again. ${keyOf(retries, 'next')}${errorOf(retries)}`,
-    remedy: { text: 'Mend the cause before the attempts run out.', action: { verb: 'why', queue, id: retries.id } },
+    remedy: {
+      text: `${outlastAdvice(retries)}Mend the cause before the attempts run out.`,
+      action: { verb: 'why', queue, id: retries.id },
+    },
   }
+}
+
+function outlastAdvice({ couldOutlast }: Failures): string {
+  return couldOutlast ? `${OUTLAST_ADVICE} ` : ''
 }
 
 function keyOf({ key, countOfKey, count: total, isPartial }: Failures, which: 'latest' | 'next'): string {

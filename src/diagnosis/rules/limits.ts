@@ -4,8 +4,9 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, count, countIs } from '../words.js'
-import { type Facts, partsOf, raise, WAIT_MS, waiting } from './facts.js'
+import { type Facts, nameOf, partsOf, raise, WAIT_MS, waiting } from './facts.js'
 import { findObstacle } from './obstacle.js'
+import { isHeldByOutage, isStalledByOutage } from './outage.js'
 
 const NEARLY_FULL = 0.9
 
@@ -29,20 +30,19 @@ export function paused({ queue, stats, hold }: Facts): Finding | undefined {
 
 /** A queue has one finding of each code. A wait in a lane comes first, because it may be why a key is busy. */
 export function limited(facts: Facts): Finding | undefined {
-  const [inLane, inStore] = [waitingInLane(facts), heldByStore(facts)]
+  const [inLane, inStore] = [waitingInLane(facts), isHeldByOutage(facts) ? undefined : heldByStore(facts)]
   return inLane && inStore ? { ...inLane, sentence: `${inLane.sentence} ${inStore.sentence}` } : (inLane ?? inStore)
 }
 
 function waitingInLane({ queue, now, claims }: Facts): Finding | undefined {
   const [oldest, ...others] = claims.filter(({ waitsUntil = now }) => waitsUntil > now)
   if (!oldest) return undefined
-  const { id, key, consumer, waitsUntil } = oldest
-  const message = `Message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
+  const { id, consumer, waitsUntil } = oldest
   const more = others.length > 0 ? ` At least ${countIs(others.length, 'other message')} waiting too.` : ''
   return {
     code: 'limited',
     severity: 'note',
-    sentence: `${message} waits out a RetryAfter in a lane of ${describeName(consumer)}, for ${age(now, waitsUntil)} more.${partsOf(oldest)}${more}`,
+    sentence: `${nameOf(oldest)} waits out a RetryAfter in a lane of ${describeName(consumer)}, for ${age(now, waitsUntil)} more.${partsOf(oldest)}${more}`,
     remedy: {
       text: 'Wait. A resume ends no wait in a lane. To keep lanes free for other keys, use a bulkhead.',
       action: { verb: 'why', queue, id },
@@ -90,7 +90,7 @@ export function nearlyFull(facts: Facts): Finding | undefined {
     byBytes > byLength ? (['maxBytes', 'byte', byBytes] as const) : (['maxLength', 'message', byLength] as const)
   if (!(share >= NEARLY_FULL)) return undefined
   const use = `${Math.floor(100 * share)} % of limits.${name}, which is ${count(limits[name] ?? 0, noun)}`
-  const obstacle = stats.ready > stats.delayed && findObstacle(facts)
+  const obstacle = (stats.ready > stats.delayed || isStalledByOutage(facts)) && findObstacle(facts)
   const effect = limits.whenFull === 'reject' ? 'refuses new messages' : 'drops its oldest messages'
   return {
     code: 'nearly-full',

@@ -5,12 +5,14 @@ import type { Bottleneck } from '../../contract/report.js'
 import { describeName } from '../../contract/safe-text.js'
 import { percent } from '../../engine/reporting/readings.js'
 import { type Facts, MOST } from './facts.js'
+import { isStalledByOutage } from './outage.js'
 
 /** With this share of its rate, a queue has little to gain. */
 const AT_RATE = 0.9
 
 /** Returns the cause, followed by its remedy if one is sure. */
 export function findObstacle(facts: Facts): string | undefined {
+  if (isStalledByOutage(facts)) return 'An outage holds the messages up, so more workers will not help.'
   return busyKeys(facts) ?? reportedObstacle(facts) ?? usedRate(facts) ?? cooldown(facts)
 }
 

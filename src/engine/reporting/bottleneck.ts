@@ -101,7 +101,7 @@ function slowStep(at: Reading): Finding {
       remedy: 'Raise its concurrency above 0.',
     }
   if (step.limited >= NOTABLE) {
-    const cause = at.isCoolingDown ? 'out a cooldown' : 'for a rateLimit'
+    const cause = at.isCoolingDown ? 'out a cooldown' : at.outage ? 'out an outage or a limit' : 'for a rateLimit'
     return { kind: 'limit', at, sentence: `${name} waits ${cause} ${percent(step.limited)} of the time.` }
   }
   const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`

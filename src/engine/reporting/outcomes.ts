@@ -8,7 +8,7 @@ import { describeReason } from './describe.js'
 /** The quickest of so many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16
 const MAX_ERROR_LENGTH = 200
-/** How long a probe may take, as far as the report is concerned. */
+/** How long a probe may take beyond its `timeoutMs`, as far as the report is concerned. */
 const PROBE_MS = 30_000
 
 export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedOut: 0, refused: 0, repeated: 0 }
@@ -95,7 +95,8 @@ export class Outcomes {
 
   /** Forgets the outages whose probe is overdue, because another worker may have got their messages. */
   #longestOutage(now: number): Pick<StepDetails, 'outage'> {
-    for (const [service, { until }] of this.#outages) if (until + PROBE_MS < now) this.#outages.delete(service)
+    const probeMs = PROBE_MS + (Number.isFinite(this.timeoutMs) ? Number(this.timeoutMs) : 0)
+    for (const [service, { until }] of this.#outages) if (until + probeMs < now) this.#outages.delete(service)
     const [first] = [...this.#outages.values()].sort((one, other) => one.outage.since - other.outage.since)
     return first
       ? { outage: { ...first.outage, error: shortened(printable(first.outage.error), MAX_ERROR_LENGTH) } }

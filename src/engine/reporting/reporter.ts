@@ -5,7 +5,7 @@ import type { LeaseLostError } from '../../contract/errors.js'
 import { type Failure, NOTHING_RELEASED, type OwnEvent, type SettledAs, type Summary } from '../../contract/events.js'
 import { callObserver, type EventSink } from './events.js'
 import type { Outcomes } from './outcomes.js'
-import type { Warnings } from './warnings.js'
+import { OUTLAST_ADVICE, type Warnings } from './warnings.js'
 
 export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
 
@@ -28,6 +28,8 @@ export class Reporter {
     readonly onFailure: ((failure: Failure) => void) | undefined,
     /** The outcomes of the source, if the sink wants reports. */
     readonly outcomes?: Outcomes,
+    /** Whether `outlastOutages` would let a message wait after this error. Absent if the consumer has that policy. */
+    readonly couldOutlast?: (error: unknown) => boolean,
   ) {
     this.#progressedAt = warnings.clock.now()
   }
@@ -60,7 +62,10 @@ export class Reporter {
     this.onFailedSilently(failure)
     // The warning of a batch must not hide that of its bad member, nor a part that is set aside the death of its message.
     const subject = failure.batchSize ? 'batch' : failure.setAsideTo
-    if (!this.onFailure) this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure }, subject)
+    if (this.onFailure) return
+    const isFinal = failure.next === 'dead-letter' || failure.setAsideTo !== undefined
+    const advice = isFinal && this.couldOutlast?.(failure.error) ? OUTLAST_ADVICE : ''
+    this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure }, subject, advice)
   }
 
   /** For a failure of which the driver warns. */

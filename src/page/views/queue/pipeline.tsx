@@ -174,9 +174,14 @@ function Capacity({ kind, lanes, batchSize }: Step) {
   )
 }
 
-function Troubles({ failed, refused, repeated, isCoolingDown, blocking }: Step) {
+function Troubles({ failed, refused, repeated, isCoolingDown, outage, blocking }: Step) {
   return (
     <p class="box-troubles">
+      {outage && (
+        <span class="warning" title={escaped(outage.error)}>
+          outage
+        </span>
+      )}
       {failed > 0 && <span class="alarm">{count(failed)} failed</span>}
       {refused > 0 && <span class="warning">{count(refused)} refused</span>}
       {refused === 0 && isCoolingDown && <span class="warning">cools down</span>}

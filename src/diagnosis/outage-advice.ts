@@ -1,0 +1,86 @@
+/**
+ * The advice on a message that waits out an outage, or waits behind messages that do.
+ */
+import type { Explanation, InspectedMessage, QueueStats, StoredMessage } from '../contract/driver.js'
+import type { Advice } from '../contract/finding.js'
+import { describeName } from '../contract/safe-text.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
+import { readWaiting } from './evidence.js'
+import {
+  describeCause,
+  describeOutage,
+  describePlace,
+  leadingWait,
+  type OutageWait,
+  outageRemedy,
+  outageWaitOf,
+} from './outage.js'
+import { explainsLimit } from './rules/outage.js'
+import { age, when } from './words.js'
+
+interface Subject {
+  readonly queue: string
+  readonly stats: QueueStats
+  readonly message: InspectedMessage
+  readonly explanation: Explanation
+}
+
+/** `undefined` if no outage explains where the message is. A pause and a cancel come first, because they outlast the outage. */
+export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Promise<Advice | undefined> {
+  const { stats, message, explanation } = subject
+  if (message.state === 'dead' || explanation.state === 'paused' || message.cancelRequested) return undefined
+  const [own] = message.state !== 'ready' || isCooling(explanation) ? outageWaitOf(message) : []
+  if (message.state === 'delayed' && (!own || stats.paused)) return undefined
+  if (own?.place === 'call') return adviseOnCall(own, message)
+  const ahead = (await readWaiting(driver, stats)).outageWaits.filter((wait) => isAhead(wait, message, explanation))
+  const leading = leadingWait(own ? [own, ...ahead] : ahead)
+  return leading && adviseOnWait(subject, leading, own)
+}
+
+/** `own` is absent if the message's log has no line. Behind a cooldown, only the first messages have one. */
+function adviseOnWait({ queue, message, explanation }: Subject, leading: OutageWait, own?: OutageWait): Advice {
+  const wait = isCooling(explanation) ? { ...leading, place: 'cooldown' as const } : leading
+  const shown = own ? { ...own, since: Math.min(own.since, wait.since) } : wait
+  const reason =
+    own || isCooling(explanation)
+      ? describePlace(shown)
+      : `is ${message.state}, but an outage holds up the messages before it`
+  return {
+    reason: `${reason}.${nextStartOf(explanation)}`,
+    notes: [describeOutage(shown, Date.now()), describeCause(shown)],
+    remedy: outageRemedy(queue, own?.place === 'lane' ? own : wait),
+  }
+}
+
+function adviseOnCall(wait: OutageWait, { claimedAt = 0 }: StoredMessage): Advice {
+  return {
+    reason: `${describePlace(wait)}, for ${age(claimedAt)} so far.`,
+    notes: [`Before this call, it has waited out an outage in step ${describeName(wait.step)}.`, describeCause(wait)],
+    remedy: { text: 'Wait. If the service is still down, the message loses no attempt. To give it up, cancel it.' },
+  }
+}
+
+function isCooling(explanation: Explanation): boolean {
+  return explanation.state === 'limited' && explanation.limit === 'retryAfter'
+}
+
+/** A sentence to append. */
+function nextStartOf(explanation: Explanation): string {
+  if (explanation.state === 'delayed') return ` It is due ${when(explanation.dueAt)}.`
+  return explanation.state === 'limited' && explanation.until ? ` It can start ${when(explanation.until)}.` : ''
+}
+
+/** Whether the message must wait until that other wait has ended. */
+function isAhead(wait: OutageWait, { key, consumer }: StoredMessage, explanation: Explanation): boolean {
+  if (wait.place === 'call') return false
+  switch (explanation.state) {
+    case 'limited':
+      return explainsLimit(wait, explanation.limit, key)
+    case 'claimed':
+      return wait.place === 'lane' && wait.consumer === consumer && wait.key === key
+    case 'delayed':
+      return wait.place !== 'delay' && wait.key === key
+    default:
+      return wait.place === 'lane'
+  }
+}

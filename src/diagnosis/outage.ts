@@ -1,0 +1,80 @@
+/**
+ * Says which messages wait out an outage, and how to end their wait. The findings and the advice on one message show the same words.
+ *
+ * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
+ */
+import type { StoredMessage } from '../contract/driver.js'
+import type { Remedy } from '../contract/finding.js'
+import { describeName } from '../contract/safe-text.js'
+import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
+import { firstLine, groupOf } from './errors.js'
+import { age } from './words.js'
+
+/** The first place has the surest remedy: a delayed message can make no probe while its queue cools down, or while all lanes wait. */
+const PLACES = ['cooldown', 'lane', 'delay', 'call'] as const
+
+export interface OutageWait extends StoredOutage {
+  /** `'call'`: the message has waited earlier, and is claimed again. Its service may be back. */
+  readonly place: (typeof PLACES)[number]
+  readonly id: string
+  readonly key: string | undefined
+  readonly consumer: string | undefined
+}
+
+/** Pass a ready message only if a cooldown holds it back. */
+export function outageWaitOf(message: StoredMessage): OutageWait[] {
+  const outage = outageOf(message)
+  if (!outage) return []
+  const { id, key, consumer } = message
+  return [{ ...outage, error: firstLine(outage.error), place: placeOf(message), id, key, consumer }]
+}
+
+function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): OutageWait['place'] {
+  if (state !== 'claimed') return state === 'ready' ? 'cooldown' : 'delay'
+  return outageOf({ attempt, log: log.filter(({ at }) => at >= claimedAt) }) ? 'lane' : 'call'
+}
+
+/** The wait that stands for all others. Its `since` is the earliest of its outage. */
+export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefined {
+  const [first] = waits.toSorted(
+    (one, other) => PLACES.indexOf(one.place) - PLACES.indexOf(other.place) || one.since - other.since,
+  )
+  if (!first) return undefined
+  const isSame = ({ step, key, error }: OutageWait): boolean =>
+    step === first.step && (key === first.key || groupOf(error) === groupOf(first.error))
+  return { ...first, since: Math.min(...waits.filter(isSame).map(({ since }) => since)) }
+}
+
+export function describeOutage({ step, since }: StoredOutage, now: number): string {
+  return `Step ${describeName(step)} has waited out an outage for ${age(since, now)}, and its messages lose no attempt.`
+}
+
+/** Put it last, because `hidePayloads` cuts a text where an error begins to quote. */
+export function describeCause({ error }: StoredOutage): string {
+  return `Cause: ${error || 'no reason was given'}`
+}
+
+/** Follows the name of the message. */
+export function describePlace({ place, consumer = '' }: OutageWait): string {
+  return {
+    cooldown: 'waits behind a cooldown',
+    lane: `waits in a lane of ${describeName(consumer)}`,
+    delay: 'is delayed until its next probe',
+    call: `calls the service again in ${describeName(consumer)}`,
+  }[place]
+}
+
+/** Only a message that has not failed itself starts a cooldown, so nothing suggests that it is bad. */
+export function outageRemedy(queue: string, { place, id, key }: OutageWait): Remedy {
+  const mend = 'Bring the service back, and the work goes on.'
+  if (place === 'cooldown')
+    return {
+      text: `${mend} To give up a message, cancel it. To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
+      action: { verb: 'resume', queue, ...(key !== undefined && { key }) },
+    }
+  const cost = place === 'lane' ? ', which repeats its earlier steps' : ''
+  return {
+    text: `${mend} If the service is up, message ${describeName(id)} may be bad: cancel it. To probe now, retry that message${cost}.`,
+    action: { verb: 'retry', queue, id },
+  }
+}

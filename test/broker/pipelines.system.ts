@@ -1,10 +1,13 @@
-/** Splits and keys on a real broker. */
+/** Splits, keys and outages on a real broker. */
 import { once } from 'node:events'
 import {
   bulkhead,
   type Delivery,
+  deadLetter,
   flatMapPayload,
   mergeMap,
+  Outage,
+  outlastOutages,
   pipe,
   Queue,
   type QueueSource,
@@ -26,7 +29,7 @@ const FILE = '["a","bad","b","c"]'
 const newQueue = <T>() => new Queue<T>('store', { backend: memoryBackend() })
 const quietly = { onFailure() {} }
 
-async function runUntil(isDone: () => boolean, flow: Observable<unknown>) {
+async function runUntil(isDone: () => boolean | Promise<boolean>, flow: Observable<unknown>) {
   const stop = new AbortController()
   const working = run(flow, { ...quietly, signal: stop.signal })
   await Promise.race([working, until('the flow has done its work', isDone)])
@@ -101,6 +104,24 @@ export function runsPipelines(open: () => Promise<RigQueue>): void {
         keys.push(key) && key === 'troubled' && Promise.reject(new RetryAfter(LONG_LEASE_MS))
       await runUntil(() => keys.length >= 3, pipe(sourceOf({ key }), mergeMap(work, 1)))
       expect(keys.sort()).toEqual(['other', 'other', 'troubled'])
+    })
+
+    it('spends no delivery on an outage, and still moves poison', async (context) => {
+      const sourceOf = await fill<number>(numbers(4), context)
+      const to = newQueue<number>()
+      const [failures, saved] = [[0, 0, 0, 0], [] as string[]]
+      function save({ payload, attempt }: Delivery<number>): void {
+        // The outage lasts until a message has failed more often than it may be delivered.
+        if (Math.max(...failures) < 3) throw new Outage(`failure ${++failures[payload]}`)
+        if (payload === 0) throw new RangeError('no')
+        saved.push(`${payload} at delivery ${attempt}`)
+      }
+      await runUntil(
+        async () => saved.length + (await to.size()) >= 4,
+        pipe(sourceOf({ maxDeliveries: 2 }), deadLetter({ to, all: true }), outlastOutages(), mergeMap(save, 2)),
+      )
+      expect(saved.sort()).toEqual(['1 at delivery 1', '2 at delivery 1', '3 at delivery 1'])
+      expect([await to.size(), await to.tryTake()]).toEqual([1, 0])
     })
   })
 }

@@ -7,6 +7,7 @@ import { bundle } from '../support/bundle.js'
 import { wholeNumber } from '../workload/flags.js'
 import { DEPLOYMENTS } from './deployments.js'
 import { FULL_IMPORT, IMPORT_STORES, IMPORT_WORKER, playImport } from './import/round.js'
+import { OUTAGE_WORKER, playOutage } from './outage/round.js'
 import type { Round } from './record.js'
 import { PROGRAM, playRound } from './round.js'
 
@@ -20,10 +21,13 @@ const command = new Command('npm run campaign --')
   .option('--minutes <count>', 'begin no round after this time', wholeNumber, 1)
   .option('--seed <seed>', 'the seed of the first round', wholeNumber, 1)
   .option('--import', 'import a million rows through 50 stops and 10 kills instead')
+  .option('--outage <seconds>', 'stop the PostgreSQL that the handlers write to for so long instead', wholeNumber)
+  .option('--no-outlast', 'with --outage: leave outlastOutages out, and see rules break')
   .parse()
 const [backend] = command.processedArgs
-const { minutes, seed: firstSeed, import: isImport } = command.opts()
+const { minutes, seed: firstSeed, import: isImport, outage, outlast } = command.opts()
 if (isImport && !IMPORT_STORES.includes(backend)) command.error(`--import needs one of ${IMPORT_STORES.join(', ')}`)
+if (outage && (isImport || BROKERS.includes(backend))) command.error('--outage needs a store, and no --import')
 
 const play = await (BROKERS.includes(backend) ? prepareBroker() : prepareStore())
 process.once('SIGINT', () => process.exit(130))
@@ -48,9 +52,11 @@ console.log(failed === 0 ? 'no rule was broken' : `${failed} of the rounds broke
 if (failed > 0) process.exitCode = 1
 
 async function prepareStore(): Promise<(seed: number) => Promise<Round>> {
-  const { folder, paths } = await bundle([isImport ? IMPORT_WORKER : PROGRAM])
+  const { folder, paths } = await bundle([isImport ? IMPORT_WORKER : outage ? OUTAGE_WORKER : PROGRAM])
   process.once('exit', () => rmSync(folder, { recursive: true }))
   if (isImport) return (seed) => playImport(backend, seed, paths[0] as string, FULL_IMPORT)
+  if (outage)
+    return (seed) => playOutage(backend, seed, paths[0] as string, { downMs: outage * 1_000, outlasts: outlast })
   return (seed) => playRound(backend, seed, paths[0] as string, TIMES)
 }
 

@@ -32,7 +32,9 @@ export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Pro
   const [own] = message.state !== 'ready' || isCooling(explanation) ? outageWaitOf(message) : []
   if (message.state === 'delayed' && (!own || stats.paused)) return undefined
   if (own?.place === 'call') return adviseOnCall(own, message)
-  const ahead = (await readWaiting(driver, stats)).outageWaits.filter((wait) => isAhead(wait, message, explanation))
+  const ahead = (await readWaiting(driver, stats)).outageWaits.filter((wait) =>
+    isAhead(wait, message, explanation, own !== undefined),
+  )
   const leading = leadingWait(own ? [own, ...ahead] : ahead)
   return leading && adviseOnWait(subject, leading, own)
 }
@@ -48,7 +50,7 @@ function adviseOnWait({ queue, message, explanation }: Subject, leading: OutageW
   return {
     reason: `${reason}.${nextStartOf(explanation)}`,
     notes: [describeOutage(shown, Date.now()), describeCause(shown)],
-    remedy: outageRemedy(queue, own?.place === 'lane' ? own : wait),
+    remedy: outageRemedy(queue, own?.place === 'lane' && wait.place === 'lane' ? own : wait),
   }
 }
 
@@ -70,14 +72,19 @@ function nextStartOf(explanation: Explanation): string {
   return explanation.state === 'limited' && explanation.until ? ` It can start ${when(explanation.until)}.` : ''
 }
 
-/** Whether the message must wait until that other wait has ended. */
-function isAhead(wait: OutageWait, { key, consumer }: StoredMessage, explanation: Explanation): boolean {
+/** Whether the message must wait until that other wait has ended. A message that `isWaiting` itself would meet a cooldown after a retry. */
+function isAhead(
+  wait: OutageWait,
+  { key, consumer }: StoredMessage,
+  explanation: Explanation,
+  isWaiting: boolean,
+): boolean {
   if (wait.place === 'call') return false
   switch (explanation.state) {
     case 'limited':
       return explainsLimit(wait, explanation.limit, key)
     case 'claimed':
-      return wait.place === 'lane' && wait.consumer === consumer && wait.key === key
+      return wait.key === key && (wait.consumer === consumer || (isWaiting && wait.place === 'cooldown'))
     case 'delayed':
       return wait.place !== 'delay' && wait.key === key
     default:

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { looksLikeOutage } from '../../src/diagnosis/errors.js'
 import { readPipelines } from '../../src/diagnosis/pipelines.js'
 import { describeReason } from '../../src/engine/reporting/describe.js'
+import { outageLine } from '../../src/engine/store/stored-wait.js'
 import { untilAborted } from '../stages/calls.js'
 import { pass } from '../support/fake-clock.js'
 import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from './outage-scene.js'
@@ -82,6 +83,22 @@ it.each([
     expect(JSON.stringify(advice)).not.toMatch(/RetryAfter|hangs|consumers/)
   }),
 )
+
+it('a message in a lane gets the resume as its remedy while its queue cools down, because a retry would wait too', () =>
+  duringOutage(PLACES.lane, async ({ queue, service, why, apply }) => {
+    await pass(MINUTE)
+    const id = idIn((await queue.diagnose())[0])
+    // Leaves the store as a worker does that has held a fresh message back.
+    const fresh = await queue.receive()
+    fresh.log(outageLine({ step: 'charge', ms: MINUTE, error: REFUSED }))
+    await fresh.fail(new RetryAfter(MINUTE))
+    const { reason, remedy } = await why(id)
+    expect([reason, remedy.action.verb]).toEqual([WORDS.lane, 'resume'])
+    service.call = () => {}
+    await apply(remedy)
+    await pass(MINUTE / 2)
+    expect((await queue.stats()).ackedTotal).toBe(PLACES.lane.messages)
+  }))
 
 it('the remedy for one key resumes only that key, and a full queue is not advised more workers', () => {
   const call = ({ key }) => key === 'anna' && refuse()

@@ -9,7 +9,7 @@ import { type Facts, FEW } from './facts.js'
 import { quietClaims } from './quiet-claims.js'
 
 /** After an outage, each message of the backlog is claimed again. So such a claim shows an outage only if its call hangs. */
-export function presentWaits(facts: Facts): OutageWait[] {
+function presentWaits(facts: Facts): OutageWait[] {
   const hanging = new Set(quietClaims(facts).map(({ id }) => id))
   return facts.outageWaits.filter(({ place, id }) => place !== 'call' || hanging.has(id))
 }

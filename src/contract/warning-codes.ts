@@ -49,13 +49,6 @@ export type WarningCode =
    */
   | 'MILLRACE_CIRCUIT_OPENED'
   /**
-   * A service seems to be down, and `outlastOutages` lets its messages wait. The warning names the step, the error and one message.
-   * If the service is up, that message may be bad: cancel it, or it waits for `maxMs`. Event: `backend-warning`.
-   *
-   * Intended: `ignoreWarnings`.
-   */
-  | 'MILLRACE_OUTAGE'
-  /**
    * A codec or a schema cannot work now. The message waits, and loses no attempt. Event: `codec-unavailable`.
    *
    * Intended: `ignoreWarnings`.
@@ -144,6 +137,13 @@ export type WarningCode =
    * Intended: if your code acks by hand, give the source `credit: 1`. Otherwise use `ignoreWarnings`.
    */
   | 'MILLRACE_ONE_AT_A_TIME'
+  /**
+   * A service seems to be down, and `outlastOutages` lets its messages wait. The warning names the step, the error and one message.
+   * If the service is up, that message may be bad: cancel it, or it waits for `maxMs`. Event: `backend-warning`.
+   *
+   * Intended: `ignoreWarnings`.
+   */
+  | 'MILLRACE_OUTAGE'
   /**
    * A payload differs from the stored JSON, which has a number with too many digits, or text that is no UTF-8. Or your code has
    * changed a payload in place that Millrace still needs, for a repeated call or for `setAside`.

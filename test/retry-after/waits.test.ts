@@ -241,3 +241,16 @@ it('waits in place after a RetryAfter of 0 grow by half from 10 ms', () =>
     await run(queue.source({ until: 'idle' }).pipe(mergeMap(call, 1)))
     expect(call.calls).toEqual(['0@0', `0@${1 + 10}`, `0@${12 + 15}`, `0@${28 + 23}`])
   }))
+
+it('a cooldown that ends while an empty claim is on its way leaves no message waiting', () =>
+  marbles(async (helpers) => {
+    const latencies = { claim: { request: 1, reply: 20 }, settle: { request: 1, reply: 1 } }
+    const { queue, seen } = await numbers(helpers, 2, { latencies })
+    // The ack of the first message frees a lane, whose claim finds nothing.
+    const call = async ({ payload, deliveryCount }) => {
+      await wait(1 + 5 * payload)
+      if (payload === 1 && deliveryCount === 1) throw new RetryAfter(3)
+    }
+    await run(pipe(queue.source(), mergeMap(call, 2)), { signal: stopAt(1_000) })
+    expect(seen.acks).toEqual(['0', '1'])
+  }))

@@ -132,8 +132,10 @@ export class HintDispatcher {
     this.#listen()
     // A woken consumer may not claim, because its circuit is open, say. The poll must go on all the same.
     if (this.idleMs !== undefined) this.expectDue()
-    if (this.waiting.size > 0) this.wake()
-    else if (!this.#sweeping && !this.#isClosed) void this.#sweep()
+    const isAwaited = this.waiting.size > 0
+    // Also if nobody waits. A claim that is on its way may have met a cooldown that ends now, and a sweep moves nothing for that.
+    this.wake()
+    if (!isAwaited && !this.#sweeping && !this.#isClosed) void this.#sweep()
   }
 
   async #sweep(): Promise<void> {

@@ -237,7 +237,7 @@ it.each([
   ['of a key is released for a longer wait', { perKey: {} }, 5_001, '010101'],
   ['of a key is released while another key is in flight', { perKey: {} }, 100, '010101', 'another key'],
   ['is released if the stage serves another queue', {}, 100, '010101', 'another queue'],
-  ['is released three times at most', { perKey: {} }, 5_001, '010101010', undefined, 4],
+  ['that is refused again and again runs alone', { perKey: {} }, 5_001, '01010001', undefined, 4],
 ])('once its release has wasted a later result, a message %s', (_, settings, ms, expected, company, refusals = 2) =>
   marbles(async (helpers) => {
     const [{ queue }, { queue: other }] = [await numbers(helpers, 0, settings), await numbers(helpers, 0)]
@@ -254,3 +254,18 @@ it.each([
     expect(calls.filter((n) => n < 9).join('')).toBe(expected)
   }),
 )
+
+it('a message is released three times at most, if the later calls always have their results first', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {} })
+    await queue.enqueueAll(upTo(6).map((payload) => ({ payload, key: 'a' })))
+    const calls = upTo(6).map(() => 0)
+    const call = async (n: number) => {
+      calls[n] += 1
+      await wait(n === 0 ? 20 : 1)
+      if (n === 0 && calls[0] <= 4) throw new RetryAfter(5_001)
+    }
+    const stage = mapPayload(call, { concurrency: 6, ordered: true })
+    await run(pipe(queue.source(), stage, concatMap(worker(1))), { signal: stopAt(25_000) })
+    expect(calls).toEqual([5, 4, 4, 4, 4, 4])
+  }))

@@ -27,9 +27,13 @@ export function noteRetry({ claim }: HeldClaim): void {
   retried.add(claim)
 }
 
-/** If a `RetryAfter` always ends its retry in place, a message never uses up an attempt. So after many returns it waits in its lane. */
-export function keepsRetrying({ claim }: HeldClaim): boolean {
-  return retried.has(claim) && claim.deliveryCount - claim.attempt >= QUIET_RETURNS
+/** If a `RetryAfter` always ends its retry in place, a message never uses up an attempt. The rules of cooldowns end that. */
+export function keepsRetrying(held: HeldClaim): boolean {
+  return retried.has(held.claim) && hasReturnedOften(held)
+}
+
+export function hasReturnedOften({ claim }: HeldClaim): boolean {
+  return claim.deliveryCount - claim.attempt >= QUIET_RETURNS
 }
 
 export function warnIfRepeating(held: Returning, command: Command): void {

@@ -126,13 +126,11 @@ describe('a rateLimit', () => {
 
 describe('a message that has been released many times', () => {
   describe.each([
-    ['for the key of a rateLimit', byKey],
-    ['with a resumable part', () => resumable(1)],
-  ])('and meets a limit in its retry in place waits %s', (_, upstreamOf) => {
-    it.each([
-      ['outside its lane', 9, 1],
-      ['in its lane', 10, 0],
-    ])('%s after %i releases', (_, times, released) =>
+    // A wait in the lane would block the other keys of the limit.
+    ['for the key of a rateLimit', byKey, ['outside its lane', 10, 1]],
+    ['with a resumable part', () => resumable(1), ['in its lane', 10, 0]],
+  ])('and meets a limit in its retry in place waits %s', (_, upstreamOf, afterTen) => {
+    it.each([['outside its lane', 9, 1], afterTen])('%s after %i releases', (_, times, released) =>
       marbles(async (helpers) => {
         const queue = await releasedBefore(helpers, times)
         const save = mergeMap(failsFirst('no', new RetryAfter(6_000)), 1)

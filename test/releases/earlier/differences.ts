@@ -119,4 +119,15 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test expects followers to use up a delivery at each failure of their head.',
     line: 'receives single messages after a failure',
   },
+  {
+    tests: { b358e522: ['a message is released three times at most'] },
+    reason:
+      'The test counts the repeats of a later call. That call now waits for the refused one, and runs less often.',
+    line: 'runs fewer of them at once',
+  },
+  {
+    tests: { b358e522: ['for the key of a rateLimit > in its lane after 10 releases'] },
+    reason: 'The test expects a wait in the lane, which blocks the other keys of the limit.',
+    line: 'whose retry in place always meets a `RetryAfter`',
+  },
 ]

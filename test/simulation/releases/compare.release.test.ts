@@ -6,7 +6,7 @@ import { compare } from './compare.js'
 it.each([
   ['a quota upstream of oneAtATime, downstream of a merge', 382, 'no more paid calls'],
   ['a quota upstream of oneAtATime, with perKey and long waits', 364, 'no more paid calls'],
-  ['a 429 beside a slow call in an ordered branch', 411, 'no key waits longer'],
+  ['429s beside slow calls in an ordered branch', 411, 'no key waits longer'],
   ['502s and 429s of one tenant, under retryInPlace', 52, 'no key waits longer'],
 ])('finds that 0.8.0 serves a program worse than 0.7.0: %s', async (_, seed, rule) => {
   const [{ regressions }] = await compare(['45f73e93', 'b358e522'], [seed])

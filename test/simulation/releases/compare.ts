@@ -5,6 +5,7 @@
  *   pipeline.ts  builds its operators, which call a service.ts
  *   play.ts      plays it on one release, with the memory store of that release
  *   rules.ts     compares the outcomes
+ *   accepted.ts  the regressions of the working tree that stay, and why
  *   print.ts     the output of `npm run simulate -- --compare`
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
@@ -13,6 +14,7 @@ import { join } from 'node:path'
 import { checkOutRelease, ROOT } from '../../releases/live/build-release.js'
 import { TODAY } from '../../releases/versions.js'
 import { runBundled } from '../simulator.js'
+import { isAccepted } from './accepted.js'
 import type { Order, Played } from './play.js'
 import type { Program } from './program.js'
 import { type Outcome, type Regression, regressionsOf } from './rules.js'
@@ -47,7 +49,8 @@ export async function compare(releases: readonly [string, string], seeds: readon
       for (const [at, { program, outcomes }] of earlier.entries()) {
         const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
         const after = [...(results.get(program.seed)?.after ?? []), ...later[at].outcomes]
-        results.set(program.seed, { program, before, after, regressions: regressionsOf(before, after) })
+        const isBreak = (each: Regression) => releases[1] !== TODAY || !isAccepted(releases[0], program, each)
+        results.set(program.seed, { program, before, after, regressions: regressionsOf(before, after).filter(isBreak) })
       }
       open = open.filter((seed) => results.get(seed)?.regressions.length)
     }

@@ -18,11 +18,14 @@ export interface Outcome {
 
 export interface Regression {
   readonly rule: string
+  /** Absent if the figure belongs to the whole program. */
+  readonly tenant?: number | undefined
   readonly detail: string
 }
 
 interface Figure {
   readonly rule: string
+  readonly tenant?: number
   readonly name: string
   readonly of: (outcome: Outcome) => number
   /** The most that is no regression. */
@@ -42,6 +45,7 @@ const OF_PROGRAM: readonly Figure[] = [
 function figuresOf(tenant: number): Figure[] {
   const figure = (rule: string, name: string, field: keyof Outcome['tenants'][number], allowed: Figure['allowed']) => ({
     rule,
+    tenant,
     name: `${name} of tenant ${tenant}`,
     of: ({ tenants }: Outcome) => tenants[tenant][field],
     allowed,
@@ -57,8 +61,10 @@ function figuresOf(tenant: number): Figure[] {
 /** Takes the plays of one program on each release. */
 export function regressionsOf(before: readonly Outcome[], after: readonly Outcome[]): Regression[] {
   const figures = [...OF_PROGRAM, ...before[0].tenants.flatMap((_, tenant) => figuresOf(tenant))]
-  return figures.flatMap(({ rule, name, of, allowed }) => {
+  return figures.flatMap(({ rule, tenant, name, of, allowed }) => {
     const [worst, best] = [Math.max(...before.map(of)), Math.min(...after.map(of))]
-    return best > allowed(worst) ? [{ rule, detail: `${name}: at most ${worst} before, at least ${best} after` }] : []
+    return best > allowed(worst)
+      ? [{ rule, tenant, detail: `${name}: at most ${worst} before, at least ${best} after` }]
+      : []
   })
 }

@@ -104,7 +104,7 @@ it('restarts do not let a bad message outlive maxMs for long', () =>
     const deaths = deathsOf(queue)
     for (const _ of upTo(9))
       await runFor(10 * MINUTE, queue.source().pipe(outlastOutages({ maxMs: HOUR }), mergeMap(call, 1)))
-    expect(deaths.map((ms) => ms >= HOUR && ms < 1.3 * HOUR)).toEqual([true])
+    expect(deaths.map((ms) => ms >= HOUR && ms < HOUR + 2 * MINUTE)).toEqual([true])
   }))
 
 it('a good message survives a service that fails half of all calls', () =>

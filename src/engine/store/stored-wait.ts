@@ -11,6 +11,7 @@ import type { OutageReport } from '../../contract/report.js'
 
 const WAIT_LINE = 'Millrace waits out a RetryAfter of '
 
+export const OUTAGE_END_LINE = 'Millrace goes on after the outage'
 const OUTAGE_LINE = /^Millrace waits out an outage of (\d+) s in ("(?:[^"\\]|\\.)*"): (.*)$/s
 
 export interface PartsProgress {
@@ -30,18 +31,27 @@ export function outageLine({ step, ms, error }: { step: string; ms: number; erro
 }
 
 /**
- * The outage for which `outlastOutages` has let the message wait in its present attempt. Each worker logs that once. The outage may be
- * over if the message is claimed, or is ready and blocked by no limit.
+ * The outage for which `outlastOutages` has let the message wait in its present attempt. It may be over if the message is ready and blocked
+ * by no limit, or if its line is older than its claim.
  */
 export function outageOf({ log, attempt }: Pick<StoredMessage, 'log' | 'attempt'>): StoredOutage | undefined {
-  const outages = (log ?? []).flatMap((line) => {
-    const [, seconds, step, error] = (line.attempt === attempt && OUTAGE_LINE.exec(line.text)) || []
-    // User code can log any text, so the name is not parsed as JSON.
-    const name = step?.slice(1, -1).replaceAll(/\\(["\\])/g, '$1')
-    return name === undefined ? [] : { step: name, since: line.at - 1_000 * Number(seconds), error: error ?? '' }
-  })
+  const outages = outagesIn(log?.filter((line) => line.attempt === attempt))
   const last = outages.at(-1)
   return last && { ...last, since: Math.min(...outages.map(({ since }) => since)) }
+}
+
+/** Since when the message waits for a service, over all its attempts. Infinite if it does not. */
+export function waitStartOf(log: StoredMessage['log']): number {
+  return Math.min(...outagesIn(log).map(({ since }) => since))
+}
+
+function outagesIn(log: StoredMessage['log'] = []): StoredOutage[] {
+  return log.slice(log.findLastIndex(({ text }) => text === OUTAGE_END_LINE) + 1).flatMap(({ at, text }) => {
+    const [, seconds, step, error = ''] = OUTAGE_LINE.exec(text) ?? []
+    // User code can log any text, so the name is not parsed as JSON.
+    const name = step?.slice(1, -1).replaceAll(/\\(["\\])/g, '$1')
+    return name === undefined ? [] : { step: name, since: at - 1_000 * Number(seconds), error }
+  })
 }
 
 /** `undefined` for a progress that user code has reported. */

@@ -1,11 +1,16 @@
 /**
  * Says which step waits, since when and for what: to the process by a warning, to the report, and to other processes by the message's log.
+ *
+ * A log keeps few lines. So a worker writes one when it first meets a message, one for each claim that waits in a lane, and one when such a
+ * claim goes on.
  */
 import { describeName } from '../../../contract/safe-text.js'
 import type { AnyDelivery } from '../../claims/delivery.js'
+import type { HeldClaim } from '../../claims/held-claim.js'
+import type { StoreClaim } from '../../claims/store-claim.js'
 import { describeReason } from '../../reporting/describe.js'
 import type { Outcomes } from '../../reporting/outcomes.js'
-import { outageLine } from '../../store/stored-wait.js'
+import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
 import type { Service } from './service.js'
 import { type CallingStep, remember } from './step-health.js'
 
@@ -13,31 +18,62 @@ import { type CallingStep, remember } from './step-health.js'
 const QUIET_MS = 3_000
 
 export class Announcer {
-  /** By id: the attempt for which the log has its line. A log keeps few lines, so each worker writes one for each wait. */
+  /** By id: the attempt for which the log has a line. */
   readonly #logged = new Map<string, number>()
+  /** The claims that have got a line, each with its parts that wait. */
+  readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
   #outcomes: Outcomes | undefined
 
   constructor(readonly step: CallingStep) {}
 
   onWait(delivery: AnyDelivery, service: Service, { since, until }: Record<'since' | 'until', number>): void {
-    const { id, key, held, root, renewals } = delivery
-    const { backend, clock } = held.queue
-    const ms = clock.now() - since
-    if (ms < QUIET_MS && !service.isDown) return
-    const step = this.step.name ?? this.step.stage ?? 'handler'
-    const error = describeReason(service.error)
+    const { id, key, held } = delivery
+    const ms = held.queue.clock.now() - since
+    if (!isNews(service, ms)) return
+    const [step, error] = [this.#name, describeReason(service.error)]
     this.#outcomes = this.step.outcomes ?? held.reporter.outcomes
     this.#outcomes?.onOutage(service, { step, since, error, id, ...(key !== undefined && { key }) }, until)
     const who = `message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
     const advice = service.isDown ? 'Its service seems to be down' : 'If its service is up, the message may be bad'
     const message = `${who} waits out an outage in ${describeName(step)}, for ${Math.round(ms / 1_000)} s so far, and loses no attempt. ${advice}: ${error}`
     held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_OUTAGE', message })
-    if (!backend.features.history || this.#logged.get(id) === held.claim.attempt) return
-    remember(this.#logged, id, held.claim.attempt)
-    renewals.log(root, outageLine({ step, ms, error }))
+    if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
   }
 
-  onSuccess(service: Service | undefined): void {
-    if (service) this.#outcomes?.onOutageEnded(service)
+  onStay(delivery: AnyDelivery, service: Service, since: number): void {
+    const { held, root } = delivery
+    const ms = held.queue.clock.now() - since
+    if (!this.#waiting.has(root) && isNews(service, ms)) this.#log(delivery, service, ms)
+    this.#waiting.get(root)?.add(held)
   }
+
+  /** A call that hangs would otherwise hide the outage until its timeout. */
+  onCall(delivery: AnyDelivery, service: Service | undefined): void {
+    const ms = delivery.held.queue.clock.now() - (service?.failingSince ?? Number.POSITIVE_INFINITY)
+    if (service && ms >= QUIET_MS && !this.#logged.has(delivery.id)) this.#log(delivery, service, ms)
+  }
+
+  onSuccess({ id, held, root, renewals }: AnyDelivery, service: Service | undefined): void {
+    if (service) this.#outcomes?.onOutageEnded(service)
+    const waiting = this.#waiting.get(root)
+    if (!waiting || [...waiting].some((other) => other !== held && other.isHeld && other.step === this.step)) return
+    this.#waiting.delete(root)
+    this.#logged.delete(id)
+    renewals.log(root, OUTAGE_END_LINE)
+  }
+
+  get #name(): string {
+    return this.step.name ?? this.step.stage ?? 'handler'
+  }
+
+  #log({ id, held, root, renewals }: AnyDelivery, { error }: Service, ms: number): void {
+    if (!held.queue.backend.features.history) return
+    remember(this.#logged, id, held.claim.attempt)
+    this.#waiting.set(root, (this.#waiting.get(root) ?? new Set<HeldClaim>()).add(held))
+    renewals.log(root, outageLine({ step: this.#name, ms, error: describeReason(error) }))
+  }
+}
+
+function isNews({ isDown }: Service, ms: number): boolean {
+  return isDown || ms >= QUIET_MS
 }

@@ -6,6 +6,7 @@
  *   symptoms.ts      reads from an error whether a service may be down
  *   step-health.ts   the services of one step. service.ts tells a bad message from an outage
  *   rules.ts         says where work waits, and patience.ts carries that out for one lane
+ *   overdue.ts       ends a wait after `maxMs`
  *   announce.ts      tells the process, the report and the store who waits
  */
 import { callSync } from '../../../contract/arguments.js'
@@ -15,10 +16,11 @@ import type { Decision, OutagePolicy } from '../../claims/failure.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { Announcer } from './announce.js'
 import { GiveWay } from './give-way.js'
+import { Overdue, returnsOf } from './overdue.js'
 import { Overtakers } from './overtakers.js'
-import { delayAlone, isFresh } from './rules.js'
-import { MAX_PROBE_WAIT_MS, type Service, waitMsAfter } from './service.js'
-import { type CallingStep, remember, StepHealth } from './step-health.js'
+import { delayAlone, isFresh, placesOf } from './rules.js'
+import { MAX_RARE_WAIT_MS, type Service, waitMsAfter } from './service.js'
+import { type CallingStep, StepHealth } from './step-health.js'
 import { type Symptom, symptomOf } from './symptoms.js'
 
 /** Only another worker may have seen the end of an outage. So a step forgets its failures after so long without one. */
@@ -33,9 +35,11 @@ export class Troubles extends StepHealth {
   readonly giveWay: GiveWay
   readonly announcer = new Announcer(this.step)
 
-  constructor(step: CallingStep, nameOf: (root: StoreClaim) => string | undefined) {
+  constructor(step: CallingStep, nameOf: (root: StoreClaim) => string | undefined, areKeys: boolean) {
     super(step)
-    this.giveWay = new GiveWay((of) => this.serviceOf(typeof of === 'string' ? of : nameOf(of)))
+    const of = (claim: StoreClaim | string | undefined) =>
+      this.serviceOf(typeof claim === 'object' ? nameOf(claim) : claim)
+    this.giveWay = new GiveWay({ all: this.all, of, areKeys })
   }
 }
 
@@ -46,22 +50,20 @@ export interface Hold {
   readonly until: number
 }
 
-/** What one consumer knows. */
-class Knowledge {
-  readonly steps = new Map<CallingStep, Troubles>()
-  /** By id: until when a delivery was told to wait. */
-  readonly waits = new Map<string, { readonly until: number; readonly deliveryCount: number }>()
-}
-
 export class Outages implements OutagePolicy {
-  readonly #consumers = new WeakMap<object, Knowledge>()
+  readonly #consumers = new WeakMap<object, Map<CallingStep, Troubles>>()
+  readonly #overdue: Overdue
+  /** The claims for which a step has asked. */
+  readonly #asked = new WeakSet<StoreClaim>()
   readonly #overtakers = new Overtakers()
   readonly #singledOut = new WeakSet<object>()
   readonly #holds = new WeakMap<object, Hold>()
   /** The lanes of each service that keep paid work, and make its probes. */
   readonly probers = new WeakMap<Service, Set<object>>()
 
-  constructor(readonly options: OutlastOutagesOptions) {}
+  constructor(readonly options: OutlastOutagesOptions) {
+    this.#overdue = new Overdue(options.maxMs)
+  }
 
   /** A call for this consumer has failed lately. Otherwise nothing needs to be asked or noted. */
   isTroubled({ root }: AnyDelivery): boolean {
@@ -104,13 +106,14 @@ export class Outages implements OutagePolicy {
     const symptom = held.isHeld && this.symptomOf(delivery, error)
     if (!symptom) return undefined
     const [troubles, name] = [this.#troublesOf(root, step), this.nameOf(root)]
+    this.#asked.add(root)
     const isFirst = troubles.suspectOf(delivery) === undefined
     if (isFirst) troubles.giveWay.onFirstFailure(troubles.serviceOf(name)?.failingSince === undefined)
     const wasOvertaken = this.#overtakers.haveOvertaken(held, step)
     if (troubles.onFailure(delivery, { name, symptom, error, wasOvertaken })) return void this.#singledOut.add(held)
     const service = troubles.serviceOf(name) as Service
     const since = this.sinceOf(delivery, troubles, service)
-    if (this.#isOverdue(root, since)) return undefined
+    if (this.#overdue.has(root, since)) return undefined
     const { clock } = held.queue
     const now = clock.now()
     const ownMs = waitMsAfter(now - (troubles.suspectOf(delivery)?.since ?? now)) * (1 - JITTER * clock.random())
@@ -137,7 +140,7 @@ export class Outages implements OutagePolicy {
     if (!troubles) return
     const name = this.nameOf(root)
     troubles.onSuccess(delivery, name)
-    troubles.announcer.onSuccess(troubles.serviceOf(name))
+    troubles.announcer.onSuccess(delivery, troubles.serviceOf(name))
   }
 
   /**
@@ -149,16 +152,17 @@ export class Outages implements OutagePolicy {
     const known = this.#consumers.get(root.workload)
     if (!known || !held.isHeld) return undefined
     const name = this.nameOf(root)
-    const isCalledEarly = this.#takeEarlyReturn(known, root)
-    const ahead = [...known.steps.keys()].filter(
-      (each) => each === step || (isFresh(delivery) && !each.site?.isInBranch),
-    )
+    const hasComeBack = returnsOf(root) > 0 && !this.#asked.has(root)
+    this.#asked.add(root)
+    if (hasComeBack) this.#overdue.prepare(root)
+    const ahead = [...known.keys()].filter((each) => each === step || (isFresh(delivery) && !each.site?.isInBranch))
     for (const troubles of ahead.flatMap((each) => this.#find(root, each) ?? [])) {
-      if (isCalledEarly) troubles.open(name)
-      const hold = !isCalledEarly && this.#holdAt(delivery, troubles, name, troubles.step !== step)
+      if (hasComeBack) openFor(delivery, troubles, name)
+      const hold = this.#holdAt(delivery, troubles, name, troubles.step !== step)
       if (hold) return hold
     }
-    known.steps.get(step)?.onCall(delivery)
+    known.get(step)?.onCall(delivery)
+    known.get(step)?.announcer.onCall(delivery, known.get(step)?.serviceOf(name))
     return undefined
   }
 
@@ -171,14 +175,7 @@ export class Outages implements OutagePolicy {
   onLeaving(delivery: AnyDelivery, { service }: Hold, ms: number): number {
     const now = delivery.held.queue.clock.now()
     const isSurelyDown = service.isDown && service.symptom === 'down'
-    const delayMs = delayAlone(delivery, ms, isSurelyDown ? 1 : service.onReturn(delivery.id, now))
-    this.noteWait(delivery.root, now + delayMs)
-    return delayMs
-  }
-
-  noteWait({ workload, claim: { id, deliveryCount } }: StoreClaim, until: number): void {
-    const waits = this.#consumers.get(workload)?.waits
-    if (waits) remember(waits, id, { until, deliveryCount })
+    return delayAlone(delivery, ms, isSurelyDown ? 1 : service.onReturn(delivery.id, now))
   }
 
   /** Since when the delivery or its service fails. */
@@ -194,36 +191,34 @@ export class Outages implements OutagePolicy {
     // Only a call can tell a good message from a run of bad ones. So after unclear errors, each message gets its first call.
     const wasTried = troubles.suspectOf(delivery, isUpstream) || (isFresh(delivery) && returnsOf(delivery.root) > 1)
     if (service.symptom === 'unclear' && !wasTried) return undefined
-    const hasProber = isUpstream && service.isDown && Boolean(this.probers.get(service)?.size)
+    const hasProber = isUpstream && this.#needsNoProber(delivery, troubles, service, name)
     const closedUntil = troubles.closedUntil(service)
-    const until = closedUntil <= now && hasProber ? now + waitMsAfter(0) : closedUntil
+    // A service that is down and open is being probed, so the answer is near.
+    const isProbed = service.isDown && Boolean(this.probers.get(service)?.size)
+    const openMs = waitMsAfter(isProbed ? 0 : now - (service.failingSince ?? now))
+    const until = closedUntil <= now && hasProber ? now + openMs : closedUntil
     const since = this.sinceOf(delivery, troubles, service)
-    if (until <= now || this.#isOverdue(delivery.root, since)) return undefined
+    if (until <= now || this.#overdue.has(delivery.root, since)) return undefined
     troubles.announcer.onWait(delivery, service, { since, until })
     return { troubles, service, until }
   }
 
-  /** A message that comes again before its time was sent by `resume()` or `retry()`. The operator wants a probe now. */
-  #takeEarlyReturn({ waits }: Knowledge, { claim, queue }: StoreClaim): boolean {
-    const wait = waits.get(claim.id)
-    if (!wait || wait.deliveryCount >= claim.deliveryCount) return false
-    waits.delete(claim.id)
-    return queue.clock.now() + waitMsAfter(0) < wait.until
-  }
-
-  /** A restart forgets `since`. But the store counts the returns of a message, and each of them has followed a wait. */
-  #isOverdue(root: StoreClaim, since: number): boolean {
-    const { claim, queue } = root
-    const { maxMs = 86_400_000 } = this.options
-    const now = queue.clock.now()
-    const returns = returnsOf(root)
-    const returnsMs = (1 - JITTER) * returns * Math.min(returns * waitMsAfter(0), MAX_PROBE_WAIT_MS)
-    // Some brokers give no times.
-    return !(now - claim.enqueuedAt < maxMs) && Math.max(now - since, returnsMs) >= maxMs
+  /**
+   * Paid work makes the probes, so a fresh message would only be paid to take another lane. Before its service is down, that holds for
+   * each message of a key that has half of the lanes, and for a message that has left a lane while nothing succeeds in the step.
+   */
+  #needsNoProber({ root }: AnyDelivery, { all, step }: Troubles, service: Service, name: string | undefined): boolean {
+    const probers = this.probers.get(service)?.size ?? 0
+    if (probers > 0 && service.isDown) return true
+    if (service.symptom === 'unclear' || service.failingSince === undefined) return false
+    if (name !== undefined && probers >= (step.site?.lanes() ?? 1) / 2) return true
+    const isProbedByOthers = Boolean(this.probers.get(all)?.size) && all.provenAt <= service.failingSince
+    const isDue = root.queue.clock.now() - service.failedAt >= MAX_RARE_WAIT_MS
+    return returnsOf(root) > 0 && (probers > 0 || (isProbedByOthers && !isDue))
   }
 
   #find({ workload, queue }: StoreClaim, step: CallingStep): Troubles | undefined {
-    const steps = this.#consumers.get(workload)?.steps
+    const steps = this.#consumers.get(workload)
     const troubles = steps?.get(step)
     if (!steps || !troubles || queue.clock.now() - troubles.all.failedAt < FORGET_MS) return troubles
     steps.delete(step)
@@ -232,17 +227,23 @@ export class Outages implements OutagePolicy {
   }
 
   #troublesOf(root: StoreClaim, step: CallingStep): Troubles {
-    const troubles = this.#find(root, step) ?? new Troubles(step, (other) => this.nameOf(other))
-    const known = this.#consumers.get(root.workload) ?? new Knowledge()
+    const troubles = this.#find(root, step) ?? new Troubles(step, (other) => this.nameOf(other), !this.options.by)
+    const known = this.#consumers.get(root.workload) ?? new Map<CallingStep, Troubles>()
     this.#consumers.set(root.workload, known)
-    known.steps.set(step, troubles)
+    known.set(step, troubles)
     return troubles
   }
 }
 
-/** How often the message has gone back without costing an attempt, in any process. */
-function returnsOf({ claim }: StoreClaim): number {
-  return claim.deliveryCount - claim.attempt
+/**
+ * A message comes back when its wait is over, or when an operator has ended that by `resume()` or `retry()`. Another worker may have set that
+ * wait. So its return begins a round of probes, unless one has just failed, or messages take quick turns at the places of their key.
+ */
+function openFor(delivery: AnyDelivery, troubles: Troubles, name: string | undefined): void {
+  const service = troubles.serviceOf(name)
+  if (!service || (service.symptom === 'unclear' && placesOf(delivery))) return
+  const { failedAt } = troubles.all.isDown ? troubles.all : service
+  if (delivery.held.queue.clock.now() - failedAt >= waitMsAfter(0)) troubles.open(name)
 }
 
 export function outagesOf(delivery: AnyDelivery | undefined): Outages | undefined {

@@ -2,10 +2,12 @@
  * Carries out the rules of an outage for one lane. Members that go back are settled at once. Those that stay wait only when the lane has
  * nothing else to do, so the other members of a batch still get their calls.
  */
+import { every } from '../../../contract/clock.js'
 import { deferred } from '../../async/deferred.js'
 import type { AnyDelivery, Deliveries } from '../../claims/delivery.js'
 import { type Decision, type Excuse, fail, outageDelay, report } from '../../claims/failure.js'
-import { waitInLane } from '../wait.js'
+import { type Announce, waitInLane } from '../wait.js'
+import { LOOK_EVERY_MS } from './give-way.js'
 import { type Hold, type Outages, outagesOf } from './outages.js'
 import { mayCoolQueue, type OutageCase, reasonToWaitInLane, repeatsPaidWork } from './rules.js'
 import { MAX_PROBE_WAIT_MS, MAX_RARE_WAIT_MS, type Service, waitMsAfter } from './service.js'
@@ -64,7 +66,7 @@ export class Patience {
     await Promise.all(this.#leaving.splice(0))
     const [members, holds] = [this.staying, [...this.#staying.values()]]
     if (members.length === 0) this.end()
-    else await waitInLane(members, (announce) => sleep(members, holds, announce), { isLogged: false })
+    else await waitInLane(members, (announce) => this.#sleep(members, holds, announce), { isLogged: false })
     this.#staying.clear()
     return members
   }
@@ -79,7 +81,6 @@ export class Patience {
     if (this.#tryStay(outage, hold)) return
     const outages = outagesOf(member) as Outages
     const ms = Math.ceil(hold.until - member.held.queue.clock.now())
-    outages.noteWait(member.root, hold.until)
     const decision: Decision = mayCoolQueue(outage)
       ? { kind: 'release', cooldownMs: ms, command: { kind: 'release', delivered: true, restMs: ms, isOutage: true } }
       : { kind: 'release', command: outageDelay(outages.onLeaving(member, hold, ms)) }
@@ -93,11 +94,12 @@ export class Patience {
       return false
     }
     const outages = outagesOf(delivery) as Outages
-    outages.noteWait(delivery.root, hold.until)
+    hold.troubles.announcer.onStay(delivery, hold.service, outages.sinceOf(delivery, hold.troubles, hold.service))
     this.#since ??= delivery.held.queue.clock.now()
     this.#staying.set(delivery, hold)
     this.#countIn(waitingLanes, this.step)
-    if (hold.troubles.step === this.step) this.#countIn(outages.probers, hold.service)
+    if (hold.troubles.step === this.step)
+      for (const service of [hold.service, hold.troubles.all]) this.#countIn(outages.probers, service)
     return true
   }
 
@@ -114,10 +116,8 @@ export class Patience {
     const suspect = troubles.suspectOf(delivery, troubles.step !== this.step)
     const others = waitingLanes.get(this.step)
     const [lanes, waiting] = [this.step.site?.lanes() ?? 1, (others?.size ?? 0) + Number(!others?.has(this))]
-    const { provenAt, failingSince } = troubles.all
     const hasBy = outages.options.by !== undefined
     troubles.giveWay.onMet(root)
-    const asksForWay = waiting >= lanes && troubles.step === this.step && failingSince !== undefined
     return {
       delivery,
       hasFailed: suspect !== undefined,
@@ -129,29 +129,38 @@ export class Patience {
       mayBeSpared: hasBy || troubles.step.site?.isInBranch === true,
       lanes,
       waitingLanes: waiting,
-      othersSucceed: provenAt > outages.sinceOf(delivery, troubles, service),
-      givesWay: asksForWay && troubles.giveWay.ask(root, troubles.all, !hasBy && this.#staying.size === 0),
+      othersSucceed: troubles.all.provenAt > outages.sinceOf(delivery, troubles, service),
+      givesWay: troubles.giveWay.isOn(now),
     }
   }
-}
 
-/** Ends at the first of the holds, when a service opens early, or when all members have ended. */
-async function sleep(
-  members: Deliveries,
-  holds: readonly Hold[],
-  announce: (until: () => number) => void,
-): Promise<void> {
-  const { clock } = (members[0] as AnyDelivery).held.queue
-  const until = holds.reduce((first, { until }) => Math.min(first, until), Number.POSITIVE_INFINITY)
-  const services = new Set(holds.flatMap(({ service, troubles }) => [service, troubles.all]))
-  const due = deferred()
-  const wake = (): void => due.resolve()
-  // A timer may fire a millisecond early.
-  const timer = clock.after(Math.max(0, until - clock.now()) + 1, wake)
-  for (const { sleepers } of services) sleepers.add(wake)
-  void Promise.all(members.map(({ held }) => held.whenOver())).then(wake)
-  announce(() => until)
-  await due.promise
-  timer.stop()
-  for (const { sleepers } of services) sleepers.delete(wake)
+  /** Ends at the first of the holds, when a service opens early, when the step gives way, or when all members have ended. */
+  async #sleep(members: Deliveries, holds: readonly Hold[], announce: Announce): Promise<void> {
+    const [{ root }, { troubles }] = [members[0] as AnyDelivery, holds[0] as Hold]
+    const { clock } = root.queue
+    const until = holds.reduce((first, { until }) => Math.min(first, until), Number.POSITIVE_INFINITY)
+    const services = new Set(holds.flatMap(({ service, troubles }) => [service, troubles.all]))
+    const due = deferred()
+    const wake = (): void => due.resolve()
+    const look = async (): Promise<void> => {
+      if (troubles.step === this.step && this.#isLastLane && (await troubles.giveWay.look(root))) wake()
+    }
+    // A timer may fire a millisecond early.
+    const timers = [
+      clock.after(Math.max(0, until - clock.now()) + 1, wake),
+      every(clock, LOOK_EVERY_MS, () => void look()),
+    ]
+    for (const { sleepers } of services) sleepers.add(wake)
+    void Promise.all(members.map(({ held }) => held.whenOver())).then(wake)
+    announce(() => until)
+    await due.promise
+    for (const timer of timers) timer.stop()
+    for (const { sleepers } of services) sleepers.delete(wake)
+  }
+
+  /** All lanes wait, and this one has begun last. */
+  get #isLastLane(): boolean {
+    const lanes = [...(waitingLanes.get(this.step) ?? [])]
+    return lanes.at(-1) === this && lanes.length >= (this.step.site?.lanes() ?? 1)
+  }
 }

@@ -70,10 +70,14 @@ export function mayCoolQueue(outage: OutageCase): boolean {
  * Under `perKey.concurrency`, a delayed message keeps its place in its key. So the messages that may be bad share their delay, and a later
  * message gets its call within about one delay. A concurrency of 1 asks for order, so nothing may pass there.
  */
-export function delayAlone({ key, held }: AnyDelivery, ms: number, rivals: number): number {
+export function delayAlone(delivery: AnyDelivery, ms: number, rivals: number): number {
+  return Math.ceil(ms * Math.min(1, (placesOf(delivery) ?? rivals) / rivals))
+}
+
+/** How many places the key has, if delayed messages keep theirs, and no order is asked for. */
+export function placesOf({ key, held }: AnyDelivery): number | undefined {
   const { concurrency, whenFailed } = held.queue.settings?.perKey ?? {}
-  const keepsPlace = key !== undefined && whenFailed === 'wait' && concurrency && concurrency > 1
-  return Math.ceil(keepsPlace ? ms * Math.min(1, concurrency / rivals) : ms)
+  return key !== undefined && whenFailed === 'wait' && concurrency && concurrency > 1 ? concurrency : undefined
 }
 
 /** A whole message that has passed no stage and no async function, or the split of such a message. Its release repeats nothing. */

@@ -51,8 +51,9 @@ export class Service {
   /** The ids of the messages that have gone back lately: in this period, and in the one before. */
   #returned = { since: Number.NEGATIVE_INFINITY, ids: new Set<string>(), countBefore: 0 }
 
-  get hasSeveralFailed(): boolean {
-    return this.#firstFailures > 1
+  /** How many messages have failed since the last success. For the service `all` of a step: how many services. */
+  get failedCount(): number {
+    return this.#firstFailures
   }
 
   /** Returns about how many messages take turns at this service. */

@@ -98,6 +98,17 @@ it('a message with a dead host keeps no lane from the others, although it has pa
     expect(call.doneAt.get(1)).toBeLessThan(10 * SECOND)
   }))
 
+it('the warnings name each bad message that waits', () =>
+  inHours(async ({ testQueue }) => {
+    const named = new Set()
+    const onWarning = ({ message }) => named.add(/message "(.)"/.exec(message)?.[1])
+    const flow = testQueue('abc', undefined, { onWarning })
+      .source()
+      .pipe(outlastOutages(), mergeMap(FAILURES['answers 500'], 1))
+    await runFor(5 * MINUTE, flow)
+    expect([...named].sort()).toEqual(['a', 'b', 'c'])
+  }))
+
 it('restarts do not let a bad message outlive maxMs for long', () =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]

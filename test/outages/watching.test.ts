@@ -56,7 +56,7 @@ async function play(helpers, count, upstream, verb) {
 it.each(PLACES)('retry() ends the wait of a message in %s', (_, upstream) =>
   inHours(async (helpers) => {
     const { summary, tookMs } = await play(helpers, 1, upstream, (queue) => queue.retry('0'))
-    expect([summary.acked, tookMs < 2 * SECOND]).toEqual([1, true])
+    expect([summary.acked, tookMs < SECOND]).toEqual([1, true])
   }),
 )
 

@@ -10,8 +10,9 @@ import type { HeldClaim } from '../../claims/held-claim.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { describeReason } from '../../reporting/describe.js'
 import type { Outcomes } from '../../reporting/outcomes.js'
+import { WARN_EVERY_MS } from '../../reporting/warnings.js'
 import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
-import type { Service } from './service.js'
+import { MAX_RARE_WAIT_MS, type Service } from './service.js'
 import { type CallingStep, remember } from './step-health.js'
 
 /** A shorter failure is no news. */
@@ -22,6 +23,8 @@ export class Announcer {
   readonly #logged = new Map<string, number>()
   /** The claims that have got a line, each with its parts that wait. */
   readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
+  readonly #named = new Map<string, true>()
+  #warnedAt = Number.NEGATIVE_INFINITY
   #outcomes: Outcomes | undefined
 
   constructor(readonly step: CallingStep) {}
@@ -33,11 +36,12 @@ export class Announcer {
     const [step, error] = [this.#name, describeReason(service.error)]
     this.#outcomes = this.step.outcomes ?? held.reporter.outcomes
     this.#outcomes?.onOutage(service, { step, since, error, id, ...(key !== undefined && { key }) }, until)
+    if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
+    if (!this.#takeWarning(id, held.queue.clock.now())) return
     const who = `message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
     const advice = service.isDown ? 'Its service seems to be down' : 'If its service is up, the message may be bad'
     const message = `${who} waits out an outage in ${describeName(step)}, for ${Math.round(ms / 1_000)} s so far, and loses no attempt. ${advice}: ${error}`
     held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_OUTAGE', message })
-    if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
   }
 
   onStay(delivery: AnyDelivery, service: Service, since: number): void {
@@ -64,6 +68,14 @@ export class Announcer {
 
   get #name(): string {
     return this.step.name ?? this.step.stage ?? 'handler'
+  }
+
+  /** A process warns once a minute at most. A message that was named lets others go first, so that each bad one gets its turn. */
+  #takeWarning(id: string, now: number): boolean {
+    if (now - this.#warnedAt < WARN_EVERY_MS + (this.#named.has(id) ? MAX_RARE_WAIT_MS : 0)) return false
+    this.#warnedAt = now
+    remember(this.#named, id, true)
+    return true
   }
 
   #log({ id, held, root, renewals }: AnyDelivery, { error }: Service, ms: number): void {

@@ -209,6 +209,9 @@ export class Outages implements OutagePolicy {
    */
   #needsNoProber({ root }: AnyDelivery, { all, step }: Troubles, service: Service, name: string | undefined): boolean {
     const probers = this.probers.get(service)?.size ?? 0
+    // `retry()` has taken the message out of a lane, which does not know that yet.
+    if (probers > 0 && root.workload.claims.some((each) => each !== root && each.claim.id === root.claim.id))
+      return false
     if (probers > 0 && service.isDown) return true
     if (service.symptom === 'unclear' || service.failingSince === undefined) return false
     if (name !== undefined && probers >= (step.site?.lanes() ?? 1) / 2) return true

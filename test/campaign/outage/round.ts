@@ -82,11 +82,14 @@ export async function playOutage(store: BackendName, seed: number, program: stri
   }
 
   const stopWorkers = () => Promise.all(stops.map((stop) => stop()))
-  const facts = await play().finally(async () => {
+  let facts: Facts
+  try {
+    facts = await play()
+  } finally {
     await stopWorkers()
     await backend.close()
     await Promise.all([server.stop(), deployment?.stop()])
-  })
+  }
   const ends = await stopWorkers()
   const violations = violationsOf(
     facts,

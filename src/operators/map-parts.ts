@@ -43,16 +43,23 @@ export interface MappedParts<T, R> {
   readonly parts: R[]
   /** For each of `parts`, the index of the item that it comes from. An item that was filtered out or set aside has no entry. */
   readonly indexes: number[]
+  /**
+   * How many parts are done, and which were set aside, over all attempts. `mapParts` always sets it. It is not enumerable, so name it to
+   * store it: `{ ...payload, counts: payload.counts }`.
+   */
+  readonly counts?: PartCounts
 }
 
-/** The payload that `mapParts` emits. */
+/** The payload after a `mapParts` with `resumable` or `setAside`. */
 export interface CountedParts<T, R> extends MappedParts<T, R> {
-  /**
-   * How many parts are done, and which were set aside, over all attempts. This field is not enumerable. To store it, name it:
-   * `{ ...payload, counts: payload.counts }`.
-   */
   readonly counts: PartCounts
 }
+
+type Split<T, P> = (
+  payload: T,
+  delivery: Delivery<T>,
+) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>
+type AllOptions<T, P> = StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>>
 
 /** The payload in a value of the inner pipeline: a delivery, or a batch. */
 type PayloadOf<V> = V extends Delivery<infer R> | readonly Delivery<infer R>[] ? R : never
@@ -105,10 +112,21 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * A `resumable` split requires that, because a cursor stores no results.
  */
 export function mapParts<T, P, V>(
-  split: (payload: T, delivery: Delivery<T>) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>,
+  split: Split<T, P>,
   through: Operator<Delivery<P>, V>,
-  options: StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>> = {},
-): (source: Observable<Delivery<T>>) => Flow<Delivery<CountedParts<T, PayloadOf<V>>>> {
+  options: AllOptions<T, P> & ({ readonly resumable: boolean | object } | { readonly setAside: object }),
+): (source: Observable<Delivery<T>>) => Flow<Delivery<CountedParts<T, PayloadOf<V>>>>
+/** Splits each message, sends the parts through an inner pipeline, and emits the whole message with the results of all parts. */
+export function mapParts<T, P, V>(
+  split: Split<T, P>,
+  through: Operator<Delivery<P>, V>,
+  options?: AllOptions<T, P>,
+): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>>
+export function mapParts<T, P, V>(
+  split: Split<T, P>,
+  through: Operator<Delivery<P>, V>,
+  options: AllOptions<T, P> = {},
+): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
   checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
   const { maxResults = 100_000, ...splitOptions } = checkOptions(options, 'mapParts', RULES)
   const { stage, plan } = plansOf('mapParts', split, { ...splitOptions, ordered: false })

@@ -4,6 +4,8 @@ import {
   type Delivery,
   type Flow,
   flatMapPayload,
+  mapParts,
+  mergeMap,
   type Operator,
   pipe,
   type Queue,
@@ -28,6 +30,20 @@ it('a checkpoint is not among the parts, and the options know the type of the it
   expectTypeOf(rows).toEqualTypeOf<Flow<Delivery<Row>>>()
   // @ts-expect-error That queue takes no rows.
   flatMapPayload(rowsOf, { setAside: { to: files } })
+})
+
+it('the step after an import has counts', () => {
+  const importing = mapParts(
+    (_: string) => [row],
+    mergeMap(({ payload }) => payload['id'], 1),
+    { resumable: true },
+  )
+  const told = pipe(
+    files.source(),
+    importing,
+    mergeMap(({ payload }) => payload.counts.done, 1),
+  )
+  expectTypeOf(told).toEqualTypeOf<Flow<number>>()
 })
 
 it('an item with a field `cursor` is a part', () => {

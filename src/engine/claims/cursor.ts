@@ -3,7 +3,7 @@
  *
  * It is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
  */
-import type { NewCursor } from '../../contract/driver.js'
+import type { Claim, NewCursor } from '../../contract/driver.js'
 import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
 
 export interface OpenSplit {
@@ -25,9 +25,15 @@ export class Cursor {
   #written = 0
   #encoded: NewCursor | undefined
 
-  constructor(atClaim: Uint8Array | undefined, advanceResetsAttempts: boolean | undefined) {
+  constructor(
+    { cursor: atClaim, deliveryCount }: Pick<Claim, 'cursor' | 'deliveryCount'>,
+    advanceResetsAttempts: boolean | undefined,
+  ) {
     this.#advancedAtClaim = advancedIn(atClaim)
-    this.#splitsAtClaim = splitsIn(atClaim)
+    // A first delivery with progress is a requeued dead letter. A later split may only learn of that in another delivery.
+    this.#splitsAtClaim = splitsIn(atClaim).map((entry) =>
+      deliveryCount === 1 ? { ...entry, isRequeued: true } : entry,
+    )
     this.#advanceResetsAttempts = advanceResetsAttempts
   }
 

@@ -84,7 +84,8 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     }
     timer?.stop()
     if (signal && !leavesProcess) await awaitTurn(signal, queue.clock)
-    if (!value.tryDeliver()) {
+    // The caller gets a message whose cancel has met the claim, with an aborted signal.
+    if (!value.tryReceive()) {
       if (signal?.aborted) {
         await consumer.closed
         throw new CancelledError('claiming', { cause: signal.reason })

@@ -65,7 +65,6 @@ export class FinishedParts implements OpenSplit {
   #isReverted = false
 
   constructor(whole: DeliveryHandle<unknown>, owner: Owner) {
-    const { lease, claim } = whole.root
     const found = findProgress(whole, owner)
     const { first = 0, runs = [], sum = 0, suspects = [], furthest = 0, head }: Partial<StoredSplit> = found ?? {}
     this.owner = owner
@@ -73,8 +72,8 @@ export class FinishedParts implements OpenSplit {
     this.badParts = new BadParts(found)
     this.fingerprints = new Fingerprints(found ? (found.formula ?? 1) : 2)
     this.#whole = whole
-    // A first delivery with progress is a requeued dead letter, whose file may have been corrected once more.
-    this.#checkpoints = new Checkpoints({ ...found, first, ...(claim.deliveryCount === 1 && { restarts: 0 }) })
+    // The file of a requeued dead letter may have been corrected once more.
+    this.#checkpoints = new Checkpoints({ ...found, first, ...(found?.isRequeued && { restarts: 0 }) })
     this.#next = this.#storedEnd = first
     for (const [at, length] of runs.entries()) {
       if (at % 2 === 1) for (let n = 0; n < length; n += 1) this.#open.set(this.#storedEnd + n, 0)
@@ -84,7 +83,7 @@ export class FinishedParts implements OpenSplit {
     this.#furthest = this.#furthestAtClaim = furthest
     this.#suspects = suspects
     this.#head = head
-    lease.cursor.addSplit(this)
+    whole.root.lease.cursor.addSplit(this)
   }
 
   /** The cursor of the checkpoint at which the split must begin. */
@@ -115,7 +114,7 @@ export class FinishedParts implements OpenSplit {
   /** People correct a file before they requeue it, and no stored item can show whether this checkpoint is still right. */
   get isRequeuedBlindly(): boolean {
     const { from, firstItem } = this.#checkpoints.start
-    return from !== undefined && firstItem === undefined && this.#whole.deliveryCount === 1
+    return from !== undefined && firstItem === undefined && this.resumed?.isRequeued === true
   }
 
   /** Whether an item looks like the first item of the split. */

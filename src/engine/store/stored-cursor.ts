@@ -21,6 +21,7 @@ export interface StoredSplit {
   readonly firstItem?: number
   readonly head?: number
   readonly isDoubted?: boolean
+  readonly isRequeued?: boolean
   readonly restarts?: number
   readonly runs: readonly number[]
   readonly sum: number

@@ -4,7 +4,7 @@
  * A copy of each payload would slow every pipeline for the sake of a few. So a step records only a sample of its payloads, until one of
  * them has changed. From then on it records all.
  */
-import { isDate } from 'node:util/types'
+import { isDate, isProxy } from 'node:util/types'
 import { describeName } from '../../contract/safe-text.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 
@@ -108,12 +108,13 @@ export function warnOfChange({ claim, reporter }: HeldClaim, consequence: string
 /** The items of an array, the time of a date, or the names and the values of an object in turn. */
 type Fields = readonly unknown[]
 
+/** A proxy could run user code at each read. */
 function hasFields(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value) && !isProxy(value)
 }
 
 export function isPlain(value: unknown): value is object {
-  if (typeof value !== 'object' || value === null) return false
+  if (!hasFields(value)) return false
   const prototype = Object.getPrototypeOf(value)
   return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null
 }

@@ -29,7 +29,7 @@ it('a service that hangs shows as an outage while the next calls hang', () =>
 it.each(['delay', 'cooldown'])('with two workers, the remedy in a %s makes a probe each time', (place) =>
   duringOutage({ messages: place === 'delay' ? 20 : 400, workers: 2 }, async ({ queue, service, apply }) => {
     await pass(2 * MINUTE)
-    const probed = []
+    const probed: boolean[] = []
     for (let round = 0; round < 8; round++) {
       const [{ remedy }] = await queue.diagnose()
       const before = service.calls

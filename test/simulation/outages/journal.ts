@@ -11,7 +11,7 @@ export interface Call {
 export class Journal {
   /** A call for a batch stands here once for each member. */
   readonly calls: Call[] = []
-  readonly warnings: string[] = []
+  readonly outageWarnings: string[] = []
   readonly warningsOfNode: string[] = []
   readonly deadLetters: { readonly item: Item; readonly atMs: number }[] = []
   readonly setAside: { readonly item: Item; readonly atMs: number }[] = []

@@ -132,7 +132,7 @@ class OutagePlay {
     const { perKey } = this.scenario
     const backend = new Link(process, this.#store, { ...NETWORK, latencyMs }, this.#random.split())
     const onWarning = ({ code, message }: MillraceWarning) => {
-      this.#journal.warnings.push(message)
+      if (code === 'MILLRACE_OUTAGE') this.#journal.outageWarnings.push(message)
       this.#journal.note(() => `${code} ${message}`)
     }
     const queue = new Queue<Item>('jobs', { backend, onWarning, ...(perKey && { perKey }) })

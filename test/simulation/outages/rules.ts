@@ -42,7 +42,7 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
 
   *'a warning names poison that waits'({ bad, journal }) {
     for (const fate of bad) {
-      const isNamed = journal.warnings.some((text) => new RegExp(`\\b${idOf(fate)}\\b`).test(text))
+      const isNamed = journal.outageWarnings.some((text) => new RegExp(`\\b${idOf(fate)}\\b`).test(text))
       if (!isNamed && Math.min(lifeMsOf(fate), lateMsOf(fate)) > MAX_CATCH_UP_MS) yield `${lateness(fate)}, in silence`
     }
   },

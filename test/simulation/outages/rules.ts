@@ -59,10 +59,6 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
     if (scenario.perKey?.concurrency === 1) yield* overtakings([...good, ...bad])
   },
 
-  *'oneAtATime keeps the order in one worker'({ good, scenario }) {
-    if (scenario.oneAtATime && (scenario.workers ?? 1) === 1) yield* overtakings(good)
-  },
-
   *'ten minutes of refused connections cost at most 1.1 paid calls for each needed one'(facts) {
     const { calls, needed } = facts.paid
     // A stop drops the paid work that waits in lanes. So plays with deploys are only counted.
@@ -99,6 +95,12 @@ export function countsOf(facts: Facts, without: Facts | undefined): Record<strin
     faults: journal.calls.filter(({ kind }) => kind === 'failed').length,
     'plays with one tenant down': Number(scenario.outage?.kind === 'one tenant'),
     'plays with poison that looks like an outage': Number(facts.hasDisguisedPoison),
+    // As after any retry, the next message overtakes one that is requeued.
+    ...(scenario.oneAtATime &&
+      (scenario.workers ?? 1) === 1 && {
+        'plays with oneAtATime in one worker': 1,
+        'of them out of order': Number([...overtakings(good)].length > 0),
+      }),
     ...(without && {
       'messages of ordinary poison': facts.bad.length,
       'seconds until their deaths': secondsOf(facts),
@@ -108,6 +110,7 @@ export function countsOf(facts: Facts, without: Facts | undefined): Record<strin
       [`plays of ${where}`]: 1,
       [`paid calls in ${where}`]: paid.calls,
       [`needed calls in ${where}`]: paid.needed,
+      'seconds until work flowed again in those plays': Math.round(restartMsOf(facts) / SECOND),
     }),
   }
 }

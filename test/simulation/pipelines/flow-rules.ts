@@ -110,6 +110,7 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
       const isDue =
         warnsOfRepeats(warning) ||
         warnsOfHugeCost(warning.message) ||
+        warnsOfShortWindow(warning.message) ||
         (hasPause && warnsOfPause(warning)) ||
         (hasChanges && warning.message.includes('other items'))
       if (REPROACHES.includes(warning.code) && !isDue) yield warning.message
@@ -174,4 +175,9 @@ function endsInLimit(steps: Steps): boolean {
 
 function percent(share: number): string {
   return `${Math.round(100 * share)} %`
+}
+
+/** The window of a circuit is drawn without regard to the length of the calls. */
+function warnsOfShortWindow(message: string): boolean {
+  return message.includes('a circuitBreaker cannot open')
 }

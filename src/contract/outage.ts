@@ -25,6 +25,8 @@ export interface OutlastOutagesOptions {
  * Throw this when you know that a service is down, and that no payload is at fault. Under `outlastOutages`, the message then waits and
  * loses no attempt. Without that policy, it is an ordinary error. It also counts as the `cause` of another error.
  *
+ * A response of `fetch` needs none: pass it as the `cause` of any error, and Millrace reads its status.
+ *
  * @example
  * ```ts
  * if (answer.state === 'maintenance') throw new Outage('the warehouse is closed for maintenance')

@@ -234,6 +234,14 @@ it.each([
   }),
 )
 
+it('a wait in place lasts 10 ms at least', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const call = recorder(failsFirst(new RetryAfter(1, { inPlace: true })))
+    await run(queue.source({ until: 'idle' }).pipe(mergeMap(call, 1)))
+    expect(call.calls).toEqual(['0@0', '0@11'])
+  }))
+
 it('waits in place after a RetryAfter of 0 grow by half from 10 ms', () =>
   marbles(async (helpers) => {
     const [{ queue }, error] = [await numbers(helpers, 1), new RetryAfter(0, { inPlace: true })]

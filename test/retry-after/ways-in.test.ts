@@ -127,6 +127,21 @@ describe.each(LIMITS)('with %s', (_, options, limitOf, blocksOthers, isShared) =
   })
 })
 
+it('after an operator has ended the cooldown of a shared limit, a stop drains the messages that wait for their turn', () =>
+  marbles(async (helpers) => {
+    const { queue, send } = await hostQueue(helpers, {})
+    const limit = rateLimit({ limit: 1, perMs: 1_000, name: 'api', backend: queue.backend, by })
+    const working = run(queue.source().pipe(paid(), limit, mergeMap(hosts(helpers).call, 1)), {
+      signal: stopAt(9_000),
+      drainMs: 20_000,
+    })
+    await wait(2_000)
+    await onDriver(queue.backend, '@limit/api', (driver) => driver.book(bookKeyOf('a'), { cooldownMs: 0 }))
+    await wait(6_900)
+    for (const host of 'aaa') await send(host)
+    expect(await working).toMatchObject({ acked: 4 })
+  }))
+
 it('resume() also ends the cooldown of a local limit with the keys of its queue', () =>
   marbles(async (helpers) => {
     const { queue } = await hostQueue(helpers, { perKey: {} })

@@ -76,6 +76,7 @@ export class KeyedLimiter<V> extends KeyedWaits<Plan<V>, V> {
     head.turn = new Turn([[head.gate(), head.cost]], this.clock)
     head.turn.wait(() => {
       this.#leave(key, head)
+      head.onPassed()
       this.passOn(head.value)
       this.onChange()
     })

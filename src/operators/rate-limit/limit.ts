@@ -29,6 +29,8 @@ export interface Charged<V> {
   readonly cost: number
   readonly gate: () => Gate
   readonly coolsUntil: () => number
+  /** Call it when the value has had its turn. No cooldown runs then, so an operator may have ended one early. */
+  readonly onPassed: () => void
 }
 
 export class Limit<V> {
@@ -82,6 +84,7 @@ export class Limit<V> {
       value: mapDeliveries(value, (each) => each.with(each.payload, { tolls: [...(each.passage.tolls ?? []), toll] })),
       cost,
       coolsUntil,
+      onPassed: () => void (isShared && this.#cooldowns.delete(quota())),
       gate: () => (isPrepaid && quota().passesAsCalls) || quota().passes,
     }
   }

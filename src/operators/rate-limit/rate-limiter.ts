@@ -153,10 +153,11 @@ export class RateLimiter<V> implements Reader<V>, ClaimThrottle {
     }
   }
 
-  #pass({ value, cost, gate, coolsUntil }: Charged<V>, claims: readonly HeldClaim[]): void {
+  #pass({ value, cost, gate, coolsUntil, onPassed }: Charged<V>, claims: readonly HeldClaim[]): void {
     this.#lastCost = cost
     const turn = new Turn([[gate(), cost]], this.#clock)
     const passOn = (): void => {
+      onPassed()
       this.meter?.onFinished(claims.length)
       this.#results.push(value)
     }

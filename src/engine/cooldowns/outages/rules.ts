@@ -10,6 +10,9 @@
  *            │ no
  *            ▼
  *     the message is delayed alone, so another message makes the next probe
+ *
+ * `service.ts` says when a service is closed. A fresh message is then held back already at the first step, so that no stage is paid in vain.
+ * After `delivery.fail`, in a loop and in `through`, Millrace cannot repeat the call, so the message is always delayed alone.
  */
 import type { AnyDelivery } from '../../claims/delivery.js'
 import { PartClaim } from '../../claims/part-claim.js'

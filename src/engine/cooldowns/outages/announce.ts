@@ -39,7 +39,10 @@ export class Announcer {
     if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
     if (!this.#takeWarning(id, held.queue.clock.now())) return
     const who = `message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
-    const advice = service.isDown ? 'Its service seems to be down' : 'If its service is up, the message may be bad'
+    const advice =
+      service.isDown || service.symptom === 'down'
+        ? 'Its service seems to be down'
+        : 'If its service is up, the message may be bad'
     const message = `${who} waits out an outage in ${describeName(step)}, for ${Math.round(ms / 1_000)} s so far, and loses no attempt. ${advice}: ${error}`
     held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_OUTAGE', message })
   }

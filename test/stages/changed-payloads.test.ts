@@ -36,6 +36,14 @@ describe('the search for a bad row', () => {
     }),
   )
 
+  it('sets a row aside as it was, although it ends the first of very large batches', () =>
+    marbles(async (helpers) => {
+      const { badRows, work } = await fileOf(helpers, 2_500)
+      const split = flatMapPayload(pricesOf, { setAside: { to: badRows, when: () => true } })
+      await work([split, batch({ size: 2_500, withinMs: 5 }), mergeMap(saveCents([], 2_499), 1)])
+      expect(await listed(badRows.peek())).toMatchObject([{ payload: { price: 2_499 } }])
+    }))
+
   it('restores each level of a whole message, and keeps the change of an earlier step', () =>
     marbles(async ({ testQueue }) => {
       const [queue, saved] = [testQueue('', undefined, { maxDeliveries: 1 }), []]

@@ -87,6 +87,7 @@ class MessageSplit<T> {
   readonly #beganAt: number
   /** An array has all its items at once, so it can refill none. */
   #reused: ReusedItems | undefined
+  #copiesItems = false
   #hasItems = false
   #hasCheckedSeek = false
   #hasSkipped = false
@@ -148,7 +149,8 @@ class MessageSplit<T> {
     const { itemsOf } = this.#plan
     const answer = itemsOf(delivery.payload, delivery)
     const items = readerOf(await answer, this.#lane.step.stage)
-    if (items.close) this.#reused = new ReusedItems()
+    this.#copiesItems = refilling.has(itemsOf)
+    if (items.close && !this.#copiesItems) this.#reused = new ReusedItems()
     const put = (item: unknown): Promise<void> | undefined => {
       // An async split may have cost a service's quota, as an async filter may.
       if (!this.#hasItems && (items.isAsync || isThenable(answer))) this.#whole.held.onCallPassed()
@@ -161,9 +163,8 @@ class MessageSplit<T> {
   #putItem(given: unknown): Promise<void> | undefined {
     const finished = this.#finished
     if (isCheckpoint(given)) return void finished?.addCheckpoint(given.cursor)
-    const isRefilling = refilling.has(this.#plan.itemsOf)
-    if (!isRefilling && this.#reused?.isRefilled(given)) return void this.#restartWithCopies()
-    const item = isRefilling ? copyOf(given) : given
+    if (this.#reused?.isRefilled(given)) return void this.#restartWithCopies()
+    const item = this.#copiesItems ? copyOf(given) : given
     if (!finished) return this.#putPart(item)
     const identity = this.#identityOf(item)
     if (!this.#hasCheckedSeek && this.#restartAfter(this.#checkSeek({ identity }))) return undefined

@@ -199,8 +199,8 @@ export class HandlerWork<V, R> extends Work<V, R> {
   }
 
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
-    for (const { held, policies, settled } of deliveries)
-      if (policies.circuits && (!settled || held.endedAs === 'acked'))
+    for (const { held, policies } of deliveries)
+      if (policies.circuits && (!held.isSettled || held.endedAs === 'acked'))
         for (const circuit of policies.circuits) circuit.onPassed(held, deliveries.length)
     const result = this.#resultOf(value)
     const ack: Settle = ({ held, root }) => {

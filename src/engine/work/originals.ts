@@ -8,8 +8,8 @@ import { isDate, isProxy } from 'node:util/types'
 import { describeName } from '../../contract/safe-text.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 
-/** A step records so many fields after its start, and after each failure. */
-const FIRST_FIELDS = 20_000
+/** After its start, and after each failure, a step records all payloads until so many fields have come back unchanged. */
+const FIRST_FIELDS = 4_000
 /** Later it records the payloads of one call in so many. */
 const SAMPLE_EVERY = 100
 /** A record watches about so many names and values in the objects that other payloads may share. */
@@ -26,9 +26,9 @@ export class Originals {
 
   /** Returns `undefined` for a payload that has no fields to change. `ownsAll`: no other payload shares an object with this one. */
   record(payload: unknown, ownsAll: boolean): Original | undefined {
-    const original = hasFields(payload) ? new Original(payload, ownsAll) : undefined
-    this.#fieldsToRecord -= 1 + (original?.size ?? 0)
-    return original
+    if (hasFields(payload)) return new Original(payload, ownsAll)
+    this.#fieldsToRecord -= 1
+    return undefined
   }
 
   onFailure(): void {
@@ -37,7 +37,8 @@ export class Originals {
 
   /** Call it when user code has had the payload. */
   learnFrom(original: Original): void {
-    if (Number.isFinite(this.#fieldsToRecord) && original.hasChanged) this.#fieldsToRecord = Number.POSITIVE_INFINITY
+    if (!Number.isFinite(this.#fieldsToRecord)) return
+    this.#fieldsToRecord = original.hasChanged ? Number.POSITIVE_INFINITY : this.#fieldsToRecord - 1 - original.size
   }
 }
 

@@ -13,6 +13,7 @@ import {
   retryInPlace,
   run,
 } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { failsFirst, recorder } from '../stages/calls.js'
@@ -46,6 +47,29 @@ describe('a poison message whose retry in place always meets the limit', () => {
     ),
   )
 })
+
+it.each([[{}], [{ by: () => 'host' }]])(
+  'a stop does not drain the cooldown that another worker has begun in a shared limit: %j',
+  (options) =>
+    marbles(async (helpers) => {
+      const backend = memoryBackend({ scheduler: helpers.scheduler })
+      const limited = () => rateLimit({ name: 'api', backend, limit: 100, perMs: 1_000, ...options })
+      const [one, other] = [(await numbers(helpers, 1)).queue, (await numbers(helpers, 1)).queue]
+      await run(
+        pipe(
+          one.source(),
+          limited(),
+          mergeMap(() => Promise.reject(new RetryAfter(60_000)), 1),
+        ),
+        { signal: stopAt(100) },
+      )
+      const stopping = run(pipe(other.source(), rows(2), limited(), mergeMap(worker(1), 1)), {
+        signal: stopAt(500),
+        drainMs: 9_000,
+      })
+      expect(await Promise.race([stopping, wait(1_000)])).toMatchObject({ acked: 0, released: 1 })
+    }),
+)
 
 it('a mapPayload without lanes is not called for a copy whose message is being released', () =>
   marbles(async (helpers) => {

@@ -55,7 +55,7 @@ export class Storable {
   }
 }
 
-/** What an instance of a class holds. */
+/** Returns the content of an instance of a class. */
 function contentOf(value: object): unknown {
   if (value instanceof Uint8Array) return asBuffer(value).toString('base64')
   if (isAnyArrayBuffer(value)) return Buffer.from(value).toString('base64')

@@ -18,6 +18,8 @@ export interface Quota {
   readonly calls: Gate
   /** Counts a value as both. Absent if `passes` keeps the limit by itself. */
   readonly passesAsCalls?: Gate
+  /** When a cooldown ends that any worker has begun, as far as this process has heard. Only a shared limit has it. */
+  readonly coolsUntil?: number
   /** When the pace allows the next value, at the earliest. */
   dueAt(now: number): number
   coolDown(ms: number, now: number): void

@@ -15,6 +15,8 @@ const MAX_SPENT = 16
 export class Booker {
   /** Grows whenever this process hears of a cooldown, which voids the grants of earlier epochs. */
   epoch = 0
+  /** The end of the cooldown, by the store's last answer. */
+  coolsUntil: number = Number.NEGATIVE_INFINITY
   readonly #key: string
   readonly #askAt: Record<Wish['kind'], number> = { turn: 0, permit: 0 }
   #spent: Permit[] = []
@@ -114,6 +116,7 @@ export class Booker {
       unanswered.delete(answer.request.wish)
       if (this.#unsentUntil === coolsUntil) this.#unsentUntil = 0
       if (answer.cooldownMs > 0) this.epoch += 1
+      this.coolsUntil = answer.sentAt + answer.cooldownMs
       return answer
     } catch (error) {
       for (const permit of spent) this.onSpent(permit)

@@ -72,7 +72,8 @@ export class Limit<V> {
     const isPrepaid = isShared && !step && !stage
     const costOf = (members: Deliveries): number =>
       members.length === sound.length ? cost : (this.#costOfSome(value, sound, members) ?? cost)
-    const coolsUntil = (): number => this.#cooldowns.get(quota()) ?? Number.NEGATIVE_INFINITY
+    const coolsUntil = (): number =>
+      Math.max(this.#cooldowns.get(quota()) ?? Number.NEGATIVE_INFINITY, quota().coolsUntil ?? Number.NEGATIVE_INFINITY)
     const coolDown = (ms: number): void => {
       const now = first.held.queue.clock.now()
       this.#cooldowns.set(quota(), Math.max(coolsUntil(), now + ms))

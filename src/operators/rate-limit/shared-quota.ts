@@ -43,6 +43,10 @@ export class SharedQuota implements Quota {
     const permits = new Permits(terms, this.#booker, key === undefined ? undefined : store.validity)
   }
 
+  get coolsUntil(): number {
+    return this.#booker.coolsUntil
+  }
+
   dueAt(now: number): number {
     return Math.max(this.#dueAt - this.#slackMs, now - burstMsOf(this.terms) - this.#slackMs)
   }

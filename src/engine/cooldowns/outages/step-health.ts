@@ -4,8 +4,9 @@
  * If five services fail and none succeeds, they are probably one. They then share their probes, as the service `all`.
  */
 import type { AnyDelivery } from '../../claims/delivery.js'
-import type { HeldClaim, StepName } from '../../claims/held-claim.js'
+import type { HeldClaim } from '../../claims/held-claim.js'
 import { indexesOf } from '../../claims/place.js'
+import type { StepName } from '../../claims/step-name.js'
 import { MAX_RARE_WAIT_MS, Service, Suspect } from './service.js'
 import type { Symptom } from './symptoms.js'
 

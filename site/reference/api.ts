@@ -18,6 +18,7 @@ import { commentOf, sectionOf, sectionsIn, spellOutMethods } from './declaration
 
 /** These types are not exported, so the reference spells each out where it is used. */
 const INLINED = [
+  'AllMapPartsOptions',
   'Answer',
   'Argument',
   'BatchCall',
@@ -29,6 +30,7 @@ const INLINED = [
   'EffectOptions',
   'ErrorFacts',
   'Items',
+  'ItemsOf',
   'Key',
   'MapAll',
   'OperatingAction',

@@ -55,11 +55,11 @@ export interface CountedParts<T, R> extends MappedParts<T, R> {
   readonly counts: PartCounts
 }
 
-type Split<T, P> = (
+type ItemsOf<T, P> = (
   payload: T,
   delivery: Delivery<T>,
 ) => Items<P | Checkpoint<P>> | PromiseLike<Items<P | Checkpoint<P>>>
-type AllOptions<T, P> = StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>>
+type AllMapPartsOptions<T, P> = StageOptions<MapPartsOptions> & CleanUpOption<T> & PartOptions<NoInfer<P>>
 
 /** The payload in a value of the inner pipeline: a delivery, or a batch. */
 type PayloadOf<V> = V extends Delivery<infer R> | readonly Delivery<infer R>[] ? R : never
@@ -112,20 +112,20 @@ const RULES = { ...unordered, maxResults: integer(1) } satisfies Rules<
  * A `resumable` split requires that, because a cursor stores no results.
  */
 export function mapParts<T, P, V>(
-  split: Split<T, P>,
+  split: ItemsOf<T, P>,
   through: Operator<Delivery<P>, V>,
-  options: AllOptions<T, P> & ({ readonly resumable: boolean | object } | { readonly setAside: object }),
+  options: AllMapPartsOptions<T, P> & ({ readonly resumable: boolean | object } | { readonly setAside: object }),
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<CountedParts<T, PayloadOf<V>>>>
 /** Splits each message, sends the parts through an inner pipeline, and emits the whole message with the results of all parts. */
 export function mapParts<T, P, V>(
-  split: Split<T, P>,
+  split: ItemsOf<T, P>,
   through: Operator<Delivery<P>, V>,
-  options?: AllOptions<T, P>,
+  options?: AllMapPartsOptions<T, P>,
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>>
 export function mapParts<T, P, V>(
-  split: Split<T, P>,
+  split: ItemsOf<T, P>,
   through: Operator<Delivery<P>, V>,
-  options: AllOptions<T, P> = {},
+  options: AllMapPartsOptions<T, P> = {},
 ): (source: Observable<Delivery<T>>) => Flow<Delivery<MappedParts<T, PayloadOf<V>>>> {
   checkArguments('mapParts(split, through, { concurrency })', { split, through }, options)
   const { maxResults = 100_000, ...splitOptions } = checkOptions(options, 'mapParts', RULES)

@@ -68,7 +68,7 @@ export interface Failures {
   readonly group: string
   readonly error: string
   readonly id: string
-  /** That error looks like an outage, and no message shows that its worker has `outlastOutages`. */
+  /** The error looks like an outage, and no message shows that its worker has `outlastOutages`. */
   readonly couldOutlast: boolean
   /** The most frequent key, and how many of the messages have it. */
   readonly key: string | undefined

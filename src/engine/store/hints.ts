@@ -133,7 +133,7 @@ export class HintDispatcher {
     // A woken consumer may not claim, because its circuit is open, say. The poll must go on all the same.
     if (this.idleMs !== undefined) this.expectDue()
     const isAwaited = this.waiting.size > 0
-    // Also if nobody waits. A claim that is on its way may have met a cooldown that ends now, and a sweep moves nothing for that.
+    // Wakes also if no consumer waits. A claim in flight may have met a cooldown that ends now, and no sweep would repeat that claim.
     this.wake()
     if (!isAwaited && !this.#sweeping && !this.#isClosed) void this.#sweep()
   }

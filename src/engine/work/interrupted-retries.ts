@@ -13,7 +13,7 @@ const MAX_MESSAGES = 10_000
 
 export class InterruptedRetries {
   readonly #nextCalls = new Map<string, number>()
-  /** That of the last `RetryAfter`. */
+  /** The wait of the last `RetryAfter`. */
   #waitMs: number | undefined
   #keepsAgainAt = Number.NEGATIVE_INFINITY
 

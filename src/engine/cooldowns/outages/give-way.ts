@@ -2,7 +2,7 @@
  * When all lanes of a step wait for a service, no call can show that another key, or another message, would succeed. So if such a message
  * waits, the step gives up its last lane until that message has had its call.
  *
- * That repeats paid work, and the other message fails too if the outage is general. So the more has failed, the rarer a step gives way.
+ * Giving way repeats paid work, and is in vain if the outage is general. So a step gives way less often as more services fail.
  */
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { type Service, waitMsAfter } from './service.js'

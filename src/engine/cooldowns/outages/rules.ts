@@ -1,7 +1,7 @@
 /**
  * Decides where work waits while its service is down, under `outlastOutages`. The rules only read, and each answer names its reason.
  *
- * They are asked when a call has failed without costing an attempt, and in place of each call that a closed service holds back.
+ * A lane asks them when a call has failed without costing an attempt, and in place of each call that a closed service holds back.
  *
  *     reasonToWaitInLane ──a reason──▶ the call waits in its lane, and is then asked for again
  *            │ none
@@ -77,7 +77,7 @@ export function delayAlone(delivery: AnyDelivery, ms: number, rivals: number): n
   return Math.ceil(ms * Math.min(1, (placesOf(delivery) ?? rivals) / rivals))
 }
 
-/** How many places the key has, if delayed messages keep theirs, and no order is asked for. */
+/** The key's `perKey.concurrency`, if it is above 1 and delayed messages keep their places. */
 export function placesOf({ key, held }: AnyDelivery): number | undefined {
   const { concurrency, whenFailed } = held.queue.settings?.perKey ?? {}
   return key !== undefined && whenFailed === 'wait' && concurrency && concurrency > 1 ? concurrency : undefined

@@ -1,5 +1,5 @@
 /**
- * What one worker knows of a *service*: the calls that one step makes for one key, or for one name of the option `by`.
+ * One worker's record of a *service*. A service stands for the calls that one step makes for one key, or for one name of the option `by`.
  *
  *     up ──a call fails──▶ failing ──five messages fail, for a second──▶ down
  *      ▲                      │                                           │
@@ -10,7 +10,7 @@
  */
 import type { Symptom } from './symptoms.js'
 
-/** So many calls in a row are no chance. */
+/** This many successes or failures in a row count as evidence. */
 export const STREAK = 5
 /** Quick failures may overtake slow successes. So a service is down only after so long without a success, or after so many failures. */
 const FIRST_WAIT_MS = 1_000

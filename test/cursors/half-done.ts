@@ -1,6 +1,6 @@
 import { type Backend, flatMapPayload, mergeMap, oneAtATime, pipe, Queue, RetryAfter, retryLater, run } from 'millrace'
 import { onTestFinished } from 'vitest'
-import { quiet, upTo } from '../stages/kit.js'
+import { quiet, upTo } from '../support/pipelines.js'
 import { until } from '../support/wait.js'
 
 export const STATES = ['claimed', 'ready', 'delayed', 'dead']

@@ -5,8 +5,8 @@ import { onTestFinished, vi } from 'vitest'
 import { clockOf } from '../../src/contract/clock.js'
 import { loadDiagnosis } from '../../src/diagnose.js'
 import { adviseOnMessage } from '../../src/diagnosis/advice.js'
-import { upTo } from '../stages/kit.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { upTo } from '../support/pipelines.js'
 
 export const MINUTE = 60_000
 export const REFUSED = 'TypeError: fetch failed, because of Error: no (code ECONNREFUSED)'

@@ -6,7 +6,7 @@ import { run } from 'millrace'
 import { expect, it } from 'vitest'
 import { findHeader, readRows } from '../../examples/import/csv.js'
 import { COLUMNS, type Customer, importCustomers, type Result, type Upload } from '../../examples/import/pipeline.js'
-import { quiet } from '../stages/kit.js'
+import { quiet } from '../support/pipelines.js'
 import { memoryQueue, queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 

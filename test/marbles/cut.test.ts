@@ -25,7 +25,7 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../stages/kit.js'
+import { numbers, stopAt, wait } from '../support/pipelines.js'
 
 type Rows = rx.Observable<Delivery<number>>
 type Results = rx.Observable<unknown>

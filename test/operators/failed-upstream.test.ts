@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { failuresOf, recorder } from '../stages/calls.js'
-import { numbers, worker } from '../stages/kit.js'
+import { numbers, worker } from '../support/pipelines.js'
 
 it.each([
   ['filter', (look) => filter(look, { otherwise: 'ack' })],

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { never, untilAborted } from '../stages/calls.js'
-import { numbers, stopAt, wait } from '../stages/kit.js'
+import { numbers, stopAt, wait } from '../support/pipelines.js'
 
 describe('handle', () => {
   const cutAt5 = (work) => rx.mergeMap((each) => handle(work)(each).pipe(rx.takeUntil(rx.timer(5))))

@@ -17,7 +17,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { crash } from '../marbles/handlers.js'
 import { claimedAt, failsFirst, recorder, untilAborted } from '../stages/calls.js'
-import { stopAt, wait } from '../stages/kit.js'
+import { stopAt, wait } from '../support/pipelines.js'
 
 /** In `'a1 b1@5'`, `a1` is in the queue from the start, and `b1` arrives in frame 5. */
 async function queueOf({ testQueue }: MarbleHelpers, arrivals: string, options = {}) {

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { fileOf, sorted } from '../splits/kit.js'
-import { numbers, quiet, upTo, wait, worker } from '../stages/kit.js'
+import { numbers, quiet, upTo, wait, worker } from '../support/pipelines.js'
 
 type Row = Delivery<number>
 class BadRow extends Error {}

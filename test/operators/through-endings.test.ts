@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
 import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../stages/calls.js'
-import { numbers, quiet, stopAt, wait } from '../stages/kit.js'
+import { numbers, quiet, stopAt, wait } from '../support/pipelines.js'
 
 const save = mergeMap(() => {}, 1)
 

@@ -3,7 +3,7 @@ import { drain, filter, mapBatch, mapPayload, mergeMap, route } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers } from '../stages/kit.js'
+import { numbers } from '../support/pipelines.js'
 
 const work = () => {}
 

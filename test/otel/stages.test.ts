@@ -3,8 +3,8 @@ import { batch, drain, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, Que
 import { memoryBackend } from 'millrace/memory'
 import { openTelemetry, recordReports } from 'millrace/otel'
 import { expect, it } from 'vitest'
-import { quiet, upTo } from '../stages/kit.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { quiet, upTo } from '../support/pipelines.js'
 import { startSdk } from './sdk.js'
 
 const STAGE = 'messaging.millrace.stage'

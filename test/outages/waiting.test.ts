@@ -16,7 +16,7 @@ import {
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { claimedAt } from '../stages/calls.js'
-import { quiet, stopAt, upTo, wait } from '../stages/kit.js'
+import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 import {
   downUntil,
   FAILURES,

@@ -3,7 +3,7 @@ import { mergeMap, outlastOutages } from 'millrace'
 import { expect, it } from 'vitest'
 import { onDriver } from '../../src/diagnosis/open.js'
 import { outageOf } from '../../src/engine/store/stored-wait.js'
-import { wait } from '../stages/kit.js'
+import { wait } from '../support/pipelines.js'
 import { downUntil, inHours, lastOf, MINUTE, now, orders, paidStage, runFor, SECOND } from './kit.js'
 
 const PLACES = [

@@ -6,7 +6,7 @@ import { RELEASE } from '../../src/engine/claims/commands.js'
 import { Cut } from '../../src/engine/splits/cut.js'
 import { fileOf } from '../splits/kit.js'
 import { claimedAt, failsFirst, recorder } from '../stages/calls.js'
-import { upTo, wait } from '../stages/kit.js'
+import { upTo, wait } from '../support/pipelines.js'
 
 describe('a cut', () => {
   const part = (index: number, callsPassed: number, isItem = true) => ({ index, callsPassed, isItem })

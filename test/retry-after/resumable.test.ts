@@ -18,8 +18,8 @@ import {
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { failsFirst, recorder } from '../stages/calls.js'
-import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
 import { limitedApi, payloads, rows } from '../stages/limited-api.js'
+import { numbers, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 
 const LONG_MS = 10_000
 const IDLE = { until: 'idle' } as const

@@ -17,8 +17,8 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { failsFirst, recorder } from '../stages/calls.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 import { rows } from '../stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 import { countRemembered } from '../support/remembered.js'
 
 describe('a poison message whose retry in place always meets the limit', () => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { bookKeyOf } from '../../src/contract/bookings.js'
 import { onDriver } from '../../src/diagnosis/open.js'
 import { untilAborted } from '../stages/calls.js'
-import { numbers, stopAt, wait } from '../stages/kit.js'
+import { numbers, stopAt, wait } from '../support/pipelines.js'
 
 const WAIT_MS = 60_000
 const done = () => mergeMap(() => {}, 4)

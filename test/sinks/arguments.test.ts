@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { never } from '../stages/calls.js'
-import { numbers } from '../stages/kit.js'
+import { numbers } from '../support/pipelines.js'
 
 it.each([
   ['consume.source', (queue) => consume(queue, never)],

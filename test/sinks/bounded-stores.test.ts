@@ -2,7 +2,7 @@
 import { flatMapPayload, pipe, toQueue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
-import { upTo } from '../stages/kit.js'
+import { upTo } from '../support/pipelines.js'
 import { expectStats, queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'

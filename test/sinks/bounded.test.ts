@@ -2,7 +2,7 @@
 import { consume, flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, retryInPlace, toQueue } from 'millrace'
 import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 
 const latencies = { enqueue: '-s-r', claim: '-s-r', settle: '-s-r' }
 

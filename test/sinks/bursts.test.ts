@@ -3,8 +3,8 @@ import { flatMapPayload, Queue, toQueue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
 import { intercepted } from '../support/intercepted.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
 const TEN_BYTES = '12345678'
 const FORTY = { maxLength: 40 }

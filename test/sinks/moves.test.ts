@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { listed } from '../splits/kit.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../stages/kit.js'
 import { intercepted } from '../support/intercepted.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
 const EMPTY = { until: 'empty' } as const
 const rowsOf = (queue, count: number) =>

@@ -23,7 +23,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 
 const TRIP = { request: 5, reply: 5 }
 const FAR = { latencies: { claim: TRIP, settle: TRIP } }

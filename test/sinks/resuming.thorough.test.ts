@@ -2,7 +2,7 @@
 import { consume, flatMapPayload, pipe, Queue, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo } from '../stages/kit.js'
+import { numbers, stopAt, upTo } from '../support/pipelines.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 

@@ -2,7 +2,7 @@
 import { checkpoint, flatMapPayload, mapParts, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf, sorted } from './kit.js'
 
 const resumable = true

@@ -2,7 +2,7 @@
 import { broadcast, flatMapPayload, mapParts, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf, listed } from './kit.js'
 
 const saveExcept = (isBad) => mergeMap((row) => (isBad(row.payload) ? row.deadLetter('bad') : wait(10)), 1)

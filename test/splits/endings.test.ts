@@ -3,7 +3,7 @@ import { batch, broadcast, circuitBreaker, filter, flatMapPayload, json, mapPayl
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { failsFirst, never, recorder, untilAborted } from '../stages/calls.js'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf } from './kit.js'
 
 const rows = flatMapPayload(upTo)

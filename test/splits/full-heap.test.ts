@@ -4,7 +4,7 @@ import { type Failure, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
 import { failuresOf } from '../stages/calls.js'
-import { numbers } from '../stages/kit.js'
+import { numbers } from '../support/pipelines.js'
 
 const real = v8.getHeapStatistics()
 

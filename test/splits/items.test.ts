@@ -3,7 +3,7 @@ import { checkpoint, flatMapPayload, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
 import { never, untilAborted } from '../stages/calls.js'
-import { numbers, stopAt, upTo, wait, worker } from '../stages/kit.js'
+import { numbers, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf } from './kit.js'
 
 class Row {

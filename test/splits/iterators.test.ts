@@ -4,7 +4,7 @@ import { flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { claimedAt, failsFirst, never, untilAborted } from '../stages/calls.js'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf } from './kit.js'
 
 const DONE = { done: true }

@@ -3,7 +3,7 @@ import { batch, broadcast, drain, flatMapPayload, mapParts, mapPayload, mergeMap
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { claimedAt, never, recorder } from '../stages/calls.js'
-import { numbers, quiet, upTo, wait, worker } from '../stages/kit.js'
+import { numbers, quiet, upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf } from './kit.js'
 
 const after = (ms: number) => mapPayload((row) => wait(ms).then(() => row), { concurrency: 4 })

@@ -12,7 +12,7 @@ import {
 } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf, listed, sorted } from './kit.js'
 
 const resumable = true

@@ -13,7 +13,7 @@ import {
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { failsFirst } from '../stages/calls.js'
-import { upTo, wait, worker } from '../stages/kit.js'
+import { upTo, wait, worker } from '../support/pipelines.js'
 import { fileOf, listed, sorted } from './kit.js'
 
 const when = (error) => error instanceof SyntaxError

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { Fingerprints, fingerprintOf } from '../../src/engine/splits/fingerprint.js'
 import { splitsIn } from '../../src/engine/store/stored-cursor.js'
 import { failsFirst, recorder, untilAborted } from '../stages/calls.js'
-import { upTo, wait } from '../stages/kit.js'
+import { upTo, wait } from '../support/pipelines.js'
 import { fileOf } from './kit.js'
 
 const split = (items, options = {}) => flatMapPayload(() => items, { resumable: true, ...options })

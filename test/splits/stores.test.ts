@@ -2,7 +2,7 @@
 import { checkpoint, deadLetter, drain, flatMapPayload, mergeMap, pipe, run, toQueue } from 'millrace'
 import { expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
-import { quiet, upTo } from '../stages/kit.js'
+import { quiet, upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { listed } from './kit.js'

@@ -14,7 +14,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from './kit.js'
+import { numbers, stopAt, wait } from '../support/pipelines.js'
 
 describe('what follows a handler', () => {
   const enrich = ({ payload }: Delivery<number>) => wait(1).then(() => payload)

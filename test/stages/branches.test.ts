@@ -4,8 +4,8 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { crash } from '../marbles/handlers.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 import { claimedAt, never, recorder } from './calls.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
 
 /** The idle branch has one lane, and lets the router claim six more messages. */
 const allTo = (busy) => route(() => 'busy', { busy, idle: rx.pipe(batch({ size: 6, withinMs: 1 }), concatMap(never)) })

@@ -3,7 +3,7 @@ import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, RetryAfter
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { fileOf, listed, sorted } from '../splits/kit.js'
-import { quiet, stopAt, upTo, wait } from './kit.js'
+import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
 const resumable = true
 const pricesOf = (count) => upTo(count).map((price) => ({ price }))

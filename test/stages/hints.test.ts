@@ -5,7 +5,7 @@ import { BehaviorSubject } from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
-import { numbers, stopAt, wait } from './kit.js'
+import { numbers, stopAt, wait } from '../support/pipelines.js'
 
 describe('a loop', () => {
   const warningsOf = (body, options = {}) => {

@@ -1,7 +1,7 @@
 import { mapPayload, pipe } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { worker } from './kit.js'
+import { worker } from '../support/pipelines.js'
 import { STEPS } from './steps.js'
 
 it.each(['mapPayload', 'mapBatch', 'flatMapPayload', 'mapParts'])(

@@ -14,9 +14,9 @@ import {
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
+import { quiet, upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { quiet, upTo } from './kit.js'
 
 ignoreStalls()
 

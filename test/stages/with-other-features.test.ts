@@ -24,7 +24,7 @@ import { describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../otel/sdk.js'
 import { asyncContext } from '../support/async-context.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
 
 const double = () => mapPayload((n: number) => 2 * n, { concurrency: 2 })
 const split = () => flatMapPayload(upTo)

@@ -3,7 +3,7 @@ import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { clockOf } from '../../../src/contract/clock.js'
 import { WaitingRoom } from '../../../src/engine/lanes/waiting-room.js'
-import { numbers, wait } from '../../stages/kit.js'
+import { numbers, wait } from '../../support/pipelines.js'
 
 async function roomOf(helpers, owner, options = {}) {
   const { queue } = await numbers(helpers, 3, options)

@@ -4,7 +4,7 @@
  */
 import type { Delivery } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
-import { wait } from '../../stages/kit.js'
+import { wait } from '../../support/pipelines.js'
 
 const CALL_MS = 10
 const RESTART_MS = 200

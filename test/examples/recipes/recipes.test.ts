@@ -7,7 +7,7 @@ import { bytes, type Delivery } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { listed } from '../../splits/kit.js'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { badWeek, type Week } from './bad-week.js'
 import { blocksIn, type Excerpt, PAGES, programOf } from './excerpt.js'
 

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { claimedAt, recorder } from '../../stages/calls.js'
-import { numbers, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const stage = mapPayload((payload) => payload, { concurrency: 1 })
 

@@ -3,7 +3,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { ByteBudget } from '../../../src/operators/batch/byte-budget.js'
-import { numbers } from '../../stages/kit.js'
+import { numbers } from '../../support/pipelines.js'
 
 const MB = 1_000_000
 

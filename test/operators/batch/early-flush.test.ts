@@ -3,7 +3,7 @@ import { batch, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { recorder } from '../../stages/calls.js'
-import { stopAt, wait } from '../../stages/kit.js'
+import { stopAt, wait } from '../../support/pipelines.js'
 
 it.each([
   ['grows fourfold from 20 ms up to withinMs', 'a@0 b@5 c@25 d@105 e@425', 'a@0 b@20 c@100 d@420 e@920', {}],

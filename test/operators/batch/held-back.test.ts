@@ -4,7 +4,7 @@ import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { recorder } from '../../stages/calls.js'
-import { numbers, stopAt, wait } from '../../stages/kit.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const nines = batch({ size: 9, withinMs: 500 })
 

@@ -4,7 +4,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { takes } from '../../marbles/handlers.js'
 import { failuresOf, recorder } from '../../stages/calls.js'
-import { numbers, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 /** Batches of the messages `a1`, `b1`, `a2` and so on, by their letter. Emits their digits. */
 const names = (deliveries: readonly Delivery<string>[]) => deliveries.map(({ id }) => id).join('')

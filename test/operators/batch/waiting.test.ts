@@ -3,7 +3,7 @@ import { batch, drain, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { failsFirst, never, recorder } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, wait, worker } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
 
 it('with a prefetch, a batch that is not full starts as soon as the lane is free', () =>
   marbles(async (helpers) => {

@@ -17,7 +17,7 @@ import { filter, map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { counts, failsAfter, takes } from '../../marbles/handlers.js'
 import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, wait } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 const breaker = () => circuitBreaker({ failures: 2, windowMs: 10, halfOpenAfterMs: 20 })
 

@@ -3,7 +3,7 @@ import { batch, circuitBreaker, filter, flatMapPayload, mapPayload, mergeMap, re
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
-import { quiet, stopAt, wait } from '../../stages/kit.js'
+import { quiet, stopAt, wait } from '../../support/pipelines.js'
 
 const breaker = (halfOpenAfterMs = 20) => circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs })
 const noRetry = retryLater(() => 9_000)

@@ -4,7 +4,7 @@ import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { failsAfter, failsOnce } from '../../marbles/handlers.js'
 import { failsFirst } from '../../stages/calls.js'
-import { numbers, quiet } from '../../stages/kit.js'
+import { numbers, quiet } from '../../support/pipelines.js'
 
 describe('retryLater', () => {
   it('frees the lane at once', () =>

@@ -4,7 +4,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, takes } from '../../marbles/handlers.js'
 import { never } from '../../stages/calls.js'
-import { numbers, quiet, wait } from '../../stages/kit.js'
+import { numbers, quiet, wait } from '../../support/pipelines.js'
 
 describe('filter and mapPayload', () => {
   it.each([

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { failsFirst, never, recorder } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, wait } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([
   ['ack', true, '1@0'],

@@ -20,8 +20,8 @@ import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from
 import { describe, expect, it } from 'vitest'
 import { counts, frames, takes } from '../../marbles/handlers.js'
 import { claimedAt } from '../../stages/calls.js'
-import { numbers, worker } from '../../stages/kit.js'
 import { asyncContext } from '../../support/async-context.js'
+import { numbers, worker } from '../../support/pipelines.js'
 
 describe('a concurrency that is an Observable', () => {
   it.each([

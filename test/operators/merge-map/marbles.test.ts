@@ -4,7 +4,7 @@ import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { failsAfter, pipelined, takes } from '../../marbles/handlers.js'
 import { claimedAt } from '../../stages/calls.js'
-import { numbers, wait, worker } from '../../stages/kit.js'
+import { numbers, wait, worker } from '../../support/pipelines.js'
 
 describe('mergeMap and concatMap', () => {
   it('mergeMap emits results as they are ready', () =>

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { claimedAt, recorder, untilAborted } from '../../stages/calls.js'
-import { numbers, stopAt, wait } from '../../stages/kit.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([
   [1, 4, 2],

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
 import { untilAborted } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, wait, worker } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
 
 it.each([
   ['all are promises', {}, (save) => save],

@@ -17,7 +17,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { failuresOf, never } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, wait } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([
   ['a Node stream', () => Readable.from([1, 2])],

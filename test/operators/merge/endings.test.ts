@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { never } from '../../stages/calls.js'
-import { wait } from '../../stages/kit.js'
+import { wait } from '../../support/pipelines.js'
 
 describe('merge', () => {
   it('names the place of a wrong source in its pair', () => {

@@ -3,8 +3,8 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { Claimant } from '../../../src/engine/consumer/throttles.js'
 import { MergeInput, type Share } from '../../../src/operators/merge/input.js'
-import { numbers, wait } from '../../stages/kit.js'
 import { HandClock } from '../../support/hand-clock.js'
+import { numbers, wait } from '../../support/pipelines.js'
 
 /** Plays a test with an input whose loop wants three messages, and with two claims that its store can grant. */
 function play(share: Partial<Share>, test: (rig) => unknown) {

@@ -4,7 +4,7 @@ import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
-import { quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const entries = (letters: string) => [...letters].map((payload) => ({ payload }))
 

@@ -8,8 +8,8 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
 import { failsFirst, recorder } from '../../stages/calls.js'
-import { numbers, stopAt, upTo, wait } from '../../stages/kit.js'
 import { intercepted } from '../../support/intercepted.js'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
 
 const RATE = { limit: 10, perMs: 1_000 }
 const HIGH = { limit: 1_000, burst: 1_000 }

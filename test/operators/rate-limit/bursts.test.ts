@@ -1,6 +1,6 @@
 import { flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { onFleet } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'
 

@@ -5,8 +5,8 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { claimedAt, recorder } from '../../stages/calls.js'
-import { numbers, stopAt, upTo, wait } from '../../stages/kit.js'
 import { intercepted } from '../../support/intercepted.js'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
 
 const takes = (ms: number) => mapPayload((n) => wait(ms).then(() => n))
 

@@ -1,6 +1,6 @@
 import { flatMapPayload, mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { scaled } from '../../support/scale.js'
 import { onFleet } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'

@@ -2,7 +2,7 @@
 import { type Backend, BackendUnavailableError, pipe, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { wait } from '../../stages/kit.js'
+import { wait } from '../../support/pipelines.js'
 import { gate } from '../../support/wait.js'
 import type { Call } from './windows.js'
 

@@ -1,7 +1,7 @@
 import { batch, flatMapPayload, mergeMap, oneAtATime, pipe, RetryAfter, rateLimit } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { onFleet, Worker } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'
 

@@ -5,8 +5,8 @@ import { BookingLine } from '../../../src/operators/rate-limit/booking-line.js'
 import { Limit } from '../../../src/operators/rate-limit/limit.js'
 import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.js'
 import { SharedQuota } from '../../../src/operators/rate-limit/shared-quota.js'
-import { upTo } from '../../stages/kit.js'
 import { HandClock } from '../../support/hand-clock.js'
+import { upTo } from '../../support/pipelines.js'
 
 const TERMS = { limit: 10, perMs: 1_000, burst: 1 }
 const HIGH = { limit: 1_000 }

@@ -5,7 +5,7 @@ import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
 import { failsFirst } from '../../stages/calls.js'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { type Fleet, onFleet, Worker } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'
 

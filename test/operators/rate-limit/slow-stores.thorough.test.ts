@@ -2,7 +2,7 @@
 import { mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { askLimit } from '../../../src/diagnosis/shared-limit.js'
-import { upTo, wait } from '../../stages/kit.js'
+import { upTo, wait } from '../../support/pipelines.js'
 import { type Fleet, onFleet } from './fleet.js'
 import { peakOf } from './windows.js'
 

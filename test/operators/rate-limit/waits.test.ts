@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { claimedAt, failsFirst, failuresOf, recorder } from '../../stages/calls.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { countRemembered } from '../../support/remembered.js'
 
 const byKey = (options = {}) => rateLimit({ limit: 100, perMs: 100, by: () => 'a', ...options })

@@ -20,8 +20,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
 import { limitedApi } from '../../stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { Random } from '../../workload/random.js'
 
 it.each([

@@ -15,7 +15,7 @@ import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt } from '../../stages/kit.js'
+import { numbers, quiet, stopAt } from '../../support/pipelines.js'
 
 it.each([
   ['messages', (source) => source],

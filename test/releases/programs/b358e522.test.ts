@@ -3,7 +3,7 @@ import { type Delivery, drain, flatMapPayload, mapParts, mergeMap, pipe, Queue, 
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, upTo } from '../../stages/kit.js'
+import { numbers, quiet, upTo } from '../../support/pipelines.js'
 
 it('a handler keeps state in the payload of a part, across a retry in place', () =>
   marbles(async (helpers) => {

@@ -1,8 +1,12 @@
 /** The waits for the cooldowns of one step. The test moves the clock, so it can look between the end of a cooldown and its timer. */
+
+import { type Delivery, drain, mergeMap, pipe, RetryAfter, retryInPlace } from 'millrace'
+import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
 import { deferred } from '../../src/engine/async/deferred.js'
 import { CooldownWaits } from '../../src/engine/cooldowns/cooldown-waits.js'
 import { HandClock } from '../support/hand-clock.js'
+import { quiet, wait } from '../support/pipelines.js'
 
 /** Begins a cooldown of so many milliseconds for each key. */
 function cooling(msByKey: Record<string, number>) {
@@ -151,3 +155,21 @@ it('a look-up checks one other cooldown on average, however many keys cool down'
   for (let looks = 0; looks < 30; looks += 1) cooldowns.of(claimOf('free'))
   expect(now).toHaveBeenCalledTimes(30)
 })
+
+it('a handler runs at once, and again in place, when a resume has ended the cooldown of an earlier RetryAfter', () =>
+  marbles(async ({ testQueue, scheduler }) => {
+    const queue = testQueue('a', undefined, { latencies: { claim: 's-r' } })
+    const errors = [new RetryAfter(1_000), new Error('down')]
+    const deliveryCounts: number[] = []
+    const work = async ({ deliveryCount }: Delivery<string>) => {
+      deliveryCounts.push(deliveryCount)
+      await wait(1)
+      if (errors.length > 0) throw errors.shift()
+    }
+    const draining = drain(pipe(queue.source(), retryInPlace({ times: 1 }), mergeMap(work, 1)), quiet)
+    await wait(10)
+    await queue.resume()
+    await draining
+    expect(deliveryCounts).toEqual([1, 2, 2])
+    expect(scheduler.now()).toBeLessThan(100)
+  }))

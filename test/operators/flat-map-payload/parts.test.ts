@@ -230,3 +230,21 @@ describe('a flow that splits its messages', () => {
     }),
   )
 })
+
+it.each([
+  ['fails', 'is released'],
+  ['is released', 'fails'],
+])('a message loses its attempt if one part %s, and a later part %s', (...ends) =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('a', undefined, { maxDeliveries: 1, onWarning() {} })
+    const work = async (part: Delivery<string>) => {
+      if (part.deliveryCount > 1) return
+      await wait(1 + ends.indexOf(part.payload))
+      if (part.payload === 'fails') throw new Error('down')
+      await part.release()
+    }
+    const split = flatMapPayload((_: string) => ends)
+    await drain(pipe(queue.source(), split, mergeMap(work, 2)), quiet)
+    expect(await queue.stats()).toMatchObject({ dead: 1, ackedTotal: 0 })
+  }),
+)

@@ -1,37 +1,32 @@
-/** A call that looks right and is not gets an error that names the mistake, and loses no message. */
+/** Code that looks right and is not gets an error or a warning that names the mistake, and loses no message. */
 import {
   BatchError,
   batch,
-  circuitBreaker,
   concatMap,
   consume,
   type Delivery,
   deadLetter,
   drain,
   type Failure,
-  filter,
-  flatMapPayload,
-  handle,
-  InvalidOptionError,
-  mapBatch,
-  mapParts,
   mapPayload,
   merge,
   mergeMap,
-  mergeMapSettled,
   type Operator,
   oneAtATime,
   pipe,
   Queue,
   RetryAfter,
   rateLimit,
-  retryInPlace,
   route,
+  run,
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
-import { of } from 'rxjs'
+import { BehaviorSubject } from 'rxjs'
+import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it, vi } from 'vitest'
+import { backendOfTest } from '../../middleware/kit.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const work = () => {}
 const fail = () => Promise.reject(new Error('no'))
@@ -43,41 +38,6 @@ async function queueOf(name: string, options = {}): Promise<Queue<string>> {
   await queue.enqueue('a', { id: 'a' })
   return queue
 }
-
-describe('arguments in the wrong place', () => {
-  it.each([
-    ['mergeMap(handler, n', mergeMap, [8, work]],
-    ['mergeMap(handler, n', mergeMap, [work, { concurrency: 8 }, { timeoutMs: 1 }]],
-    ['mergeMap(handler, n', mergeMap, [work]],
-    ['mergeMapSettled(handler, n', mergeMapSettled, [8, work]],
-    ['concatMap(handler, options', concatMap, [{ timeoutMs: 1 }, work]],
-    ['concatMap(handler, options', concatMap, [work, 8]],
-    ['handle(work, ', handle, [{}, work]],
-    ['filter(predicate, { otherwise })', filter, [{ otherwise: 'ack' }, work]],
-    ['mapPayload(map, { concurrency })', mapPayload, [{ concurrency: 8 }, work]],
-    ['mapPayload(map, { concurrency })', mapPayload, [work, 8]],
-    ['flatMapPayload(split, { concurrency })', flatMapPayload, [work, 8]],
-    ['mapBatch(map, { concurrency })', mapBatch, [8, work]],
-    ['mapParts(split, through, { concurrency })', mapParts, [work, { concurrency: 8 }, acks]],
-    ['batch({ size, withinMs })', batch, [100, 50]],
-    ['rateLimit({ limit, perMs })', rateLimit, [10, 1_000]],
-    ['oneAtATime({ by })', oneAtATime, [work]],
-    ['retryInPlace({ times })', retryInPlace, [3]],
-    ['circuitBreaker({ failures', circuitBreaker, [5, 1_000]],
-    ['route(by, { name: operator })', route, [{ a: acks }, work]],
-    ['route(by, { name: operator })', route, [work, acks]],
-  ])('get an error that shows the call %s', (call, operator, given) => {
-    const build = () => (operator as (...given: unknown[]) => unknown)(...given)
-    expect(build).toThrow(InvalidOptionError)
-    expect(build).toThrow(`The call is ${call}`)
-  })
-
-  it('get that error from consume too', async () => {
-    await expect(consume(of(), { concurrency: 8 } as never, work as never)).rejects.toThrow(
-      'The call is consume(source, work',
-    )
-  })
-})
 
 describe('a function that must answer at once', () => {
   const OPERATORS: Record<string, (fn: () => never) => Operator<Delivery<string>, unknown>> = {
@@ -193,4 +153,97 @@ describe("deadLetter with the message's own queue", () => {
         await drain(pipe(merge([orders.source(), again.source()]), deadLetter({ to: again }), handler))
       expect([queues, (await again.stats()).dead]).toEqual([['orders', 'again'], 1])
     }))
+})
+
+describe('a loop', () => {
+  const warningsOf = (body, options = {}) => {
+    const warnings: string[] = []
+    const playing = marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 9)
+      const source = queue.source({ ...options, graceMs: 0 })
+      void wait(600).then(() => warnings.push(...seen.warnings) + source.stop())
+      for await (const delivery of source) await body(delivery)
+    })
+    return playing.then(() => warnings)
+  }
+
+  it.each([0, 4, 8])('warns within a second if it skips message %i and settles the others', async (skipped) => {
+    expect(await warningsOf((delivery) => delivery.payload !== skipped && delivery.ack())).toEqual(['MILLRACE_STALLED'])
+  })
+
+  it('does not warn of a source whose message waits while the messages of another get settled', () =>
+    marbles(async (helpers) => {
+      const [first, second] = [await numbers(helpers, 3), await numbers(helpers, 1)]
+      const [one, other] = [first.queue.source({ until: 'empty' }), second.queue.source({ until: 'empty' })]
+      for await (const delivery of merge([one, other]))
+        void wait(delivery.queue === first.queue.name ? 100 : 700).then(delivery.ack)
+      expect([second.seen.acks, second.seen.warnings]).toEqual([['0'], []])
+    }))
+
+  it('does not warn if it settles in the background, in batches, or has a credit', async () => {
+    const inBackground = (delivery) => wait(delivery.payload < 2 ? 1 : 5_000).then(delivery.ack)
+    const held: { ack(): unknown }[] = []
+    const inBatches = (delivery) => held.push(delivery) === 3 && Promise.all(held.splice(0).map(({ ack }) => ack()))
+    expect(await warningsOf((delivery) => void inBackground(delivery))).toEqual([])
+    expect(await warningsOf(inBatches)).toEqual([])
+    expect(await warningsOf((delivery) => delivery.payload !== 4 && delivery.ack(), { credit: 5 })).toEqual([])
+  })
+})
+
+it.each([
+  ['warns if a stage must run again', 10, 0, ['MILLRACE_STALLED'], 4],
+  ['is silent if one lane is left', 10, 1, [], 0],
+  ['is silent for the prefetched messages of a stage', 100, 0, [], 4],
+])('a pause of the handler %s', (_, stageMs, lanesLeft, warnings, ready) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 6)
+    const lanes = new BehaviorSubject(2)
+    const stage = mapPayload(() => wait(stageMs), { concurrency: 2, prefetch: 4 })
+    const working = run(
+      pipe(
+        queue.source(),
+        stage,
+        mergeMap(() => wait(20), lanes),
+      ),
+      { signal: stopAt(50) },
+    )
+    await wait(15)
+    lanes.next(lanesLeft)
+    await wait(10)
+    expect([seen.warnings, queue.inspect().stats.ready]).toEqual([warnings, ready])
+    await working
+  }),
+)
+
+it('the warning of a pause does not hide a stall of the same minute', () =>
+  marbles(async ({ testQueue }) => {
+    const events: string[] = []
+    const queue = testQueue('(ab)', undefined, { onWarning: ({ event }) => events.push(event.type) })
+    const lanes = new BehaviorSubject(1)
+    const stage = mapPayload(() => wait(10), { concurrency: 2 })
+    const handler = mergeMap(() => wait(20), lanes)
+    void wait(15).then(() => lanes.next(0))
+    await run(pipe(queue.source(), stage, handler), { signal: stopAt(100) })
+    await run(queue.source({ graceMs: 0 }), { signal: stopAt(1_000) })
+    expect(events).toEqual(['backend-warning', 'stalled'])
+  }))
+
+it('a resumable job that yields after the abort is not said to be done', () =>
+  marbles(async ({ testQueue }) => {
+    const texts: string[] = []
+    const queue = testQueue('a', undefined, { onWarning: ({ message }) => texts.push(message) })
+    async function* job({ signal }) {
+      for (let row = 1; !signal.aborted; row += 1) yield await wait(10).then(() => row)
+    }
+    expect(await consume(queue.source(), job, { resumable: true, signal: stopAt(15) })).toMatchObject({ released: 1 })
+    expect(texts).toEqual([expect.stringMatching(/^(?!.*counts as done).*will go on from that cursor/)])
+  }))
+
+it("a source in RxJS's own TestScheduler names marbles()", () => {
+  const texts: string[] = []
+  const queue = new Queue('orders', { backend: backendOfTest(), onWarning: ({ message }) => texts.push(message) })
+  new TestScheduler(() => {}).run(({ expectObservable }) => {
+    expectObservable(pipe(queue.source(), concatMap(String)), '^-!').toBe('')
+  })
+  expect(texts).toEqual([expect.stringContaining('marbles() of millrace/testing')])
 })

@@ -19,9 +19,9 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { crash } from '../marbles/handlers.js'
-import { claimedAt } from '../stages/calls.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
+import { crash } from '../../marbles/handlers.js'
+import { claimedAt } from '../../stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const now = () => rx.asyncScheduler.now()
 const modulo = (keys: number, options = {}) =>

@@ -1,17 +1,8 @@
-/** An operator must keep some state from one failure to the next, and forget the rest. */
-import {
-  circuitBreaker,
-  type Delivery,
-  drain,
-  flatMapPayload,
-  mergeMap,
-  pipe,
-  RetryAfter,
-  retryInPlace,
-} from 'millrace'
+/** A circuit keeps some state from one failure to the next, and forgets the rest. */
+import { circuitBreaker, type Delivery, drain, mergeMap, pipe } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../marbles/handlers.js'
+import { frames } from '../../marbles/handlers.js'
 
 const QUIET = { onFailure() {} }
 const ONE_ATTEMPT = { maxDeliveries: 1, onWarning() {} }
@@ -47,39 +38,3 @@ describe('a circuit', () => {
       expect(changes).toEqual(['circuit-opened', 'circuit-opened', 'circuit-closed'])
     }))
 })
-
-it.each([
-  ['fails', 'is released'],
-  ['is released', 'fails'],
-])('a message loses its attempt if one part %s, and a later part %s', (...ends) =>
-  marbles(async ({ testQueue }) => {
-    const queue = testQueue('a', undefined, ONE_ATTEMPT)
-    const work = async (part: Delivery<string>) => {
-      if (part.deliveryCount > 1) return
-      await frames(1 + ends.indexOf(part.payload))
-      if (part.payload === 'fails') throw new Error('down')
-      await part.release()
-    }
-    const split = flatMapPayload((_: string) => ends)
-    await drain(pipe(queue.source(), split, mergeMap(work, 2)), QUIET)
-    expect(await queue.stats()).toMatchObject({ dead: 1, ackedTotal: 0 })
-  }),
-)
-
-it('a handler runs at once, and again in place, when a resume has ended the cooldown of an earlier RetryAfter', () =>
-  marbles(async ({ testQueue, scheduler }) => {
-    const queue = testQueue('a', undefined, { latencies: { claim: 's-r' } })
-    const errors = [new RetryAfter(1_000), new Error('down')]
-    const deliveryCounts: number[] = []
-    const work = async ({ deliveryCount }: Delivery<string>) => {
-      deliveryCounts.push(deliveryCount)
-      await frames(1)
-      if (errors.length > 0) throw errors.shift()
-    }
-    const draining = drain(pipe(queue.source(), retryInPlace({ times: 1 }), mergeMap(work, 1)), QUIET)
-    await frames(10)
-    await queue.resume()
-    await draining
-    expect(deliveryCounts).toEqual([1, 2, 2])
-    expect(scheduler.now()).toBeLessThan(100)
-  }))

@@ -40,3 +40,6 @@ export function sizeOf({ bytes, headers }: Pick<NewMessage, 'bytes' | 'headers'>
   for (const name in headers) size += Buffer.byteLength(name) + Buffer.byteLength(headers[name] as string)
   return size
 }
+
+/** The keys that one claim skips. The store steps over each of them in every claim, so a longer list would slow the other keys down. */
+export const MAX_SKIP_KEYS = 256

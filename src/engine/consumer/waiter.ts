@@ -58,7 +58,7 @@ export class Waiter {
   async untilHint({ polls }: { readonly polls: boolean }): Promise<void> {
     const { hints, clock } = this.queue
     this.#resumed = deferred()
-    hints.waiting.add(this)
+    hints.waiting.set(this, hints.count)
     // The wait varies. Otherwise one of two consumers always claims first, also what its filter sends back to the other.
     if (polls) this.#timer = clock.after(POLL_MS * (1 - clock.random() / 2), () => this.wake())
     await this.#resumed.promise

@@ -1,0 +1,46 @@
+/**
+ * The keys that the claims of one consumer skip: the full keys of all steps downstream.
+ *
+ * The store sends no hint when such a key gets room, so this list resumes the claim loop.
+ */
+import { MAX_SKIP_KEYS } from '../../contract/ceilings.js'
+import type { Context } from '../claims/store-claim.js'
+import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.js'
+import type { Claimant } from './throttles.js'
+
+export class SkipList implements RoomListener {
+  /** The skipped keys for which the claim loop waits. */
+  #awaited: readonly string[] = []
+
+  constructor(
+    readonly context: Context,
+    readonly steps: readonly FullKeys[],
+    readonly claimant: Claimant,
+  ) {}
+
+  /** The `skipKeys` of the next claim. */
+  get keys(): readonly string[] | undefined {
+    if (this.steps.every(isEmpty) || !canSkipKeys(this.context.queue)) return undefined
+    const keys = new Set<string>()
+    for (const step of this.steps) for (const key of step) if (keys.add(key).size === MAX_SKIP_KEYS) return [...keys]
+    return [...keys]
+  }
+
+  isFull(key: string): boolean {
+    return this.steps.some((step) => step.has(key))
+  }
+
+  /** While `wait` is pending, room for one of the keys resumes the claim loop. */
+  async watch(keys: readonly string[], wait: Promise<void>): Promise<void> {
+    this.#awaited = keys
+    for (const step of this.steps) step.listen(this)
+    await wait
+    for (const step of this.steps) step.unlisten(this)
+  }
+
+  onRoom(key: string): void {
+    if (!this.#awaited.includes(key) || this.isFull(key) || !this.context.workload.isOpen) return
+    this.claimant.setSupply('open')
+    this.claimant.resume()
+  }
+}

@@ -1,12 +1,14 @@
 /** A report gives a remedy only if it is sure, and otherwise the facts. `test/simulation/advice` applies the remedies. */
 import {
   batch,
+  bulkhead,
   drain,
   drawReport,
   type FlowReport,
   flatMapPayload,
   mapPayload,
   mergeMap,
+  oneAtATime,
   pipe,
   Queue,
   RetryAfter,
@@ -100,6 +102,18 @@ it.each([
     /a higher rate would make its calls time out/,
     undefined,
   ],
+  [
+    'the tighter of two limits without names',
+    () => [rateLimit({ limit: 900, perMs: 1_000 }), rateLimit({ limit: 9, perMs: 1_000 }), save(taking(1), 2)],
+    /^"rateLimit" \(number 2 of 2\) holds/,
+    'higher-limit',
+  ],
+  [
+    'the slower of two stages with one name',
+    () => [enrich(50), enrich(1), save(taking(1), 2)],
+    /^"enrich" \(number 1 of 2\) is the slowest/,
+    'more-lanes',
+  ],
   ['a tie of two steps', () => [enrich(50), save(taking(50), 1)], /Give "enrich" and "save" more lanes/, 'more-lanes'],
   [
     'a limit of tokens',
@@ -135,6 +149,21 @@ it.each([
   marbles(async (helpers) => {
     const [, { bottleneck }] = await reportsOf(helpers, 80, [save(work, 8)], options)
     expect(bottleneck.sentence.split('because of ')[1]).toBe(`${cause}.`)
+  }),
+)
+
+it.each([
+  ['oneAtATime', oneAtATime],
+  ['bulkhead', (options) => bulkhead({ concurrency: 1, ...options })],
+])('names the lookAhead of %s while one key fills it, and a larger one lets the other keys pass', (_, limit) =>
+  marbles(async (helpers) => {
+    const by = ({ payload }) => (payload < 60 ? 'busy' : payload)
+    const play = async (lookAhead: number) => {
+      const [first, second] = await reportsOf(helpers, 80, [limit({ by, lookAhead }), save(taking(190), 32)])
+      return { acked: first.details[0].succeeded, remedy: second.bottleneck.remedy }
+    }
+    expect(await play(10)).toEqual({ acked: 5, remedy: expect.stringMatching(/"busy".* a lookAhead/) })
+    expect(await play(100)).toEqual({ acked: 25, remedy: expect.not.stringContaining('lookAhead') })
   }),
 )
 

@@ -18,7 +18,10 @@ export type Figures = Required<Omit<FlowReport, 'bottleneck'>>
 
 export function judge(figures: Figures): Required<FlowReport> {
   const { steps, details, eventLoop } = figures
-  const readings = steps.map((step, index) => ({ ...(details[index] as StepDetails), step, index }))
+  const readings = steps.map((step, index) => {
+    const namesakes = steps.filter(({ name, kind }) => name === step.name && kind === step.kind)
+    return { ...(details[index] as StepDetails), step, index, namesakes }
+  })
   const byTime = findBottleneck(readings, eventLoop)
   return { ...figures, bottleneck: advise(findTrouble(readings, byTime) ?? byTime, readings) }
 }

@@ -15,6 +15,8 @@ export interface Reading extends StepDetails {
   readonly step: StepReport
   /** Its position in the report. */
   readonly index: number
+  /** All steps of the report that have its name and its kind, including itself. */
+  readonly namesakes: readonly StepReport[]
 }
 
 export type Readings = readonly Reading[]
@@ -62,8 +64,9 @@ export function highest(readings: Readings, scoreOf: (reading: Reading) => numbe
   return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
 }
 
-export function nameOf({ step }: Reading): string {
-  return describeName(step.name)
+export function nameOf({ step, namesakes }: Reading): string {
+  const number = namesakes.length > 1 ? ` (number ${namesakes.indexOf(step) + 1} of ${namesakes.length})` : ''
+  return describeName(step.name) + number
 }
 
 export function percent(share: number): string {

@@ -4,6 +4,7 @@
  * `npm run simulate -- --advice` applies each remedy, and checks that the pipeline then acks more messages.
  */
 import type { Bottleneck, Change } from '../../contract/report.js'
+import { describeName } from '../../contract/safe-text.js'
 import { findDoubt } from './doubts.js'
 import { type Finding, hasLanes, nameOf, type Reading, type Readings, SATURATED } from './readings.js'
 
@@ -13,7 +14,7 @@ const REMEDIES: Record<Change['kind'], (target: string) => string> = {
   prefetch: (target) => `Give ${target} a prefetch, or a larger one.`,
   'look-ahead': () =>
     'Its batches are small, because many keys share their room. Give batch a lookAhead of size times the number of keys.',
-  'isolate-key': () => 'Put a bulkhead upstream of it.',
+  'isolate-key': () => 'Give the queue perKey, and use runWorker or isolateKeys.',
   'higher-limit': () => 'More lanes will not help. Raise that limit, if the work allows it.',
   'higher-quota': () => 'More lanes will not help. Get a higher quota from the service.',
   'finer-keys': () => 'A few keys have most of the messages. Choose finer keys, if their order allows it.',
@@ -31,7 +32,16 @@ export function advise(finding: Finding, readings: Readings): Bottleneck {
   if (doubt) return { ...facts, sentence: `${sentence} ${doubt}`, remedy: '' }
   const names = targets.every((each) => each === at) ? 'it' : targets.map(nameOf).join(' and ')
   const steps = targets.map(({ index }) => index)
-  return { ...facts, remedy: remedy ?? REMEDIES[change](names), change: { kind: change, steps } }
+  const text = remedy ?? REMEDIES[change](names) + lookAheadAdvice(finding, readings)
+  return { ...facts, remedy: text, change: { kind: change, steps } }
+}
+
+/** A keyed limit that holds up its input has a full look-ahead. The worker cannot see which keys wait upstream of that limit. */
+function lookAheadAdvice({ at }: Finding, readings: Readings): string {
+  const [busiest] = at?.waitingKeys ?? []
+  if (at?.step.kind !== 'limit' || !busiest) return ''
+  if (!readings.some(({ feeds, step }) => feeds.includes(at.index) && step.heldUp > 0.5)) return ''
+  return ` If other keys wait behind the key ${describeName(busiest.key)}, give ${nameOf(at)} a lookAhead that holds that key's backlog.`
 }
 
 /** More lanes for one of two saturated steps would change nothing. */

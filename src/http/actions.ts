@@ -9,7 +9,7 @@ import { receiveBatch } from './batch/receive.js'
 import { forEachClaim } from './batch/settle.js'
 import { ack, extend, fail, receive, release, requireClaimed } from './claims.js'
 import type { Context, HttpCall } from './http-call.js'
-import { anyJson, base64, type Signature, text } from './input/arguments.js'
+import { anyJson, type Batch, base64, type Signature, text } from './input/arguments.js'
 import { MAX_BATCH_MESSAGES } from './input/json.js'
 import type { HttpAction } from './options.js'
 import { checkPush, push } from './push.js'
@@ -22,6 +22,8 @@ interface Action extends Signature {
   readonly waits?: boolean
   /** The request claims messages. So it makes its group if that is new, and HEAD may not stand for it. */
   readonly consumes?: boolean
+  /** For a batch: how many messages the request can move. */
+  readonly countOf?: (args: never) => number
   /** Runs before a queue object first writes to its store. So a request that it refuses makes no queue. */
   readonly check?: (open: OpenQueue<unknown>, args: never) => Promise<unknown>
   /** `run` checks its messages and opens the queue, in place of the gateway. */
@@ -72,14 +74,16 @@ export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   outcome: { method: 'GET', rules: { id: name, timeoutMs }, needs: ['id'], waits: true, run: outcome },
 }
 
-const ON_CLAIMS = { takesBatch: true, opensQueue: true }
+const ON_MESSAGES = { takesBatch: true, countOf: ({ messages }: Batch<unknown>): number => messages.length }
+const ON_CLAIMS = { ...ON_MESSAGES, opensQueue: true }
 
 const BATCHES: Readonly<Partial<Record<HttpAction, Action>>> = {
-  push: { ...ACTIONS.push, takesBatch: true, check: checkPushBatch, run: pushBatch },
+  push: { ...ACTIONS.push, ...ON_MESSAGES, check: checkPushBatch, run: pushBatch },
   receive: {
     ...ACTIONS.receive,
     rules: { limit: integer(1, MAX_BATCH_MESSAGES), timeoutMs },
     needs: ['limit'],
+    countOf: ({ limit }: { readonly limit: number }): number => limit,
     run: receiveBatch,
   },
   ack: { ...ACTIONS.ack, ...ON_CLAIMS, run: forEachClaim(ack) },

@@ -6,8 +6,8 @@
  */
 import { EventEmitter } from 'node:events'
 import { abortable } from 'abort-controller-x'
-import { InvalidOptionError } from '../contract/errors.js'
-import { integer, type Rule, type Rules } from '../contract/options.js'
+import { describeValue, InvalidOptionError } from '../contract/errors.js'
+import { callable, integer, type Rule, type Rules } from '../contract/options.js'
 import { onAbort } from '../engine/async/signals.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'
@@ -36,6 +36,7 @@ const origins: Rule = (value, field) => {
 }
 
 export const LIMIT_RULES = {
+  authorizeBatch: callable,
   maxBodyBytes: integer(1),
   maxBufferedBytes: integer(1),
   maxWaiters: integer(1),
@@ -47,9 +48,18 @@ export const LIMIT_RULES = {
 
 function withDefaults(options: HttpLimits): Required<HttpLimits> {
   const { maxBodyBytes = MIB, maxBufferedBytes = 64 * Math.max(maxBodyBytes, MIB) } = options
-  const { maxWaiters = 1_000, maxQueues = 10_000 } = options
+  const { maxWaiters = 1_000, maxQueues = 10_000, authorizeBatch = () => true } = options
   const { bodyTimeoutMs = 30_000, heartbeatMs = 15_000, allowOrigins = [] } = options
-  return { maxBodyBytes, maxBufferedBytes, maxWaiters, maxQueues, bodyTimeoutMs, heartbeatMs, allowOrigins }
+  return {
+    maxBodyBytes,
+    maxBufferedBytes,
+    maxWaiters,
+    maxQueues,
+    bodyTimeoutMs,
+    heartbeatMs,
+    allowOrigins,
+    authorizeBatch,
+  }
 }
 
 export class Gateway {
@@ -83,6 +93,7 @@ export class Gateway {
     const { signal } = httpCall
     signal.throwIfAborted()
     const args = (await readArguments(httpCall, access, route)) as never
+    if (route.countOf) await this.#admitBatch(access, route.countOf(args), signal)
     const run = async (): Promise<object | undefined> => {
       // Only the preparation may be cut short. An action must take the answer to its claim.
       const findInStore = await abortable(signal, find())
@@ -111,6 +122,14 @@ export class Gateway {
     this.#isClosed = true
     for (const cancel of this.#answers.keys()) cancel.abort()
     await Promise.allSettled(this.#answers.values())
+  }
+
+  async #admitBatch(access: HttpAccess, count: number, signal: AbortSignal): Promise<void> {
+    const { authorizeBatch } = this.shared.options
+    signal.throwIfAborted()
+    if ((await abortable(signal, Promise.resolve(authorizeBatch({ ...access, count })))) === true) return
+    const { action, queue } = access
+    throw new Refusal('FORBIDDEN', `you may not ${action} a batch of ${count} on queue ${describeValue(queue)}`)
   }
 
   /** Finds the group of a topic, and waits until the store has the queue. */

@@ -45,6 +45,11 @@ export interface HttpOptions {
   readonly queues: readonly Served[] | ((name: string) => Served | undefined | PromiseLike<Served | undefined>)
   /** Runs first for each request. Any answer but `true` refuses it with status 403. If it throws, the status is 500. */
   readonly authorize: (access: HttpAccess) => boolean | PromiseLike<boolean>
+  /**
+   * Limits batches. It runs when `authorize` has allowed a batch route and the server has read the body, and it refuses as
+   * `authorize` does. `count` is the number of messages, or the `limit` of `batch/receive`. Default: all batches pass.
+   */
+  readonly authorizeBatch?: (access: HttpAccess & { readonly count: number }) => boolean | PromiseLike<boolean>
   /** The address to listen on. Default `'127.0.0.1'`: only this machine can connect. */
   readonly host?: string
   /** Default 0: the system chooses a free port, and `url` names it. */

@@ -245,6 +245,62 @@ it('an authorize that refuses the path of a single route refuses its batch', asy
   expect((await server.call('batch/receive', { limit: 1, timeoutMs: 0 })).body).toEqual({ messages: [] })
 })
 
+describe('authorizeBatch', () => {
+  const pushes = (count: number) => ({ messages: Array(count).fill({ payload: 1 }) })
+
+  it('keeps a quota of ten messages, however they are pushed', async () => {
+    const { queue } = memoryQueue()
+    let used = 0
+    const spend = (count: number) => {
+      used += count
+      return used <= 10
+    }
+    const { call } = await served(queue, { authorize: () => spend(1), authorizeBatch: ({ count }) => spend(count - 1) })
+    await call('push', { payload: 1 })
+    await call('batch/push', pushes(8))
+    expect(await call('batch/push', pushes(100))).toMatchObject(refusal(403, 'FORBIDDEN'))
+    expect(await queue.stats()).toMatchObject({ ready: 9 })
+  })
+
+  it('gets the count of each batch route in a dashboard, and its refusal changes nothing', async () => {
+    const seen: object[] = []
+    const { call } = opened({ authorizeBatch: async (access) => seen.push(access) < 0 })
+    for (const payload of [1, 2]) await call('/queues/q/push', { payload })
+    const { body } = await call('/queues/q/receive', {})
+    const claims = tokensOf([body, body])
+    const bodies = {
+      push: pushes(2),
+      receive: { limit: 2 },
+      ack: claims,
+      fail: claims,
+      release: claims,
+      extend: claims,
+    }
+    for (const [action, body] of Object.entries(bodies)) {
+      expect(await call(`/queues/q/batch/${action}`, body)).toMatchObject(refusal(403, 'FORBIDDEN'))
+      expect(seen.splice(0)).toMatchObject([{ action, queue: 'q', count: 2 }])
+    }
+    expect((await call('/queues/q/stats')).body).toMatchObject({ ready: 1, claimed: 1 })
+  })
+
+  it('must be a function, and allows only by true', async () => {
+    const { queue } = memoryQueue()
+    await expect(served(queue, { authorizeBatch: 10 })).rejects.toThrow('serve.authorizeBatch must be a function')
+    const { call } = await served(queue, { authorizeBatch: () => 10 })
+    expect(await call('batch/push', pushes(1))).toMatchObject(refusal(403, 'FORBIDDEN'))
+  })
+})
+
+it.each([
+  ['replace', 'duplicate', 'older'],
+  ['again', 'replaced', 'newer'],
+])('a push that has one id twice with %s answers %s, and keeps the %s payload', async (ifExists, status, kept) => {
+  const { call, receiveBatch } = await served(memoryQueue().queue)
+  const messages = ['older', 'newer'].map((payload) => ({ id: 'a', ifExists, payload }))
+  expect((await call('batch/push', { messages })).body.results).toMatchObject([{ status: 'enqueued' }, { status }])
+  expect(await receiveBatch(2)).toMatchObject([{ payload: kept }])
+})
+
 it('hidePayloads refuses batch/receive', async () => {
   const { call } = opened({ hidePayloads: true })
   expect(await call('/queues/q/batch/receive', { limit: 1 })).toMatchObject(refusal(403, 'FORBIDDEN'))

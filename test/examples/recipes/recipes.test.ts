@@ -228,7 +228,7 @@ const RECIPES: Record<string, Recipe> = {
     names: (week, helpers) => ({ parcels: targetOf(week, helpers), pack: (order) => order }),
   },
   'a generator that yields its cursor': {
-    page: 'manual/resuming',
+    page: 'manual/splits',
     from: 'async function* importRows',
     until: 'await imports.work',
     within: '$ await imports.work(importRows, { resumable: true, signal })',
@@ -238,7 +238,7 @@ const RECIPES: Record<string, Recipe> = {
     effects: NUMBERS,
   },
   'a handler that advances its cursor': {
-    page: 'manual/resuming',
+    page: 'manual/splits',
     from: 'imports.work(async ({ payload, cursor',
     within: 'await $',
     queue: 'imports',
@@ -313,7 +313,6 @@ const RECIPES: Record<string, Recipe> = {
 const EXEMPT = {
   autoAck: 'The page says that it delivers at most once',
   'context.with(contextOf(delivery)': 'It does no work',
-  'await early.release()': 'It plays one lost claim by hand',
   'ackWithin(': 'The ack and the work are one transaction of PostgreSQL. See test/transactions and test/package/orms',
   'ackIn(': 'The ack and the work are one transaction of SQLite. See test/transactions',
 }

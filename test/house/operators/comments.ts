@@ -21,6 +21,10 @@ const FORM = new RegExp(
   ].join('\n'),
 )
 
+/** Each doc comment must stand alone in an editor. The index says these things once, under "The four answers". */
+const PREFETCH = /\s+(With\s+the|The)\s+option\s+`prefetch: 5`[^.]*\./g
+const PASSED_A_STAGE = /\.\s+But\s+if\s+an\s+upstream\s+stage[^.]*/g
+
 interface Entry {
   readonly text: string
   readonly sentence: string
@@ -61,8 +65,10 @@ export function updateIndex(page: string): string {
   const sectionOf = (name: string) =>
     blocks(
       `### ${name}`,
-      ...entriesOf(name).map(({ text }) => text),
-      `Options and details are in the doc comment of \`${name}()\`.`,
+      ...entriesOf(name).map(({ text }) =>
+        text.replaceAll(PREFETCH, '').replaceAll(PASSED_A_STAGE, ', with [one exception](#the-four-answers)'),
+      ),
+      `Options and details: \`${name}()\`.`,
     )
   const sections = blocks(...groups.flatMap(({ title, names }) => [`## ${title}`, ...names.map(sectionOf)]))
   const [written] = page.split(`## ${groups[0].title}\n`)

@@ -1,0 +1,58 @@
+/**
+ * Keeps the addresses of earlier releases working. A static server cannot redirect, and never sees an anchor. So each page runs a script
+ * that looks its own address up, and a page that is gone leaves a stub with that script.
+ */
+import { posix } from 'node:path'
+import type { Page } from './page.js'
+
+/** Old and new addresses below `docs`. A section without an entry follows its page, and keeps its anchor. */
+export const MOVED: Readonly<Record<string, string>> = {
+  'guide/5-first-workflow': 'guide/6-first-workflow',
+  'guide/6-schedules': 'guide/7-schedules',
+  'guide/7-tests': 'guide/8-tests',
+  'guide/8-production': 'guide/5-production',
+  'manual/limits': 'manual/rate-limits',
+  'manual/limits#a-service-that-says-later': 'manual/failures#a-service-that-says-later',
+  'manual/limits#keys': 'manual/many-tenants#keys',
+  'manual/limits#limit-the-backlog-of-each-key': 'manual/many-tenants#limit-the-backlog-of-each-key',
+  'manual/limits#priorities-together-with-keys': 'manual/many-tenants#priorities-together-with-keys',
+  'manual/limits#rates': 'manual/rate-limits#limit-a-queue',
+  'manual/limits#what-it-costs': 'manual/rate-limits#limit-a-queue',
+  'manual/limits#where-the-message-waits': 'manual/failures#where-the-message-waits',
+  'manual/outages': 'manual/failures#a-service-that-is-down',
+  'manual/resuming': 'manual/splits#jobs-that-resume',
+  'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',
+  'manual/shared-limits#after-a-429': 'manual/failures#a-429-despite-a-rate-limit',
+  'manual/upgrading#changed-defaults': 'manual/upgrading-older#changed-defaults',
+  'manual/upgrading#corrected-results': 'manual/upgrading-older#corrected-results',
+  'manual/upgrading#from-060': 'manual/upgrading-older#from-060',
+  'manual/upgrading#new-members': 'manual/upgrading-older#new-members',
+  'manual/upgrading#sizes-of-pipelines': 'manual/upgrading-older#sizes-of-pipelines',
+  'manual/upgrading#workflows': 'manual/upgrading-older#retried-and-restarted-runs',
+}
+
+/** Returns the new address of a page, relative to the old one. The browser gets this function as text, so it uses only its arguments. */
+export function newAddress(moved: typeof MOVED, path: string, hash: string): string | undefined {
+  const [, old = ''] = /docs\/(\w+\/[\w-]+)(\.html)?$/.exec(path) ?? []
+  const [page, anchor] = (moved[old + hash] ?? moved[old]?.replace(/#.*|$/, hash))?.split('#') ?? []
+  return page && `../${page}.html${anchor ? `#${anchor}` : ''}`
+}
+
+export const REDIRECT_SCRIPT = `{
+  const address = (${newAddress})(${JSON.stringify(MOVED)}, location.pathname, location.hash)
+  if (address) location.replace(address)
+}`
+
+/** For each page that is gone, a file for browsers, and one for the readers of an old `llms.txt`. */
+export function stubs(): Page[] {
+  const gone = Object.keys(MOVED).filter((address) => !address.includes('#'))
+  return gone.flatMap((old) => {
+    const path = posix.join('docs', old)
+    const address = newAddress(MOVED, path, '') ?? ''
+    const head = `<!doctype html><title>Moved</title><link rel="icon" href="data:,"><script>${REDIRECT_SCRIPT}</script>`
+    return [
+      { path: `${path}.html`, text: `${head}<a href="${address}">This page has moved.</a>\n` },
+      { path: `${path}.md`, text: `# Moved\n\n[This page has moved.](${address.replace('.html', '.md')})\n` },
+    ]
+  })
+}

@@ -18,6 +18,7 @@ const FAMILIES = {
   advice: 'change a pipeline as its report advises, and compare the rates of its acks',
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
+  workers: 'play a pipeline that has only runWorker through two troubles at once, and compare the other keys',
 }
 
 const command = new Command('npm run simulate --')

@@ -21,6 +21,9 @@ import { Play, type Played, type Trial } from './play.js'
 import { ProgramPlay } from './programs/play.js'
 import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
+import { WORKER_SCENARIOS } from './workers/draw-scenario.js'
+import { playWorkers } from './workers/play.js'
+import type { WorkerScenario } from './workers/scenario.js'
 import { world } from './world.js'
 
 const FAMILIES = {
@@ -35,6 +38,7 @@ const FAMILIES = {
   advice: ADVICE_SCENARIOS,
   imports: IMPORT_SCENARIOS,
   outages: OUTAGE_SCENARIOS,
+  workers: WORKER_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
@@ -47,6 +51,7 @@ type AnyScenario =
   | AdviceScenario
   | ImportScenario
   | OutageScenario
+  | WorkerScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -82,6 +87,7 @@ function scenarioOf(seed: number): AnyScenario {
 }
 
 function play(scenario: AnyScenario): Promise<Played> {
+  if ('troubles' in scenario) return playWorkers(scenario)
   if ('outlast' in scenario) return playOutage(scenario)
   if ('handlers' in scenario) return playAdvice(scenario)
   if ('shifts' in scenario) return new ImportPlay(scenario).run()

@@ -11,7 +11,8 @@
  *   isolation/         plays such a tree with and without one troubled key, and compares the other keys
  *   imports/           imports one file through the ordinary mistakes of its user, and checks its rows
  *   outages/           plays a pipeline under `outlastOutages` through outages, deploys and poison
- *   shrinking.ts       makes the scenarios of these five smaller
+ *   workers/           plays a pipeline that has only `runWorker` through two troubles at once
+ *   shrinking.ts       makes the scenarios of these six smaller
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store

@@ -6,6 +6,8 @@ export interface Call {
   readonly kind: 'paid' | 'failed' | 'saved'
   readonly atMs: number
   readonly item: Item
+  /** The step of the call, or the answer to it. */
+  readonly detail: string
 }
 
 export class Journal {
@@ -19,13 +21,15 @@ export class Journal {
   readonly left: Item[] = []
   /** For each time that all workers had stopped, how many messages were claimed. */
   readonly claimsAfterStops: number[] = []
+  /** How long each of these stops took. */
+  readonly stopsMs: number[] = []
   readonly crashes: string[] = []
   /** Only a replay needs these texts, so they are made when it asks. */
   readonly #lines: (() => string)[] = []
 
-  onCall(kind: Call['kind'], items: readonly Item[], answer = ''): void {
-    for (const item of items) this.calls.push({ kind, atMs: world.elapsedMs, item })
-    this.note(() => `${kind} ${items.map(nameOf).join(' ')} ${answer}`)
+  onCall(kind: Call['kind'], items: readonly Item[], detail = ''): void {
+    for (const item of items) this.calls.push({ kind, atMs: world.elapsedMs, item, detail })
+    this.note(() => `${kind} ${items.map(nameOf).join(' ')} ${detail}`)
   }
 
   note(text: () => string): void {

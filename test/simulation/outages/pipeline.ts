@@ -1,6 +1,5 @@
 /** Builds the pipeline of a scenario, and runs it as one worker. */
 import {
-  type Backend,
   batch,
   batchSignal,
   type Delivery,
@@ -11,7 +10,6 @@ import {
   type OutlastOutagesOptions,
   oneAtATime,
   outlastOutages,
-  type Queue,
   rateLimit,
   retryInPlace,
   route,
@@ -19,31 +17,26 @@ import {
   type SinkOptions,
 } from 'millrace'
 import type { Observable } from 'rxjs'
+import type { Surroundings } from './fleet.js'
 import { type Item, type Message, type OutageScenario, SECOND } from './scenario.js'
-import { BadPayload, type Services } from './services.js'
+import { BadPayload, Services } from './services.js'
 
 type Operator = (flow: Observable<never>) => Observable<unknown>
-
-export interface Surroundings {
-  readonly backend: Backend
-  readonly queue: Queue<Item>
-  readonly aside: Queue<Item>
-  readonly services: Services
-}
 
 const ROWS = [0, 1, 2, 3]
 const timeoutMs = 5 * SECOND
 
 export function work(scenario: OutageScenario, around: Surroundings, options: SinkOptions): Promise<unknown> {
   const { shape, lanes, outlast } = scenario
-  const { queue, services } = around
+  const [queue] = around.queues
+  const services = new Services(scenario, around.journal)
   const policy = outlast && policyOf(outlast)
   const controls = controlsOf(scenario, around)
   if (shape === 'worker' && controls.length === 0) {
     const save = ({ payload, signal }: Delivery<Item>) => services.save([payload], signal)
     return queue.work(save, { ...options, concurrency: lanes, timeoutMs, ...(policy && { outlastOutages: policy }) })
   }
-  const operators = [...(policy ? [outlastOutages(policy)] : []), ...controls, ...stepsOf(scenario, around)]
+  const operators = [...(policy ? [outlastOutages(policy)] : []), ...controls, ...stepsOf(scenario, around, services)]
   return run(
     operators.reduce<Observable<unknown>>((flow, next) => next(flow as Observable<never>), queue.source()),
     options,
@@ -81,7 +74,7 @@ function controlsOf(scenario: OutageScenario, { backend }: Surroundings): Operat
   ].filter((operator) => operator !== undefined)
 }
 
-function stepsOf(scenario: OutageScenario, { services, aside }: Surroundings): Operator[] {
+function stepsOf(scenario: OutageScenario, { aside }: Surroundings, services: Services): Operator[] {
   const { shape, lanes, setAside } = scenario
   const pay = mapPayload((item: Item) => services.pay(item), { concurrency: lanes })
   const save = mergeMap(({ payload, signal }: Delivery<Item>) => services.save([payload], signal), lanes, { timeoutMs })

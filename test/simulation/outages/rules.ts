@@ -14,6 +14,16 @@ const MAX_PAID_RATIO = 1.1
 /** `without` is the same play without `outlastOutages`. It exists if ordinary poison is the only trouble. */
 type Rule = (facts: Facts, without: Facts | undefined) => Iterable<string>
 
+export const FLEET_RULES: Readonly<Record<string, (facts: Pick<Facts, 'journal'>) => Iterable<string>>> = {
+  *'a stop leaves no claim'({ journal }) {
+    for (const claims of journal.claimsAfterStops) if (claims > 0) yield `${claims} messages were still claimed`
+  },
+
+  'no worker crashes': ({ journal }) => journal.crashes,
+
+  'Node warns of no leak': ({ journal }) => journal.warningsOfNode,
+}
+
 export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
   *'no good message dies or is set aside'({ good, journal }) {
     for (const fate of good) if (fate.isDead) yield `${idOf(fate)} has died at ${seconds(fate.endedAtMs)}`
@@ -75,13 +85,7 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
       if (fate.endedAtMs - fate.atMs > MAX_HELD_UP_MS) yield `${idOf(fate)} took ${seconds(fate.endedAtMs - fate.atMs)}`
   },
 
-  *'a stop leaves no claim'({ journal }) {
-    for (const claims of journal.claimsAfterStops) if (claims > 0) yield `${claims} messages were still claimed`
-  },
-
-  'no worker crashes': ({ journal }) => journal.crashes,
-
-  'Node warns of no leak': ({ journal }) => journal.warningsOfNode,
+  ...FLEET_RULES,
 }
 
 export function countsOf(facts: Facts, without: Facts | undefined): Record<string, number> {

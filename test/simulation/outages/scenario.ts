@@ -25,6 +25,8 @@ export interface Message {
   /** Tenant 0 is the one whose service can be down alone. */
   readonly tenant: number
   readonly isPoison?: true | undefined
+  /** How many rows a split makes of it, in the plays of `../workers`. */
+  readonly rows?: number
 }
 
 /** A message, or one of its rows. */
@@ -32,26 +34,39 @@ export interface Item extends Message {
   readonly row?: number
 }
 
-export interface OutageScenario {
+export interface Deploy {
+  readonly atMs: number
+  /** Otherwise all old workers have stopped before a new one starts. */
+  readonly isRolling: boolean
+  /** The new workers start so long after `atMs`. By default, each starts when an old one has stopped. */
+  readonly gapMs?: number
+}
+
+export interface FleetScenario {
   readonly seed: number
-  readonly shape: (typeof SHAPES)[number]
-  readonly lanes: number
   /** The tenant is the key of each message. */
   readonly hasKeys?: true | undefined
   readonly perKey?: { readonly concurrency?: number } | undefined
+  /** The messages alternate between two queues. */
+  readonly isMerged?: true | undefined
+  readonly workers?: number | undefined
+  readonly latencyMs?: number | undefined
+  readonly deploys: readonly Deploy[]
+  readonly messages: readonly Message[]
+}
+
+export interface OutageScenario extends FleetScenario {
+  readonly shape: (typeof SHAPES)[number]
+  readonly lanes: number
   readonly setAside?: 'with when' | 'without when' | undefined
   readonly oneAtATime?: true | undefined
   readonly retryInPlace?: true | undefined
   readonly rateLimit?: 'local' | 'by tenant' | 'shared' | undefined
   /** The options of `outlastOutages`. Without them, the pipeline lacks the operator. */
   readonly outlast: { readonly by?: 'tenant' | 'constant' | undefined; readonly maxMs?: number | undefined } | undefined
-  readonly workers?: number | undefined
-  readonly latencyMs?: number | undefined
-  readonly deploys: readonly { readonly atMs: number; readonly isRolling: boolean }[]
   readonly outage?: Outage | undefined
   /** What the service does with a bad payload while it is up. */
   readonly poison?: 'throws' | 'hangs' | '500' | undefined
-  readonly messages: readonly Message[]
 }
 
 function drawScenario(random: Random): OutageScenario {

@@ -11,7 +11,7 @@ const BAD_ROW = 1
 export class BadPayload extends Error {}
 
 const errorWith = (message: string, fields: object) => Object.assign(new Error(message), fields)
-const ERRORS = {
+export const ERRORS = {
   refused: () => new TypeError('fetch failed', { cause: errorWith('connect ECONNREFUSED', { code: 'ECONNREFUSED' }) }),
   503: () => errorWith('Service Unavailable', { status: 503 }),
   500: () => errorWith('Internal Server Error', { status: 500 }),

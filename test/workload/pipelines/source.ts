@@ -152,23 +152,23 @@ function consuming(pipeline: Pipeline): string {
 }
 
 /** A last argument, unless it is empty. */
-function more(options: object | undefined): string {
+export function more(options: object | undefined): string {
   return options && literal(options) !== '{}' ? `, ${literal(options)}` : ''
 }
 
 /** A value that `literal` prints without quotes. */
-function code(text: string): () => string {
+export function code(text: string): () => string {
   return () => text
 }
 
-function literal(value: unknown): string {
+export function literal(value: unknown): string {
   if (typeof value === 'function') return value()
   if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `'${value}'` : String(value)
   const fields = Object.entries(value).filter(([, each]) => each !== undefined)
   return fields.length === 0 ? '{}' : `{ ${fields.map(([name, each]) => `${name}: ${literal(each)}`).join(', ')} }`
 }
 
-function listed(items: readonly string[]): string {
+export function listed(items: readonly string[]): string {
   return `\n${indent(items.join(',\n'))},\n`
 }
 

@@ -1,0 +1,56 @@
+/**
+ * Plays a pipeline that has only `runWorker` through two troubles at once, on the fleet of `../outages`. A second play lacks the troubled
+ * keys. The quiet keys get the same messages in both, and each call takes a fixed time, so the two plays can be compared.
+ *
+ *   scenario.ts  the pipeline and its troubles, which draw-scenario.ts draws
+ *   program.ts   prints and compiles the pipeline, which calls services.ts
+ *   facts.ts     says what has become of each message
+ *   rules.ts     judges these facts, and counts the figures
+ */
+import { Fleet } from '../outages/fleet.js'
+import { idOf } from '../outages/journal.js'
+import { MINUTE } from '../outages/scenario.js'
+import type { Played } from '../play.js'
+import { Facts } from './facts.js'
+import { sourceOf, work } from './program.js'
+import { countsOf, delayOf, WORKER_RULES } from './rules.js'
+import { FIRST_QUIET_TENANT, type WorkerScenario } from './scenario.js'
+
+const LAST_CALL_MS = 15 * MINUTE
+
+export async function playWorkers(scenario: WorkerScenario): Promise<Played> {
+  const troubles = scenario.troubles.filter(({ tenant }) => tenant === undefined)
+  const messages = scenario.messages.filter(({ tenant }) => tenant >= FIRST_QUIET_TENANT)
+  const facts = await factsOf(scenario)
+  const calm = messages.length < scenario.messages.length ? await factsOf({ ...scenario, troubles, messages }) : facts
+  return {
+    violations: Object.entries(WORKER_RULES).flatMap(([rule, check]) =>
+      [...check(facts, calm)].slice(0, 3).map((detail) => ({ rule, detail })),
+    ),
+    counts: countsOf(facts, calm),
+    delay: delayOf(facts, calm),
+    lines: () => [
+      ...linesOf(scenario),
+      ...facts.journal.lines(),
+      'Without the troubled keys:',
+      ...calm.journal.lines(),
+    ],
+  }
+}
+
+async function factsOf(scenario: WorkerScenario): Promise<Facts> {
+  const fleet = new Fleet(scenario, LAST_CALL_MS, (around, options) => work(scenario, around, options))
+  return new Facts(scenario, await fleet.record())
+}
+
+function linesOf(scenario: WorkerScenario): string[] {
+  const { troubles, messages, workers = 1, latencyMs, deploys } = scenario
+  const arrivalsOf = (tenant: number): string[] =>
+    messages.filter((each) => each.tenant === tenant).map((each) => `${idOf(each)}@${each.atMs}`)
+  const tenants = [...new Set(messages.map(({ tenant }) => tenant))].sort()
+  return [
+    sourceOf(scenario),
+    ...[{ workers, latencyMs, deploys }, ...troubles].map((each) => JSON.stringify(each)),
+    ...tenants.map((tenant) => `tenant${tenant} sends ${arrivalsOf(tenant).join(' ')}`),
+  ]
+}

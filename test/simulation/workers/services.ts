@@ -1,0 +1,48 @@
+/** The API and the database, with their troubles. A call for several items fails as a whole. */
+import { delay } from 'abort-controller-x'
+import { RetryAfter } from 'millrace'
+import type { Journal } from '../outages/journal.js'
+import { HOUR, type Item, SECOND } from '../outages/scenario.js'
+import { ERRORS, isBad } from '../outages/services.js'
+import { world } from '../world.js'
+import { type Calling, callersOf, TIMEOUT_MS, type Trouble, type WorkerScenario } from './scenario.js'
+
+const CALL_MS = 100
+const REFUSAL_MS = 20
+const SLOW_MS = 4 * SECOND
+/** If a call meets two troubles, the first of this list decides. */
+const ANSWERS: readonly Trouble['kind'][] = ['refuses', 'hangs', 'says later', 'poison', 'is slow']
+
+type Call = (items: readonly Item[], signal: AbortSignal) => Promise<void>
+
+/** The function of each step, by its name. */
+export function callsOf({ steps, troubles }: WorkerScenario, journal: Journal): Record<string, Call> {
+  const known = ANSWERS.flatMap((kind) => troubles.filter((trouble) => trouble.kind === kind))
+  const callOf =
+    (step: Calling): Call =>
+    async (items, signal) => {
+      const trouble = known.find((each) => each.service === step.service && items.some((item) => meets(item, each)))
+      if (trouble && trouble.kind !== 'is slow') {
+        journal.onCall('failed', items, `${step.name} ${trouble.kind}`)
+        return fail(trouble, step, signal)
+      }
+      await delay(signal, trouble ? SLOW_MS : CALL_MS)
+      journal.onCall(step.service === 'api' ? 'paid' : 'saved', items, step.name)
+    }
+  return Object.fromEntries(callersOf(steps).map((step) => [step.name, callOf(step)]))
+}
+
+function meets(item: Item, { kind, tenant = item.tenant, fromMs, untilMs }: Trouble): boolean {
+  if (tenant !== item.tenant) return false
+  return kind === 'poison' ? isBad(item) : fromMs <= world.elapsedMs && world.elapsedMs < untilMs
+}
+
+async function fail({ kind, laterMs }: Trouble, { lanes }: Calling, signal: AbortSignal): Promise<never> {
+  if (kind === 'hangs') {
+    // A function without lanes has no option `timeoutMs`, so its client has the time limit.
+    await delay(signal, lanes ? HOUR : TIMEOUT_MS)
+    throw new DOMException('the call took too long', 'TimeoutError')
+  }
+  await delay(signal, REFUSAL_MS)
+  throw laterMs ? new RetryAfter(laterMs) : ERRORS[kind === 'poison' ? 'throws' : 'refused']()
+}

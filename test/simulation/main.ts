@@ -12,6 +12,7 @@ const FAMILIES = {
   programs: 'draw the function of a workflow, and check its effects',
   turns: 'as --programs, with limits for the runs',
   pipelines: 'draw a tree of operators, and check its effects',
+  services: 'as --pipelines, but each runs under runWorker',
   chains: 'as --pipelines, but only those whose rate and reports can be checked',
   isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
   flaws: 'as --isolation, but each pipeline departs from the recipe in one point',

@@ -13,7 +13,7 @@ import type { IsolationScenario } from './isolation/recipe.js'
 import { type Delay, MAX_DELAY_MS } from './isolation/rules.js'
 import { playOutage } from './outages/play.js'
 import { OUTAGE_SCENARIOS, type OutageScenario } from './outages/scenario.js'
-import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS } from './pipelines/draw-scenario.js'
+import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS, SERVICE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
 import type { PipelineScenario } from './pipelines/scenario.js'
@@ -32,6 +32,7 @@ const FAMILIES = {
   programs: PROGRAM_SCENARIOS,
   turns: TURN_SCENARIOS,
   pipelines: PIPELINE_SCENARIOS,
+  services: SERVICE_SCENARIOS,
   chains: CHAIN_SCENARIOS,
   isolation: ISOLATION_SCENARIOS,
   flaws: FLAWED_SCENARIOS,

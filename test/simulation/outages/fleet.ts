@@ -9,7 +9,7 @@ import { type Deploy, type FleetScenario, type Item, SECOND } from './scenario.j
 
 const NETWORK = { isOrdered: true, hasExactHints: true, loss: 0, lateness: 0, hintLoss: 0 }
 /** A play with more events goes round in circles. */
-const MAX_STEPS = 100_000
+const MAX_STEPS = 2_000_000
 
 /** What the program of one worker gets. */
 export interface Surroundings {

@@ -7,6 +7,7 @@ import {
   type Keyed,
   lanesOf,
   type Split,
+  STOPS,
   type Step,
   type Steps,
 } from '../../workload/pipelines/pipeline.js'
@@ -118,4 +119,20 @@ export function withTarget<S extends PipelineScenario>(scenario: S, random: Rand
   if (handlersIn(pipeline.steps).length > 0) return scenario
   const targets = random.pick([['rows'], ['rows', 'archive']]).map((name) => ({ name, maxLength: 1 + random.span(20) }))
   return { ...scenario, pipeline: { ...pipeline, targets, way: 'run', stop: 'sink signal' } }
+}
+
+/** Gives the pipeline to `runWorker`. A handler takes the place of a loop or a `toQueue`, and most messages get keys. */
+export function underRunWorker(scenario: PipelineScenario, random: Random): PipelineScenario {
+  const { pipeline, settings, isBroker, isChain, isBacklog, isRush } = scenario
+  const last: Step = { kind: 'handler', name: 'handler', operator: 'mergeMap', lanes: 4, work: pipeline.body }
+  const steps = handlersIn(pipeline.steps).length > 0 ? pipeline.steps : [...pipeline.steps, last]
+  // The rules for rates, shares and the order of a whole queue hold only without keys.
+  const needsNoKeys = isChain || isBacklog || isRush || steps[0]?.kind === 'keyed'
+  const perKey = random.maybe(isBroker ? 0 : 0.7, {})
+  const keyed = { keys: 1 + random.span(6), settings: { ...settings, ...(perKey && { perKey }) } }
+  return {
+    ...scenario,
+    ...(!scenario.keys && !needsNoKeys && random.maybe(0.7, keyed)),
+    pipeline: { ...pipeline, steps, targets: undefined, way: 'run', stop: random.pick(STOPS.run), isWorker: true },
+  }
 }

@@ -33,7 +33,7 @@ class StepDrawer {
     const body = random.pick<() => Steps>([
       () => [this.#stage('api')],
       () => [this.#split(), this.#stage('api')],
-      () => [{ ...this.#split(), through: [this.#stage('api')] }],
+      () => [this.#mapParts()],
     ])
     if (random.chance(0.75)) return [...first, ...body(), ...this.#end('database')]
     return [...first, ...(random.chance(0.5) ? [this.#split()] : []), ...this.#end('api')]
@@ -48,6 +48,12 @@ class StepDrawer {
 
   #split(): Split {
     return { kind: 'split', resumable: this.random.maybe(0.5, true), concurrency: this.random.maybe(0.2, 4) }
+  }
+
+  /** A cursor keeps no results, so the parts of a resumable `mapParts` end in a handler. */
+  #mapParts(): Split {
+    const split = this.#split()
+    return { ...split, through: [split.resumable ? this.#withLanes('handler', 'api') : this.#stage('api')] }
   }
 
   #stage(service: Service): Calling {

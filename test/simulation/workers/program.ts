@@ -65,11 +65,8 @@ function calling(step: Calling): string {
   return `${batch ? 'mapBatch' : 'mapPayload'}(${call}${lanes ? more({ concurrency: lanes, ...options }) : ''})`
 }
 
-function functionOf({ kind, name, batch }: Calling): string {
-  if (kind === 'map' && batch) return `(items, members) => ${name}(items, batchSignal(members)).then(() => items)`
-  if (kind === 'map') return `(item, { signal }) => ${name}([item], signal).then(() => item)`
-  if (batch) return `(members) => ${name}(members.map(({ payload }) => payload), batchSignal(members))`
-  return `({ payload, signal }) => ${name}([payload], signal)${kind === 'filter' ? '.then(() => true)' : ''}`
+function functionOf({ kind, name }: Calling): string {
+  return kind === 'map' ? `(payload, delivery) => ${name}(delivery).then(() => payload)` : name
 }
 
 function splitting({ through, concurrency, resumable }: Split): string[] {

@@ -1,6 +1,7 @@
 /** The API and the database, with their troubles. A call for several items fails as a whole. */
 import { delay } from 'abort-controller-x'
-import { RetryAfter } from 'millrace'
+import { batchSignal, type Delivery, RetryAfter } from 'millrace'
+import { sleep } from '../../workload/actor.js'
 import type { Journal } from '../outages/journal.js'
 import { HOUR, type Item, SECOND } from '../outages/scenario.js'
 import { ERRORS, isBad } from '../outages/services.js'
@@ -13,21 +14,24 @@ const SLOW_MS = 4 * SECOND
 /** If a call meets two troubles, the first of this list decides. */
 const ANSWERS: readonly Trouble['kind'][] = ['refuses', 'hangs', 'says later', 'poison', 'is slow']
 
-type Call = (items: readonly Item[], signal: AbortSignal) => Promise<void>
+type Call = (value: Delivery<Item> | Delivery<Item>[]) => Promise<true>
 
 /** The function of each step, by its name. */
 export function callsOf({ steps, troubles }: WorkerScenario, journal: Journal): Record<string, Call> {
   const known = ANSWERS.flatMap((kind) => troubles.filter((trouble) => trouble.kind === kind))
   const callOf =
     (step: Calling): Call =>
-    async (items, signal) => {
+    async (value) => {
+      const members = [value].flat()
+      const items = members.map(({ payload }) => payload)
       const trouble = known.find((each) => each.service === step.service && items.some((item) => meets(item, each)))
       if (trouble && trouble.kind !== 'is slow') {
         journal.onCall('failed', items, `${step.name} ${trouble.kind}`)
-        return fail(trouble, step, signal)
+        return fail(trouble, step, members)
       }
-      await delay(signal, trouble ? SLOW_MS : CALL_MS)
+      await (trouble ? delay(batchSignal(members), SLOW_MS) : sleep(CALL_MS))
       journal.onCall(step.service === 'api' ? 'paid' : 'saved', items, step.name)
+      return true
     }
   return Object.fromEntries(callersOf(steps).map((step) => [step.name, callOf(step)]))
 }
@@ -37,12 +41,12 @@ function meets(item: Item, { kind, tenant = item.tenant, fromMs, untilMs }: Trou
   return kind === 'poison' ? isBad(item) : fromMs <= world.elapsedMs && world.elapsedMs < untilMs
 }
 
-async function fail({ kind, laterMs }: Trouble, { lanes }: Calling, signal: AbortSignal): Promise<never> {
+async function fail({ kind, laterMs }: Trouble, { lanes }: Calling, members: Delivery<Item>[]): Promise<never> {
   if (kind === 'hangs') {
     // A function without lanes has no option `timeoutMs`, so its client has the time limit.
-    await delay(signal, lanes ? HOUR : TIMEOUT_MS)
+    await delay(batchSignal(members), lanes ? HOUR : TIMEOUT_MS)
     throw new DOMException('the call took too long', 'TimeoutError')
   }
-  await delay(signal, REFUSAL_MS)
+  await sleep(REFUSAL_MS)
   throw laterMs ? new RetryAfter(laterMs) : ERRORS[kind === 'poison' ? 'throws' : 'refused']()
 }

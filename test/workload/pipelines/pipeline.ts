@@ -164,6 +164,8 @@ export interface Pipeline {
   readonly body: Work
   /** Turns `run` into a `toQueue` that waits for room in these queues. The body is its `map`. */
   readonly targets?: readonly { readonly name: string; readonly maxLength: number }[]
+  /** Turns `run` into `runWorker`. */
+  readonly isWorker?: true
   /** A sink passes a report to `App.onReport` at this interval. */
   readonly reportEveryMs?: number
 }

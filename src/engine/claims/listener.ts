@@ -1,0 +1,42 @@
+/**
+ * A callback on a claim that can be removed again.
+ *
+ * A promise keeps its callbacks until it settles, and a closure keeps all variables that the closures beside it use. So a plain callback
+ * for the end of a claim would keep the payload of each earlier step in memory until the ack.
+ */
+export class Listener<A = void> {
+  #callback: ((value: A) => unknown) | undefined
+
+  constructor(callback: (value: A) => unknown) {
+    this.#callback = callback
+  }
+
+  call(value: A): void {
+    this.#callback?.(value)
+  }
+
+  remove(): void {
+    this.#callback = undefined
+  }
+}
+
+interface Ending {
+  whenOver(): Promise<void>
+}
+
+/** Calls back when all claims are over. Remove the listener when their deliveries go on. */
+export function onceOver(claims: readonly Ending[], callback: () => unknown): Listener {
+  const listener = new Listener<void>(callback)
+  const only = claims.length === 1 ? claims[0] : undefined
+  const over: Promise<unknown> = only?.whenOver() ?? Promise.all(claims.map((held) => held.whenOver()))
+  void over.then(() => listener.call())
+  return listener
+}
+
+/** Fulfils with `undefined` if the claim ends first. `Promise.race` would keep the answer in memory for as long as the claim. */
+export function unlessOver<A>(claim: Ending, answer: Promise<A>): Promise<A | undefined> {
+  return new Promise((resolve, reject) => {
+    void answer.then(resolve, reject).then(() => onOver.remove())
+    const onOver = onceOver([claim], () => resolve(undefined))
+  })
+}

@@ -29,7 +29,7 @@ export interface Received {
   readonly pollMs?: number
 }
 
-type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand'>
+type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand' | 'canSpareDelivery'>
 
 /** The running consumers of each adapter, by the signals of their claims. Several sources may share an adapter. */
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
@@ -115,7 +115,8 @@ export class Receiver {
     return undefined
   }
 
-  async #ask({ leaseMs, signal, lanes, demand }: Request, max: number, waitMs: number): Promise<Received> {
+  async #ask(request: Request, max: number, waitMs: number): Promise<Received> {
+    const { leaseMs, signal, lanes, demand, canSpareDelivery } = request
     const { broker, clock } = this
     const sentAt = clock.now()
     let isWaiting = false
@@ -133,6 +134,7 @@ export class Receiver {
       signal,
       lanes,
       demand,
+      canSpareDelivery,
       onBlocked,
       onWaiting,
       onTimeout,

@@ -208,6 +208,52 @@ describe('the prefetch', () => {
     }))
 })
 
+it.each([
+  ['4.3.0', ['1'], true],
+  ['4.10.1', ['1'], true],
+  ['4.3.0', [], false],
+  ['4.2.5', ['1'], false],
+])('RabbitMQ %s cancels a subscription that holds %j, which may be a timeout: %s', (version, bodies, isNamed) =>
+  onFakeClock(async () => {
+    const channel = channelOf({ connection: { serverProperties: { version } } })
+    const warnings: string[] = []
+    const adapter = rabbitMq({ createChannel: async () => channel }, 'q')
+    const source = brokerSource('q', adapter, { onWarning: ({ message }) => warnings.push(message) })
+    const working = consume(source, () => pass(500))
+    await pass(100)
+    const [, push] = channel.consume.mock.lastCall
+    for (const body of bodies) push(messageOf(body))
+    await pass(100)
+    push(null)
+    await Promise.all([source.stop(), working])
+    expect(warnings.join().includes('consumer_timeout')).toBe(isNamed)
+  }),
+)
+
+it.each([
+  [{}, {}, 3],
+  [{ maxDeliveries: 2 }, {}, 0],
+  [{}, { deliveryLimit: 1 }, 0],
+  [{}, { prefetch: 3 }, 0],
+])('with %o and %o, a pause of a minute gives back %i pushed messages', (options, ofAdapter, count) =>
+  onFakeClock(async () => {
+    const channel = channelOf()
+    const adapter = rabbitMq({ createChannel: async () => channel }, 'q', ofAdapter)
+    const source = brokerSource('q', adapter, { ...options, onWarning() {} })
+    const lanes = new BehaviorSubject(3)
+    const working = run(pipe(source, mergeMap(vi.fn(), lanes)))
+    await pass(100)
+    lanes.next(0)
+    await pass(2_000)
+    for (const body of '123') channel.consume.mock.lastCall[1](messageOf(body))
+    await pass(55_000)
+    expect(channel.nack).not.toHaveBeenCalled()
+    await pass(10_000)
+    expect(channel.nack).toHaveBeenCalledTimes(count)
+    await Promise.all([source.stop(), working])
+  }),
+)
+
 describe('a source on a server that is silent', () => {
   const LEASE_MS = 10_000
   const never = () => new Promise<never>(() => {})

@@ -52,6 +52,10 @@ export class RabbitChannel {
     return this.#unsettled.size
   }
 
+  get hasClaims(): boolean {
+    return this.#leases.size > 0
+  }
+
   /** A fetched message has no window. */
   onArrived(message: AmqpMessage, window: Window | undefined): void {
     this.#unsettled.set(message, window)

@@ -3,7 +3,7 @@ import { REAL_CLOCK as clock } from '../../contract/clock.js'
 
 export const MAX_PREFETCH = 65_535
 /** A pushed message that waits so long is kept from other workers, and nears the server's `consumer_timeout`. */
-const MAX_UNWANTED_MS = 60_000
+export const MAX_UNWANTED_MS = 60_000
 
 export class Demand {
   #peak = 1

@@ -25,7 +25,7 @@ export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryC
 }
 
 /** How often a quorum queue has delivered the message before. A classic queue passes the producer's header on. */
-function countInHeader({ properties }: AmqpMessage): number {
+export function countInHeader({ properties }: AmqpMessage): number {
   const count = properties.headers?.['x-delivery-count']
   return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : 0
 }

@@ -10,9 +10,11 @@ import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
 import { type Arrived, RabbitChannel, type Window } from './channel.js'
-import { type AmqpChannel, type AmqpMessage, explainTimeout, openChannel, type RabbitMqClient } from './client.js'
+import { type AmqpChannel, type AmqpMessage, CANCEL_REASON, explainTimeout, hasVersion, openChannel, type RabbitMqClient } from './client.js'
 import type { Demand } from './demand.js'
-import { Pushes } from './pushes.js'
+import { countInHeader } from './messages.js'
+import { Pause } from './pause.js'
+import { PUSH_MS, Pushes } from './pushes.js'
 import { Returns } from './returns.js'
 
 /** The push that follows an ack needs a moment. */
@@ -25,6 +27,11 @@ export class Subscription {
   readonly #delayed = new Load()
   readonly #arrived: (Arrived & { readonly at: number })[] = []
   readonly #consumers = new Set<AbortSignal>()
+  readonly #pause = new Pause({
+    hasSurplus: () => this.#hasSurplus,
+    giveBack: () => this.#giveBack(),
+    restore: () => this.#pushes.replaceAll(this.demand.prefetch),
+  })
   #subscribing: Promise<void> | undefined
   #pushes: Pushes
   /** Set from the stop of the last consumer until the next one joins. */
@@ -61,6 +68,8 @@ export class Subscription {
     const { leaseMs, waitMs, signal } = terms
     if (signal.aborted) return []
     this.#terms = terms
+    const resuming = this.#pause.onRequest()
+    if (resuming !== undefined) await waitAtMost(clock, leaseMs, resuming)
     const [oldest] = this.#arrived
     if (oldest && this.demand.tryShrink(oldest.at)) this.#pushes.shrinkTo(this.demand.prefetch)
     const wasSubscribed = this.#pushes.isOpen
@@ -86,6 +95,7 @@ export class Subscription {
   }
 
   async close(): Promise<void> {
+    this.#pause.stop()
     // A push or a fetch may bring one more message meanwhile.
     for (this.#returnArrived(); this.#returns?.sending !== undefined; this.#returnArrived()) await this.#returns.sending
     const fetcher = this.#fetcher
@@ -124,7 +134,35 @@ export class Subscription {
   }
 
   #newPushes(): Pushes {
-    return new Pushes(this.channel, this.queue, (message, window) => this.#onArrived(this.channel, message, window))
+    const onPush = (message: AmqpMessage, window: Window): void => this.#onArrived(this.channel, message, window)
+    return new Pushes(this.channel, this.queue, onPush, () => this.#onCancelled())
+  }
+
+  /** RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too. */
+  #onCancelled(): void {
+    const { channel } = this
+    if (channel.unsettled > 0 && hasVersion(channel.amqp, 4, 3)) this.#terms?.onTimeout?.(CANCEL_REASON)
+    void channel.close(new Error('RabbitMQ has cancelled the subscription'))
+  }
+
+  /** Beside a claimed message, the others stay. Otherwise a standby could overtake that message. */
+  get #hasSurplus(): boolean {
+    if (this.demand.fixedPrefetch || this.channel.hasClaims || this.#arrived.length <= 1) return false
+    return this.#arrived.every(({ message }) => this.#terms?.canSpareDelivery?.(1 + countInHeader(message)))
+  }
+
+  /** The new subscription must be full, or the length of the queue would not show the returned messages. */
+  async #giveBack(): Promise<void> {
+    const pushes = this.#pushes
+    await pushes.replaceAll(1)
+    if (!pushes.isFull) await this.#awaitChange(PUSH_MS)
+    if (pushes !== this.#pushes) return
+    const surplus = this.#arrived.splice(0)
+    const filler = pushes.isFull ? undefined : surplus.shift()
+    if (filler?.channel.send(filler.message, 'release')) await this.#awaitChange(PUSH_MS)
+    const returns = new Returns(this.client, this.queue, Promise.resolve())
+    for (const arrived of surplus) returns.add(arrived)
+    await returns.sending
   }
 
   async #subscribe(): Promise<void> {
@@ -143,6 +181,7 @@ export class Subscription {
     if (!pushes.isOpen || this.#consumers.size > 0) return
     this.#pushes = this.#newPushes()
     this.#subscribing = undefined
+    this.#pause.stop()
     const cancelled = Promise.allSettled([pushes.cancel(), this.#fetching])
     this.#returns = new Returns(this.client, this.queue, cancelled)
     void Promise.all([cancelled, this.#terms?.whenReleased?.()]).then(() => this.#returnArrived())

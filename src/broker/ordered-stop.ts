@@ -17,13 +17,17 @@ export class OrderedStop {
   readonly #answers = new Map<Arrival, Deferred<unknown>>()
   #adaptersTurn = deferred()
   #timer: Timer | undefined
+  #outlastsDrain = false
 
-  /** With `outlastsDrain`, the messages stay on the shelf after `GATHER_MS`, and only the engine gets its answers. */
   constructor(
     readonly shelf: Shelf,
     readonly clock: Clock,
-    readonly outlastsDrain: boolean,
   ) {}
+
+  /** From now on the messages stay on the shelf after `GATHER_MS`, and only the engine gets its answers. */
+  outlastDrains(): void {
+    this.#outlastsDrain = true
+  }
 
   /** Settles with the broker's answer. */
   release(arrival: Arrival): Promise<unknown> {
@@ -61,7 +65,7 @@ export class OrderedStop {
   #startTimer(): void {
     this.#timer ??= this.clock.after(GATHER_MS, () => {
       this.#timer = undefined
-      if (this.outlastsDrain) this.#answer(new Map())
+      if (this.#outlastsDrain) this.#answer(new Map())
       else void this.finish()
     })
   }

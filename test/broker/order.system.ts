@@ -17,6 +17,7 @@ const stage = mapPayload((payload: number) => payload, { concurrency: 8, ordered
 export function keepsOrder(open: () => Promise<RigQueue>, count: number): void {
   const inTurn = (source: Observable<Delivery<number>>, work: Work) =>
     pipe(source, stage, oneAtATime({ by: () => 'a' }), mergeMap(work, 4))
+  const onlyInTurn: typeof inTurn = (source, work) => pipe(source, oneAtATime({ by: () => 'a' }), mergeMap(work, 4))
   const inBatches: typeof inTurn = (source, work) =>
     pipe(source, stage, batch({ size: count / 2, withinMs: LONG_LEASE_MS }), mergeMap(work, 1))
   const prefetched: typeof inTurn = (source, work) => pipe(source, mergeMap(work, 1, { prefetch: count }))
@@ -29,6 +30,7 @@ export function keepsOrder(open: () => Promise<RigQueue>, count: number): void {
     { name: 'a stage and oneAtATime', flowOf: inTurn },
     { name: 'a stage and batches', flowOf: inBatches },
     { name: 'a prefetch, after a long drain', flowOf: prefetched, key: () => 'a', drainMs: 1_200 },
+    { name: 'oneAtATime, after a long drain', flowOf: onlyInTurn, drainMs: 1_200 },
     { name: 'a key that cools down', flowOf: cooling, key: () => 'a' },
   ]
 

@@ -1,5 +1,5 @@
 /** The order in which a source hands out and releases the messages that it has held. `order.system.ts` has the real brokers. */
-import { type Delivery, mergeMap, pipe, run } from 'millrace'
+import { type Delivery, mergeMap, oneAtATime, pipe, route, run } from 'millrace'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
@@ -59,6 +59,21 @@ describe('a stop, with one message in flight and two prefetched,', () => {
     expect(await releasesBefore).toBe(1)
   })
 })
+
+const inTurn = (source) => pipe(source, oneAtATime({ by: () => 'a' }), mergeMap(hang, 2))
+
+it.each([
+  ['oneAtATime', inTurn],
+  ['oneAtATime in a branch', route(() => 'all', { all: inTurn })],
+])('a stop awaits a long drain with %s', (_, steps) =>
+  onFakeClock(async () => {
+    const { broker, source } = setUp([{}, {}, {}], 21, {}, { redeliversInReleaseOrder: true })
+    const working = run(pipe(source, steps))
+    await pass(100)
+    await Promise.all([source.stop({ drainMs: 8_000 }), working])
+    expect(broker.release.mock.calls.map(([{ id }]) => id)).toEqual(['0', '1', '2'])
+  }),
+)
 
 it.each([
   ['during a receive', 5],

@@ -30,6 +30,7 @@ import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
 import { runsPipelines } from './pipelines.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
+import { givesBackInPause } from './rabbit-mq-pause.system.js'
 import { declareQueue } from './rabbit-mq-queue.js'
 import { answersRequests } from './rabbit-mq-requests.system.js'
 import { openRabbit } from './rigs/rabbit.js'
@@ -229,41 +230,6 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       await run(pipe(source, mergeMap(work, lanes)))
       expect([attempts, pushes.mock.calls.length]).toEqual([Array(51).fill(1), 51])
     })
-
-    it.for([
-      { name: 'a quorum queue with a backlog', count: 90, args: { ...QUORUM, 'x-delivery-limit': 20 } },
-      { name: 'a quorum queue without one', count: 40, args: { ...QUORUM, 'x-delivery-limit': 20 } },
-      { name: 'a single active consumer', count: 90, args: { ...QUORUM, ...SINGLE, 'x-delivery-limit': 20 } },
-      { name: 'an auto-delete queue', count: 40, args: {}, declared: { autoDelete: true } },
-    ])('goes back during a pause, and keeps the order of $name', async ({ count, args, declared }) => {
-      const { name, channel, ready } = await declare(['0'], args, declared)
-      const { now, after } = REAL_CLOCK
-      onTestFinished(() => void Object.assign(REAL_CLOCK, { now, after }))
-      const minute = gate()
-      REAL_CLOCK.after = (ms, run, options) => {
-        if (ms === 60_000 && REAL_CLOCK.now === now) void minute.promise.then(run)
-        return after(ms, run, options)
-      }
-      const lanes = new BehaviorSubject(50)
-      const adapter = rabbitMq(connection, name)
-      const receive = vi.spyOn(adapter, 'receive')
-      const source = brokerSource<number>(name, adapter, { leaseMs: 600_000, onWarning() {} })
-      const payloads: number[] = []
-      const work = ({ payload }: Delivery<number>) => payloads.push(payload) === 1 && lanes.next(0)
-      const working = run(pipe(source, mergeMap(work, lanes)))
-      await until('the flow has paused', () => lanes.value === 0)
-      await receive.mock.results.at(-1)?.value
-      for (const body of numbers(count).slice(1)) channel.sendToQueue(name, Buffer.from(`${body}`))
-      await channel.waitForConfirms()
-      await until('the messages have come', async () => (await ready()) === Math.max(0, count - 51))
-      REAL_CLOCK.now = () => now() + 61_000
-      minute.open()
-      await until('all but one are back', async () => (await ready()) === count - 2)
-      lanes.next(50)
-      await until('all have run', () => payloads.length === count)
-      await Promise.all([source.stop(), working])
-      expect(payloads).toEqual(numbers(count).map(Number))
-    })
   })
 
   // RabbitMQ 3.10 has no timeout for a single queue.
@@ -425,6 +391,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
   })
 
   answersRequests(connection)
+  givesBackInPause(connection)
 
   describe('the source ends', () => {
     it('at its start on a stream', async () => {

@@ -10,7 +10,15 @@ import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
 import { type Arrived, RabbitChannel, type Window } from './channel.js'
-import { type AmqpChannel, type AmqpMessage, CANCEL_REASON, explainTimeout, hasVersion, openChannel, type RabbitMqClient } from './client.js'
+import {
+  type AmqpChannel,
+  type AmqpMessage,
+  CANCEL_REASON,
+  explainTimeout,
+  hasVersion,
+  openChannel,
+  type RabbitMqClient,
+} from './client.js'
 import type { Demand } from './demand.js'
 import { countInHeader } from './messages.js'
 import { Pause } from './pause.js'

@@ -1,0 +1,104 @@
+/**
+ * Keeps the order of each key through the async functions without lanes that stand upstream of a `oneAtATime`.
+ *
+ * Their calls run side by side, and a quick result waits for the earlier calls that may have its key. That result counts towards the
+ * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
+ */
+import { callSync } from '../../contract/arguments.js'
+import type { Clock } from '../../contract/clock.js'
+import type { AnyDelivery } from '../../engine/claims/delivery.js'
+import type { KeyOrder } from '../../engine/consumer/demand.js'
+import { cooldownKeyOf } from '../../engine/cooldowns/claim-groups.js'
+import { canAffordCrash } from '../../engine/lanes/prefetch.js'
+import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
+import { comparable, type KeyFinder } from './key.js'
+
+const ANY_KEY = Symbol('any key')
+
+/** `undefined`: the delivery has ended. */
+type Outcome<D> = D | undefined | Promise<D | undefined>
+
+/** The results that wait upstream of one subscription of `oneAtATime`. */
+export class EarlyResults implements KeyOrder {
+  readonly #waiting: WaitingRoom<undefined>
+  #atRisk = 0
+
+  constructor(
+    readonly keys: KeyFinder,
+    clock: Clock,
+    readonly onChange: () => void,
+  ) {
+    this.#waiting = new WaitingRoom(clock, { waitsFor: 'limit' })
+  }
+
+  get size(): number {
+    return this.#waiting.size
+  }
+
+  /** One of the messages cannot afford a crash. */
+  get isAtRisk(): boolean {
+    return this.#atRisk > 0
+  }
+
+  /** Without its final payload, a delivery may get any key. But a queue with `perKey` has no order between its own keys. */
+  foreseeKey(delivery: AnyDelivery, isPayloadFinal: boolean): unknown {
+    const { by } = this.keys
+    if (!by) return delivery.key
+    if (!isPayloadFinal) return cooldownKeyOf(delivery.held) ?? ANY_KEY
+    try {
+      return comparable(callSync('by', by, delivery as never)) ?? undefined
+    } catch {
+      // A filter may be about to drop the payloads that `by` cannot read.
+      return ANY_KEY
+    }
+  }
+
+  async wait({ held }: AnyDelivery, turn: Promise<void>): Promise<void> {
+    const wait = this.#waiting.add(undefined, [held])
+    const risk = held.parent || canAffordCrash(held) ? 0 : 1
+    this.#atRisk += risk
+    this.onChange()
+    await held.whileLive(turn)
+    this.#atRisk -= risk
+    this.#waiting.remove(wait)
+  }
+}
+
+interface Turn {
+  /** Fulfils when a delivery and all earlier ones of its key have left. */
+  readonly over: Promise<void>
+  isOver: boolean
+}
+
+/** One subscription of a function without lanes. */
+export class InputOrder {
+  readonly #lastTurns = new Map<unknown, Turn>()
+
+  constructor(
+    readonly order: KeyOrder,
+    readonly isPayloadFinal: boolean,
+  ) {}
+
+  /** Call it in input order, with the outcome of each call. */
+  keep<D extends AnyDelivery>(input: AnyDelivery, outcome: Outcome<D>): Outcome<D> {
+    if (this.#lastTurns.size === 0 && !(outcome instanceof Promise)) return outcome
+    const key = this.order.foreseeKey(input, this.isPayloadFinal)
+    if (key === undefined) return outcome
+    const previous = this.#lastTurns.get(key)
+    const leaving = this.#leaveAfter(previous, outcome)
+    const over = Promise.all([previous?.over, leaving]).then(() => {
+      turn.isOver = true
+      if (this.#lastTurns.get(key) === turn) this.#lastTurns.delete(key)
+    })
+    const turn: Turn = { over, isOver: false }
+    this.#lastTurns.set(key, turn)
+    return leaving
+  }
+
+  async #leaveAfter<D extends AnyDelivery>(previous: Turn | undefined, outcome: Outcome<D>): Promise<D | undefined> {
+    const result = await outcome
+    if (!result || !previous || previous.isOver) return result
+    await this.order.wait(result, previous.over)
+    return result.held.isHeld ? result : undefined
+  }
+}

@@ -1,0 +1,79 @@
+/** An async function without lanes, upstream of `oneAtATime`. */
+import { drain, filter, flatMapPayload, mapPayload, mergeMap, oneAtATime, pipe, RetryAfter, run } from 'millrace'
+import { type MarbleHelpers, marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+
+const byKey = (payloads: number[]) => payloads.toSorted((one, other) => (one % 3) - (other % 3))
+const byPayload = () => oneAtATime<number>({ by: ({ payload }) => payload % 3 })
+const uneven = (payload: number) => wait(1 + ((payload * 7) % 11)).then(() => payload)
+const slowFirst = (payload: number) => wait(payload === 0 ? 5_000 : 1).then(() => payload)
+const check = (call: (payload: number) => Promise<unknown>, passes = (_: number) => true) =>
+  filter<number>(({ payload }) => call(payload).then(() => passes(payload)), { otherwise: 'ack' })
+
+async function threeKeys({ testQueue }: MarbleHelpers, options = {}) {
+  const queue = testQueue<number>('', undefined, { onWarning() {}, ...options })
+  await queue.enqueueAll(upTo(45).map((payload) => ({ payload, key: `${payload % 3}` })))
+  return queue
+}
+
+describe.each([
+  ['the key of the message', oneAtATime],
+  ['a key from the payload', byPayload],
+])('with %s, the order survives', (_, inTurn) => {
+  it.each([
+    ['a filter', [check(uneven)]],
+    ['a mapPayload', [mapPayload(uneven)]],
+    ['a function that is async only now and then', [mapPayload((n: number) => (n % 4 ? n : uneven(n)))]],
+    ['two functions and an RxJS operator', [check(uneven), mapPayload(uneven), rx.tap(() => {})]],
+    ['a filter upstream of a stage', [check(uneven), mapPayload(uneven, { concurrency: 8 })]],
+    ['a filter of parts', [flatMapPayload((n: number) => [n], { concurrency: 8 }), check(uneven)]],
+    [
+      'a filter whose payloads have other keys',
+      [mapPayload((n: number) => n / 2), check(uneven), mapPayload((n: number) => n * 2)],
+    ],
+  ])('%s', (_, steps) =>
+    marbles(async (helpers) => {
+      const [queue, save] = [await threeKeys(helpers), worker<number>(1)]
+      await drain(pipe(queue.source(), ...steps, inTurn(), mergeMap(save, 8)))
+      expect(byKey(save.done)).toEqual(byKey(upTo(45)))
+    }),
+  )
+
+  it('a RetryAfter, a failure and dropped messages', () =>
+    marbles(async (helpers) => {
+      const [queue, save] = [await threeKeys(helpers, { maxDeliveries: 1 }), worker<number>(1)]
+      const errors = { 3: [new RetryAfter(50)], 14: [new Error('bad')] }
+      const call = (n: number) => uneven(n).then(() => errors[n]?.length && Promise.reject(errors[n].pop()))
+      const passes = (n: number) => n % 5 !== 4
+      const flow = pipe(queue.source(), check(call, passes), inTurn(), mergeMap(save, 8))
+      await run(flow, { ...quiet, signal: stopAt(1_000) })
+      expect(byKey(save.done)).toEqual(byKey(upTo(45).filter(passes)))
+    }))
+})
+
+it.each([
+  ['a filter', {}, check(slowFirst), oneAtATime()],
+  ['a filter, with by', {}, check(slowFirst), byPayload()],
+  ['a mapPayload', {}, mapPayload(slowFirst), oneAtATime()],
+  ['a mapPayload, with by and perKey', { perKey: {} }, mapPayload(slowFirst), byPayload()],
+])('a slow call of %s delays only its own key, and a stop releases that key', (_, options, step, inTurn) =>
+  marbles(async (helpers) => {
+    const [queue, save] = [await threeKeys(helpers, options), worker<number>(1)]
+    await run(pipe(queue.source(), step, inTurn, mergeMap(save, 4)), { signal: stopAt(100) })
+    expect(byKey(save.done)).toEqual(byKey(upTo(45)).slice(15))
+    expect(await queue.stats()).toMatchObject({ ready: 15, claimed: 0 })
+  }),
+)
+
+it.each([
+  [{}, 2 + 5],
+  [{ maxDeliveries: 1 }, 2],
+])('with %o, the results behind a slow call stay within the look-ahead', (options, released) =>
+  marbles(async (helpers) => {
+    const queue = await threeKeys(helpers, options)
+    const flow = pipe(queue.source(), check(slowFirst), oneAtATime({ lookAhead: 5 }), mergeMap(worker(1), 2))
+    expect(await run(flow, { signal: stopAt(100) })).toMatchObject({ released })
+  }),
+)

@@ -69,6 +69,12 @@ export class SortedList<T> {
     return found
   }
 
+  find(isWanted: (item: T) => boolean): T | undefined {
+    this.#compact()
+    for (const chunk of this.#chunks) for (const item of chunk) if (isWanted(item)) return item
+    return undefined
+  }
+
   /** The last items, the very last one first. */
   fromEnd(limit: number): T[] {
     this.#compact()

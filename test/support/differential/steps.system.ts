@@ -79,9 +79,9 @@ function playEnqueue(player: Player, sketches: readonly Sketch[], by: number) {
 
 const claim = step('claim', fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() }), playClaim)
 
-async function playClaim(player: Player, request: { max: number; take: boolean }, by: number) {
+async function playClaim(player: Player, request: { max: number; take: boolean; skipKeys?: string[] }, by: number) {
   const asked = { ...request, leaseMs: HOUR_MS, consumer: 'c' }
-  const { claims, paused, limited, losses } = await player.change(by, (driver, token) =>
+  const { claims, paused, limited, skipped, losses } = await player.change(by, (driver, token) =>
     driver.claim({ ...asked, token }),
   )
   const isRising = claims.every((each: Claim) => {
@@ -89,7 +89,7 @@ async function playClaim(player: Player, request: { max: number; take: boolean }
     player.claims.push(each)
     return last === undefined || each.fence > last.fence
   })
-  return { claims, paused, limited, isRising, missed: losses?.missed }
+  return { claims, paused, limited, skipped, isRising, missed: losses?.missed }
 }
 
 /** How many claims before the last one. */
@@ -285,6 +285,11 @@ const ackLast = step('ack the last claims', fc.integer({ min: 1, max: 8 }), (pla
   const commands = player.claims.slice(-count).map(({ id: claimed, token }) => ({ kind: 'ack', id: claimed, token }))
   return player.change(by, async (driver, token) => commands[0] && driver.settle(commands as SettleCommand[], token))
 })
+const skippingClaim = step(
+  'claim',
+  fc.record({ max: fc.integer({ min: 1, max: 12 }), take: fc.constant(false), skipKeys: fc.subarray([...'klmno']) }),
+  playClaim,
+)
 
 /** The steps that compare the order of turns. */
 export const turnSteps = ofSteps(
@@ -293,6 +298,7 @@ export const turnSteps = ofSteps(
     weight: 6,
     arbitrary: step('claim', fc.record({ max: fc.integer({ min: 1, max: 12 }), take: fc.constant(false) }), playClaim),
   },
+  { weight: 6, arbitrary: skippingClaim },
   { weight: 4, arbitrary: ackLast },
   { weight: 4, arbitrary: settle },
   { weight: 1, arbitrary: pauseKey },

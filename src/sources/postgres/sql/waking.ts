@@ -4,8 +4,11 @@
  * A process whose claim was short joins the end of the queue's line, `waiters`. Each message that becomes claimable takes one process
  * from the front. All listeners get the notice, which names the chosen processes and a deputy. A notice without names wakes all
  * processes, and the living ones then form a new line.
+ *
+ * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because any may have room, and sets
+ * the line to `'{}'` instead of null. No notice follows until another key opens. That sets the line to null, and wakes all again.
  */
-import { dueIn, NEXT_DUE_AT } from './fragments.js'
+import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.js'
 import { CLAIMABLE } from './rules.js'
 
 /** A chosen process may be dead, frozen or stopping. So the deputy claims so much later, and after the deputy all others do. */
@@ -34,7 +37,7 @@ CREATE OR REPLACE FUNCTION notice_of(name text, writer int, due_ms bigint, chose
     coalesce(',"dueMs":' || due_ms, ',"isReady":true'), ',"chosen":' || to_json(chosen) || ',"deputy":' || deputy, '}');
 END $$;
 
--- "at_start" is the state before the call. "waiter" has claimed, and "waits" for more.
+-- "at_start" is the state before the call. "waiter" has claimed, and "waits" for more. If messages are claimable, it has skipped them.
 CREATE OR REPLACE FUNCTION move_line(s queue_states, at_start queue_states, writer int, waiter int, waits boolean, OUT line int[], OUT notice text)
 LANGUAGE plpgsql STABLE AS $$
 DECLARE
@@ -44,6 +47,11 @@ DECLARE
   -- The chosen process has not come, so others in the line may be gone too.
   is_doubtful boolean := had > 0 AND s.claims_granted > 0 AND s.written_at - at_start.written_at >= ${DEPUTY_MS};
 BEGIN
+  IF ${CLAIMABLE} > 0 AND (waits OR at_start.waiters = '{}') THEN
+    IF waits OR ${ALL_SKIP} THEN line := '{}'; END IF;
+    IF NOT (${ALL_SKIP} OR ${IS_BACKLOG.replaceAll('s.', 'at_start.')}) THEN notice := notice_of(s.queue, writer, NULL, NULL, NULL); END IF;
+    RETURN;
+  END IF;
   line := coalesce(s.waiters, '{}');
   IF s.claims_granted > 0 THEN line := array_remove(line, waiter); END IF;
   IF wanted >= cardinality(line) OR is_doubtful THEN

@@ -44,6 +44,12 @@ export class Window<T extends object> {
     return this.#items.first(limit)
   }
 
+  find(isWanted: (item: T) => boolean): T | undefined {
+    const found = this.#items.find(isWanted)
+    if (!found && this.end) this.readMore(GROWTH * this.#read)
+    return found
+  }
+
   add(item: T): void {
     if (!this.order.includes(item) || (this.end && this.order.compare(item, this.end) > 0)) return
     this.#members.add(item)

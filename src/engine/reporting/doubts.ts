@@ -39,6 +39,7 @@ type Doubt = (reading: Reading, proposal: Proposal) => string | undefined
 
 const DOUBTS: readonly Doubt[] = [
   lacksOption,
+  adaptsItself,
   hangs,
   fails,
   isRefused,
@@ -53,7 +54,7 @@ const DOUBTS: readonly Doubt[] = [
 /** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
 const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
   ['isolate-key', [hangs, fails, resistsBulkhead]],
-  ['fewer-lanes', []],
+  ['fewer-lanes', [adaptsItself]],
   ['fix-failures', []],
   ['resume', []],
 ])
@@ -71,6 +72,15 @@ function lacksOption(reading: Reading, { change, targets }: Proposal): string | 
   if (change === 'prefetch' && prefetchOff) return `The ${prefetchOff} of ${nameOf(reading)} rules out a prefetch.`
   if (step.name !== 'toQueue' || !targets.includes(reading)) return undefined
   return 'toQueue has one lane, which waits for its map and for its target.'
+}
+
+/** Only its `max` can keep an `adaptive` step short of lanes. */
+function adaptsItself(reading: Reading, { change, targets }: Proposal): string | undefined {
+  const { adaptive } = reading
+  if (!adaptive || !targets.includes(reading)) return undefined
+  const needsNoHelp =
+    change === 'more-lanes' ? adaptive.limit < adaptive.max || adaptive.isSaturated : change === 'fewer-lanes'
+  return needsNoHelp ? `${nameOf(reading)} adapts its concurrency, which is now ${adaptive.limit}.` : undefined
 }
 
 function hangs(reading: Reading, { at, change }: Proposal): string | undefined {

@@ -32,8 +32,13 @@ export function advise(finding: Finding, readings: Readings): Bottleneck {
   if (doubt) return { ...facts, sentence: `${sentence} ${doubt}`, remedy: '' }
   const names = targets.every((each) => each === at) ? 'it' : targets.map(nameOf).join(' and ')
   const steps = targets.map(({ index }) => index)
-  const text = remedy ?? REMEDIES[change](names) + lookAheadAdvice(finding, readings)
+  const text = remedy ?? REMEDIES[change](names) + lookAheadAdvice(finding, readings) + maxAdvice(finding, targets)
   return { ...facts, remedy: text, change: { kind: change, steps } }
+}
+
+function maxAdvice({ change }: Finding, targets: Readings): string {
+  const capped = targets.filter(({ adaptive }) => adaptive && change === 'more-lanes')
+  return capped.map((each) => ` ${nameOf(each)} has reached the max of adaptive, so raise that max.`).join('')
 }
 
 /** A keyed limit that holds up its input has a full look-ahead. The worker cannot see which keys wait upstream of that limit. */

@@ -36,7 +36,7 @@ export function sourceOf(pipeline: Pipeline): string {
     ...queues.map((queue) => `const ${queue} = app.source('${queue}'${sourceOptions})`),
     ...(stop === 'source.stop' ? [stopsAll] : []),
     `const flow = ${piped(merged(pipeline), steps)}`,
-    consuming(pipeline),
+    pipeline.isWorker ? `await runWorker(flow${optionsOf(pipeline)})` : consuming(pipeline),
   ]
   return `async function main(app, signal) {\n${indent(lines.join('\n'))}\n}`
 }
@@ -134,7 +134,6 @@ function consuming(pipeline: Pipeline): string {
     const to = queues.length > 1 ? `[${queues.join(', ')}]` : queues[0]
     return `await toQueue(flow, ${to}, app.forward('body', ${literal(body)})${options})`
   }
-  if (pipeline.isWorker) return `await runWorker(flow${options})`
   if (way === 'run' || way === 'collect') return `await ${way}(flow${options})`
   const declared = `const body = app.${handlersIn(steps).length > 0 ? 'tail' : 'settle'}('body', ${literal(body)})`
   if (way === 'forEach') return `${declared}\nawait forEach(flow, body${options})`

@@ -5,7 +5,9 @@ import type { Finding } from '../../contract/finding.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
-import { type Facts, FEW, raise, WAIT_MS, waiting } from './facts.js'
+import { findBlocker, isolationAdvice } from './blocker.js'
+import { type Facts, FEW, WAIT_MS, waiting } from './facts.js'
+import { forecastOf } from './forecast.js'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
 import { isStalledByOutage } from './outage.js'
 
@@ -68,40 +70,31 @@ function noConsumer(facts: Facts): Finding {
 }
 
 function fallingBehind(facts: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
-  const { stats, hold } = facts
+  const { stats } = facts
   const obstacle = findObstacle(facts)
   const busy = Math.max(1, Math.round(lanes))
   const needed = Math.max(busy + 1, Math.ceil((Math.max(1, lanes) * arrived) / finished))
+  const [arrivals, finishes] = [amount(arrived / seconds), amount(finished / seconds)]
   const outlook =
     finished > 0
-      ? `and ${amount(finished / seconds)} finish. ${countIs(busy, 'lane')} at work${obstacle ? '' : `, and ${amount(needed)} would keep up`}`
+      ? `and ${finishes} ${finishes === '1' ? 'finishes' : 'finish'}. ${countIs(busy, 'lane')} at work${obstacle ? '' : `, and ${amount(needed)} would keep up`}`
       : `and none has finished for ${duration(1_000 * seconds)}. ${countIs(busy, 'lane')} at work`
+  const moreWorkers = `Start more workers, or raise their concurrency. ${bottlenecksOf(facts)[0]?.sentence ?? UNLESS_LIMITED}`
   const waitMs = stats.oldestReadyAgeMs
-  const isCapped = hold?.limit === 'maxClaimed'
   return {
     code: 'falling-behind',
     severity: waitMs < LONG_WAIT_MS ? 'note' : waitMs < 5 * MINUTE_MS ? 'warning' : 'alarm',
-    sentence: `The queue falls behind: each second ${amount(arrived / seconds)} messages arrive, ${outlook}.`,
-    remedy: {
-      text: isCapped
-        ? `First ${raise('maxClaimed')}, and then add lanes.`
-        : (obstacle ??
-          `Start more workers, or raise their concurrency. ${bottlenecksOf(facts)[0]?.sentence ?? UNLESS_LIMITED}`),
-    },
+    sentence: `The queue falls behind: each second ${arrivals === '1' ? '1 message arrives' : `${arrivals} messages arrive`}, ${outlook}.`,
+    remedy: { text: (obstacle ?? moreWorkers) + (finished > 0 ? '' : isolationAdvice(facts.claims, facts)) },
   }
 }
 
-function catchingUp(facts: Facts, { arrived, finished, seconds }: Trend): Finding {
-  const { stats, hold } = facts
-  const isCapped = hold?.limit === 'maxClaimed'
-  const obstacle = isCapped ? undefined : findObstacle(facts)
-  const leftMs = 1_000 * Math.max(1, (stats.ready * seconds) / (finished - arrived))
+function catchingUp(facts: Facts, trend: Trend): Finding {
+  const obstacle = findObstacle(facts)
   return {
     code: 'catching-up',
     severity: 'note',
-    sentence: `The backlog of ${count(stats.ready, 'message')} shrinks, and will be gone in about ${duration(leftMs)}.`,
-    remedy: {
-      text: obstacle ? `Wait. ${obstacle}` : `Wait, or ${isCapped ? raise('maxClaimed') : 'start more workers'}.`,
-    },
+    sentence: `The backlog of ${count(facts.stats.ready, 'message')} shrinks, ${forecastOf(facts, trend)}.`,
+    remedy: { text: findBlocker(facts)?.advice ?? (obstacle ? `Wait. ${obstacle}` : 'Wait, or start more workers.') },
   }
 }

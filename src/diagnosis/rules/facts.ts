@@ -3,6 +3,7 @@
  */
 import type { QueueStats } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
+import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { Details, SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
@@ -21,6 +22,21 @@ export interface Facts extends Details {
   readonly now: number
   readonly stats: QueueStats
   readonly trend: Trend | undefined
+}
+
+/** The key that has most of the backlog. Only a queue with `perKey` counts its keys. */
+export function mainKeyOf({ largestKeys, ready }: QueueStats): KeyBacklog | undefined {
+  return largestKeys?.find((each) => 2 * each.ready > ready)
+}
+
+/** The claims that wait out a `RetryAfter` in a lane, oldest first. */
+export function laneWaits({ claims, now }: Facts): SeenClaim[] {
+  return claims.filter(({ waitsUntil = now }) => waitsUntil > now)
+}
+
+/** Most delayed messages wait for a retry, as far as the details show. */
+export function isFullOfRetries({ retries, stats }: Facts): boolean {
+  return retries !== undefined && (retries.isPartial || 2 * retries.count > stats.delayed)
 }
 
 export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {

@@ -6,7 +6,7 @@ import { MINUTE_MS } from '../words.js'
 import { type Facts, FEW } from './facts.js'
 
 /** A claim is quiet when it is so many times as old as the others, and older than `MIN_MS`. */
-const FACTOR = 10
+export const HANG_FACTOR = 10
 const MIN_MS = 15_000
 
 /** The oldest comes first. */
@@ -20,7 +20,7 @@ export function quietClaims(facts: Facts): SeenClaim[] {
 /** By Little's law, the time that other messages take is the number at work divided by the rate of their ends. */
 export function limitByOthers({ now, trend, medianClaimedAt = -Infinity }: Facts): number {
   const meanMs = trend && trend.finished >= FEW ? (1_000 * trend.lanes * trend.seconds) / trend.finished : Infinity
-  return FACTOR * Math.min(meanMs, now - medianClaimedAt)
+  return HANG_FACTOR * Math.min(meanMs, now - medianClaimedAt)
 }
 
 /** When all lanes hang, or the queue is quiet, no other message gives a measure. */

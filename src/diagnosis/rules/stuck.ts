@@ -4,24 +4,28 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, countIs, MINUTE_MS } from '../words.js'
+import { holdsUpBacklog, isolationAdvice } from './blocker.js'
 import { type Facts, partsOf } from './facts.js'
-import { isBehindOutage } from './outage.js'
-import { limitByOthers, quietClaims } from './quiet-claims.js'
+import { hungClaims } from './outage.js'
+import { limitByOthers } from './quiet-claims.js'
 
 export function stuck(facts: Facts): Finding | undefined {
   const { queue, now, stats } = facts
-  const [oldest, ...others] = quietClaims(facts).filter((claim) => !isBehindOutage(facts, claim))
+  const hung = hungClaims(facts)
+  const [oldest, ...others] = hung
   if (!oldest) return undefined
   const { id, consumer, claimedAt, quietSince, progress, cursor } = oldest
   const quiet = progress || cursor ? `and its progress has not changed for ${age(quietSince, now)}` : 'without progress'
   const more = others.length > 0 ? ` ${countIs(others.length, 'other message')} stuck too.` : ''
   const isSure = now - quietSince >= limitByOthers(facts)
+  const ifLong = isSure ? '' : ' If the work only takes long, add workers.'
+  const forBacklog = holdsUpBacklog(hung, facts) ? isolationAdvice(hung, facts) + ifLong : ''
   return {
     code: 'stuck',
     severity: stats.oldestReadyAgeMs >= 15 * MINUTE_MS ? 'alarm' : isSure || stats.ready > 0 ? 'warning' : 'note',
     sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest)}${more}`,
     remedy: {
-      text: 'If its handler hangs, retry the message. That aborts the handler, and counts no attempt.',
+      text: `If its handler hangs, set a timeoutMs.${forBacklog} To abort this one call, retry the message, which counts no attempt.`,
       action: { verb: 'retry', queue, id },
     },
   }

@@ -1,5 +1,7 @@
 /** The rows of the overview. Each has its counters on the first line, and its findings below. */
+
 import { Fragment } from 'preact'
+import { bannersOf } from '../../../diagnosis/banners.js'
 import type { QueueSummary } from '../../../http/dashboard/answers.js'
 import { labelOf, Statement, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
@@ -91,7 +93,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
 /** A held row shows a new trouble at once by its badge, which needs no room. */
 function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): Label {
   if (error !== undefined || (queue && 'error' in queue)) return ['Unreadable', 'alarm']
-  const gravest = findings[0] ?? queue?.findings[0]
+  const gravest = bannersOf(findings)[0] ?? bannersOf(queue?.findings ?? [])[0]
   if (gravest) return labelOf(gravest)
   return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
 }

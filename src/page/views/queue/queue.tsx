@@ -1,5 +1,6 @@
 /** One queue: its findings, counters, pipelines, charts, claims, settings and messages. */
 
+import { bannersOf } from '../../../diagnosis/banners.js'
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
 import { Action, SearchField } from '../../parts/controls.js'
@@ -22,7 +23,7 @@ import { Settings } from './settings.js'
 export function QueueView({ queue, query }: { queue: string; query: Query }) {
   const answer = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']))
   const fresh = answer.error ? undefined : answer.steady
-  const [gravest] = fresh?.findings ?? []
+  const [gravest] = bannersOf(fresh?.findings ?? [])
   const isPaused = fresh?.stats.paused
   const isResumeOffered = isPaused && fresh?.findings.some(({ remedy }) => remedy.action?.verb === 'resume')
   return (

@@ -1,0 +1,32 @@
+/**
+ * Says when a shrinking backlog will be gone. The rate of the whole queue cannot tell that for a key that has a pace of its own.
+ */
+import type { KeyBacklog } from '../../contract/listings.js'
+import { describeName } from '../../contract/safe-text.js'
+import type { Trend } from '../trend.js'
+import { amount, duration } from '../words.js'
+import { type Facts, mainKeyOf } from './facts.js'
+import { quietClaims } from './quiet-claims.js'
+
+/** Ends a sentence about the backlog. */
+export function forecastOf(facts: Facts, trend: Trend): string {
+  const { stats } = facts
+  const keys = (stats.largestKeys ?? []).filter((each) => hasOwnPace(each, facts))
+  const standing = keys.find((each) => secondsFor(each, trend) === Infinity)
+  if (standing)
+    return `but the ${amount(standing.ready)} messages of key ${describeName(standing.key)} do not become fewer`
+  const forAll = (stats.ready * trend.seconds) / (trend.finished - trend.arrived)
+  // Without a limit, a key gets more lanes when the other keys have finished.
+  const forKeys = stats.limited > 0 ? keys.map((each) => secondsFor(each, trend)) : []
+  return `and will be gone in about ${duration(1_000 * Math.max(1, forAll, ...forKeys))}`
+}
+
+/** Any other key may only wait for its turn. */
+function hasOwnPace({ key }: KeyBacklog, facts: Facts): boolean {
+  return [mainKeyOf(facts.stats), facts.hold, ...quietClaims(facts)].some((each) => each?.key === key)
+}
+
+function secondsFor({ key, ready }: KeyBacklog, { samples, seconds }: Trend): number {
+  const before = samples[0]?.stats.largestKeys?.find((each) => each.key === key)?.ready
+  return before === undefined ? 0 : (ready * seconds) / Math.max(0, before - ready)
+}

@@ -11,8 +11,9 @@ spec:
     - type: prometheus
       metadata:
         serverAddress: http://prometheus:9090
-        query: queue:millrace_wanted_lanes:max{job="millrace", queue="orders"}
-        # The `concurrency` of one worker.
-        threshold: "10"
+        # The workers must publish reports. Otherwise query queue:millrace_wanted_lanes:max, and make the
+        # `concurrency` of one worker the threshold.
+        query: queue:millrace_wanted_workers:max{job="millrace", queue="orders"}
+        threshold: "1"
         # By default a missing value counts as 0, and an outage of the store would end all workers.
         ignoreNullValues: "false"

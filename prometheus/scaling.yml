@@ -1,10 +1,15 @@
-# Recording rules that say how many lanes each queue needs. A worker has as many lanes as its `concurrency`.
+# Recording rules that say how many workers each queue needs. They add none for a limit or an outage.
 #
-# By Little's law a queue keeps up with (messages a second) x (seconds a message takes) lanes. Three numbers are yours:
+#   queue:millrace_wanted_workers:max  for workers that publish reports, as `runWorker` does. It fits any pipeline.
+#   queue:millrace_wanted_lanes:max    needs no reports, and takes each claimed message for a lane. Divide it by the
+#                                      messages that a busy worker holds: for a plain handler, by its `concurrency`.
+#
+# Both multiply what is busy now by (messages that should finish) / (messages that finish). Four numbers are yours:
 #
 #   60   a backlog counts once its oldest message has waited for so many seconds
-#   300  the lanes are to clear that backlog within so many seconds
-#   0.8  the lanes are to be busy for this share of their time
+#   300  the workers are to clear that backlog within so many seconds
+#   0.7  the workers are to be busy for this share of their time. A lone key can use only about 0.75 under `isolateKeys`
+#   0.8  the same share for the lanes
 #
 # Give each store a job of its own. Several servers of one job then count once.
 groups:
@@ -34,7 +39,11 @@ groups:
             * (1 - millrace_queue_paused)
           )
 
-      # Absent while a pause or a limit holds all ready messages back.
+      # Present while more workers would not help. Cooldowns come and go, so the last minutes count too.
+      - record: queue:millrace_obstructed:max
+        expr: group by (job, queue) (millrace_queue_obstructed == 1 or avg_over_time(millrace_queue_obstructed[2m]) >= 0.5)
+
+      # Absent while a pause, a limit or an outage sets the pace.
       - record: queue:millrace_wanted_finishes:rate5m
         expr: |
           queue:millrace_arrivals:rate5m
@@ -43,6 +52,7 @@ groups:
           unless (
             queue:millrace_claimable_messages:max == 0
             and max by (job, queue) (millrace_queue_messages{state="ready"}) > 0
+            or queue:millrace_obstructed:max
           )
 
       # The lanes at work, or one for the first message.
@@ -52,10 +62,33 @@ groups:
           or queue:millrace_claimable_messages:max > bool 0
 
       # Absent while the store is down, so that an outage does not look like an idle queue.
+      # Lanes that wait inside a worker get no spare lanes, because those would fill too.
       - record: queue:millrace_wanted_lanes:max
         expr: |
           ceil(
-            (queue:millrace_work_seconds:avg5m * queue:millrace_wanted_finishes:rate5m or queue:millrace_busy_lanes:avg5m)
+            (queue:millrace_busy_lanes:avg5m and queue:millrace_obstructed:max and queue:millrace_claimable_messages:max > 0)
+            or (queue:millrace_work_seconds:avg5m * queue:millrace_wanted_finishes:rate5m or queue:millrace_busy_lanes:avg5m)
             / 0.8
           ) > queue:millrace_minimum_lanes:max
           or queue:millrace_minimum_lanes:max
+
+      - record: queue:millrace_busy_workers:avg5m
+        expr: max by (job, queue) (avg_over_time(millrace_queue_busy_workers[5m]))
+
+      # The workers at work, or one for the first message. Absent if the workers publish no reports.
+      - record: queue:millrace_minimum_workers:max
+        expr: |
+          (queue:millrace_minimum_lanes:max + queue:millrace_busy_lanes:avg5m + queue:millrace_finishes:rate5m > bool 0)
+          * clamp_min(ceil(queue:millrace_busy_workers:avg5m), 1)
+          or queue:millrace_minimum_lanes:max and queue:millrace_busy_lanes:avg5m + queue:millrace_finishes:rate5m == 0
+
+      # Absent while the store is down. If no message finishes, more workers help only while other messages wait.
+      - record: queue:millrace_wanted_workers:max
+        expr: |
+          ceil(
+            (
+              queue:millrace_busy_workers:avg5m * queue:millrace_wanted_finishes:rate5m / (queue:millrace_finishes:rate5m > 0)
+              or queue:millrace_busy_workers:avg5m and queue:millrace_claimable_messages:max + queue:millrace_finishes:rate5m > 0
+            ) / 0.7
+          ) > queue:millrace_minimum_workers:max
+          or queue:millrace_minimum_workers:max

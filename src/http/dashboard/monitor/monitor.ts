@@ -21,6 +21,7 @@ import { ClosedError } from '../../../contract/errors.js'
 import type { Finding } from '../../../contract/finding.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
+import type { Load } from '../../../diagnosis/load.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
 import { showClaim } from '../routes/show.js'
@@ -40,7 +41,12 @@ const MAX_CHANGED = 1_000
 export interface Scrape {
   readonly findings: readonly Finding[]
   /** A queue that cannot be read has no `reading`. */
-  readonly queues: readonly { readonly name: string; readonly isEphemeral: boolean; readonly reading?: Reading }[]
+  readonly queues: readonly {
+    readonly name: string
+    readonly isEphemeral: boolean
+    readonly reading?: Reading
+    readonly load?: Load | undefined
+  }[]
   readonly workflows: readonly (WorkflowSummary & { readonly counts: readonly RunCount[] })[]
   readonly ephemeralTotals: Totals
 }
@@ -102,8 +108,8 @@ export class Monitor {
       await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
       await this.#refresh(true)
     }
-    const queues = this.#queues.map(({ name, isEphemeral, reading, error }) => {
-      return { name, isEphemeral, ...(reading && !error && { reading }) }
+    const queues = this.#queues.map(({ name, isEphemeral, reading, load, error }) => {
+      return { name, isEphemeral, ...(reading && !error && { reading, load }) }
     })
     const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
       summary ? { ...summary, counts } : [],

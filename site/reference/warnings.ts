@@ -1,21 +1,41 @@
-/** The warnings, from the comment of each code in their table. */
+/** The warnings, from the comments of their codes and causes. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import ts from 'typescript'
-import { blocks, code, heading, type ReferencePage } from '../page.js'
+import { blocks, code, heading, type ReferencePage, ROOT } from '../page.js'
 import { commentIn, parse } from './comments.js'
+
+const CAUSES = 'src/engine/reporting/causes'
+
+/** The comment, the name and the code of a cause. */
+const CAUSE = /(\/\*\*(?:(?!\*\/).)*\*\/)?\s+'?([\w-]+)'?: \{\s+code: '(\w+)'/gs
 
 const OPENING =
   'A warning reports a problem for which no call rejects. It goes to `onWarning`, and its message says what to do. ' +
   'If your program is right as it is, the line "Intended" says how to turn the warning off. ' +
-  'A warning without that line always shows a fault. Where no event is named, the event is `backend-warning`.'
+  'A warning without that line always shows a fault. Where no event is named, the event is `backend-warning`. ' +
+  "If a code has several causes, `ignoreWarnings(['CODE:cause'])` drops only one. A warning has that name in its field `kind`."
 
 export function warningsPage(): ReferencePage {
   const warnings = readWarnings()
+  const causes = readCauses()
   const sections = warnings.flatMap(({ name, comment }) => [
     heading(2, code(name), name),
     comment.replace(/^Intended:/m, '**Intended:**'),
+    causes
+      .flatMap(({ kind, comment }) => (kind.startsWith(`${name}:`) && comment ? `- ${code(kind)}: ${comment}` : []))
+      .join('\n'),
   ])
   const names = warnings.map(({ name }) => ({ name, anchor: name }))
   return { path: 'reference/warnings.md', text: blocks('# Warnings', OPENING, ...sections), names }
+}
+
+/** All causes, in the order of the alphabet. The only cause of a code has no comment. */
+export function readCauses(): { readonly kind: string; readonly comment: string }[] {
+  return readdirSync(join(ROOT, CAUSES))
+    .flatMap((file) => [...readFileSync(join(ROOT, CAUSES, file), 'utf8').matchAll(CAUSE)])
+    .map(([, comment = '', name, code]) => ({ kind: `${code}:${name}`, comment: commentIn(comment) }))
+    .sort((one, other) => one.kind.localeCompare(other.kind))
 }
 
 /** The table of warnings, in its own order. */

@@ -7,8 +7,8 @@ import { emitWarning } from '../engine/reporting/events.js'
  * Says that the warnings with these codes are intended. Returns an `onWarning` that drops them, and passes all others to `onOthers`,
  * by default `process.emitWarning`. The events of a source still come.
  *
- * `MILLRACE_STALLED` has two meanings. To drop only one, name `'MILLRACE_STALLED:unsettled'` for a message that nobody settles, or
- * `'MILLRACE_STALLED:repeated'` for work that runs again.
+ * A code can have several causes, which the page "Warnings" of the reference lists. To drop only one cause, name the `kind` of its
+ * warning, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` names all causes of that code except `unsettled`.
  *
  * A warning about the whole store goes to the oldest open queue of the backend, so give all its queues the same function.
  *
@@ -25,11 +25,10 @@ export function ignoreWarnings(
   if (!Array.isArray(codes) || !codes.every((code) => typeof code === 'string'))
     throw new InvalidOptionError('ignoreWarnings.codes', codes, "an array of codes, such as ['MILLRACE_GAP']")
   callable(onOthers, 'ignoreWarnings.onOthers')
-  return (warning) =>
-    codes.includes(warning.code) || codes.includes(meaningOf(warning)) ? undefined : onOthers(warning)
+  return (warning) => (namesOf(warning).some((name) => codes.includes(name)) ? undefined : onOthers(warning))
 }
 
-/** The code itself cannot be split, because programs filter by it. */
-function meaningOf({ code, event }: Partial<MillraceWarning>): string {
-  return code === 'MILLRACE_STALLED' ? `${code}:${event?.type === 'stalled' ? 'unsettled' : 'repeated'}` : String(code)
+function namesOf({ code, kind = code, event }: MillraceWarning): string[] {
+  if (code !== 'MILLRACE_STALLED') return [code, kind]
+  return [code, kind, `${code}:${event?.type === 'stalled' ? 'unsettled' : 'repeated'}`]
 }

@@ -13,7 +13,6 @@ import { ClosedError } from '../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { isPlaceOfRun } from '../contract/names.js'
 import { receiveOne } from '../engine/consumer/receive.js'
-import { describeReason } from '../engine/reporting/describe.js'
 import type { Member } from '../engine/store/hints.js'
 import { SETTLE_BOUND_MS } from '../engine/store/settlements.js'
 import { outcomeOf } from '../queue/outcome.js'
@@ -174,8 +173,7 @@ export class Admission implements Member {
 
   #warn(error: unknown): void {
     if (this.#stopping.signal.aborted || error instanceof ClosedError) return
-    const message = `the worker cannot offer places to queued runs, and tries again: ${describeReason(error)}`
-    this.host.records.queue.warnings.warn({ type: 'backend-warning', code: 'MILLRACE_TURNS_FAILED', message })
+    this.host.records.queue.warnings.warn('turns-failed', { error })
   }
 }
 

@@ -15,10 +15,6 @@ export interface Ending {
   readonly triesOnce?: boolean
 }
 
-const RETRIES_LEFT =
-  "drain() has ended before the delayed messages have run, although their source has until: 'idle'. " +
-  "To wait for retries, call drain(flow, { until: 'idle' }). To leave them, pass until: 'empty'."
-
 export class Until {
   /** `Drain.endings` when the last claim went out. */
   #endingsBefore = 0
@@ -33,8 +29,7 @@ export class Until {
     readonly stop: () => void,
   ) {
     ending.drain?.join(calls.waiter, () => {
-      if (this.#leavesRetries)
-        context.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message: RETRIES_LEFT })
+      if (this.#leavesRetries) context.reporter.warn('retries-left')
       stop()
     })
   }

@@ -5,7 +5,7 @@ import { YoungSet } from '../async/young-set.js'
 import { type Deliveries, type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
 import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
-import { type Caller, warnOfBarePipeline } from './callers.js'
+import type { Caller } from './callers.js'
 
 /**
  * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled have failed.
@@ -75,7 +75,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.#given.add(delivery)
     if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
     if (this.caller !== 'pipeline') return
-    warnOfBarePipeline(delivery)
+    delivery.held.reporter.warn('bare-pipeline')
     this.caller = 'stream'
   }
 

@@ -13,7 +13,6 @@ import { holdsRecords, REPORTS } from '../../contract/names.js'
 import type { FlowReport } from '../../contract/report.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { SourceQueue } from '../consumer/scope.js'
-import { describeReason } from '../reporting/describe.js'
 import { Session } from '../store/session.js'
 
 /** A record lasts for so many intervals, so one lost write leaves no gap. */
@@ -128,9 +127,7 @@ class StoredReport {
   }
 
   #warn(error: unknown): void {
-    if (this.#hasEnded) return
-    const message = `a report could not be published, and the pipeline goes on: ${describeReason(error)}`
-    this.queue.warnings.warn({ type: 'backend-warning', code: 'MILLRACE_ERROR', message }, REPORTS)
+    if (!this.#hasEnded) this.queue.warnings.warn('report', { error })
   }
 
   async #close(): Promise<void> {

@@ -130,3 +130,8 @@ export function topOfStack(error: unknown): string {
     return ''
   }
 }
+
+export function describeWork({ id, step, batchSize }: Pick<Failure, 'id' | 'step' | 'batchSize'>): string {
+  if (batchSize) return `a batch of ${batchSize} that includes message ${describeName(id)}`
+  return `${step === undefined ? 'message' : `step ${describeName(step)} of run`} ${describeName(id)}`
+}

@@ -1,14 +1,3 @@
-/**
- * Finds the entry of a cursor that belongs to a split. A deploy may have added, dropped or moved splits since that entry was stored.
- *
- * A `name` settles the question. But one message can pass several `mapParts` with the same name, as when none has the option. So such
- * an entry also lists the hashes of the code of all its namesakes, and its own position in that list:
- *
- *     { "name": "mapParts", "among": [81, 52], "at": 0 }
- *
- * Code changes with each correction, so a new hash alone casts no doubt. A list of another length does, and so does a hash that has moved.
- */
-import { describeName } from '../../contract/safe-text.js'
 import type { OpenSplit } from '../claims/cursor.js'
 import type { AnyDelivery } from '../claims/delivery.js'
 import type { SplitCode } from '../consumer/scope.js'
@@ -27,10 +16,10 @@ export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later:
 export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | undefined {
   const entries = whole.root.lease.cursor.unresumed.filter(({ name }) => name === owner.name)
   const found = entries.find((entry) => isOwn(entry, owner, entries.length))
+  const facts = { id: whole.id, name: owner.name }
   if (found?.among && found.among.length > 1 && !hasSameCode(found, owner))
-    warn(whole, owner, 'Millrace cannot tell whether they have changed places. Each split resumes by its position')
-  else if (!found && entries.length > 0)
-    warn(whole, owner, 'a deploy has changed those splits. So finished parts may run again')
+    whole.held.reporter.warn('ambiguous-splits', facts)
+  else if (!found && entries.length > 0) whole.held.reporter.warn('changed-splits', facts)
   return found
 }
 
@@ -53,11 +42,4 @@ function hasSameCode(one: Owner, other: Owner): boolean {
 
 function codeOf({ among, at = 0 }: Owner): number | undefined {
   return among?.[at]
-}
-
-function warn({ id, held }: AnyDelivery, { name }: Owner, problem: string): void {
-  const message =
-    `message ${describeName(id)} has progress under the name ${describeName(name)}, which several splits share or have shared, and ${problem}. ` +
-    'Give each resumable split a name of its own.'
-  held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STALLED', message }, problem)
 }

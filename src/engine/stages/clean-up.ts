@@ -3,7 +3,6 @@
  */
 import { isolate } from '../../contract/background.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
-import { describeName } from '../../contract/safe-text.js'
 import { deferred } from '../async/deferred.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { allOf, hasPromises } from '../work/results.js'
@@ -23,8 +22,7 @@ export async function runCleanUp(
   const timeIsUp = deferred<never>()
   const onLate = (): void => {
     if (whenLate === 'give-up') return timeIsUp.reject(new HandlerTimeoutError(timeoutMs as number))
-    const message = `message ${describeName(claim.id)} still waits for its cleanUp, which has outlasted timeoutMs and graceMs. If it can hang, give it a time limit of its own.`
-    reporter.emit({ type: 'backend-warning', code: 'MILLRACE_STUCK', message })
+    reporter.warn('slow-clean-up', claim)
   }
   const timer =
     timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs + options.graceMs, onLate, { unref: true })

@@ -64,7 +64,7 @@ export class Hooks {
     this.work = hooksOf(all, 'work')
     this.stageWork = hooksOf<'work' | 'stageWork'>(all, 'stageWork') as Hook<'work'>[] | undefined
     this.watchers = orAbsent(all.flatMap((each) => each[WATCHER] ?? []))
-    this.warn = (error) => warnings.warn({ type: 'error', error })
+    this.warn = (error) => warnings.onEvent({ type: 'error', error }, ['middleware', { error }])
   }
 }
 

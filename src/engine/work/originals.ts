@@ -5,8 +5,6 @@
  * them has changed. From then on it records all.
  */
 import { isDate, isProxy } from 'node:util/types'
-import { describeName } from '../../contract/safe-text.js'
-import type { HeldClaim } from '../claims/held-claim.js'
 
 /** After its start, and after each failure, a step records all payloads until so many fields have come back unchanged. */
 const FIRST_FIELDS = 4_000
@@ -97,13 +95,6 @@ export class Original {
     }
     return fields.length
   }
-}
-
-export function warnOfChange({ claim, reporter }: HeldClaim, consequence: string): void {
-  const message =
-    `a step has changed a payload of message ${describeName(claim.id)} in place, and ${consequence}. ` +
-    'Leave the payload as it is, and work on a copy, such as { ...payload, price }.'
-  reporter.emit({ type: 'backend-warning', code: 'MILLRACE_PAYLOAD_CHANGED', message })
 }
 
 /** The items of an array, the time of a date, or the names and the values of an object in turn. */

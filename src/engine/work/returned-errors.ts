@@ -6,12 +6,7 @@ import { isNativeError, isProxy } from 'node:util/types'
 import { isBatchError } from '../../contract/batch-error.js'
 import { RetryAfter } from '../../contract/errors.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-
-const REMEDIES = {
-  'a handler': 'To try again, throw that error.',
-  'the handler of a batch': 'To fail one member, call fail(error) on its delivery.',
-  'mapBatch()': 'To fail that member, set returnsErrors: true.',
-}
+import type { ReturnedError } from '../reporting/causes/handlers.js'
 
 /** A `DOMException` is not a native error, and a proxy may throw at `instanceof`. */
 export function isError(value: unknown): value is Error {
@@ -24,11 +19,7 @@ export function asksForRetry(value: unknown): boolean {
   return isNativeError(value) && (value instanceof RetryAfter || isBatchError(value))
 }
 
-export function warnIfError(step: keyof typeof REMEDIES, result: unknown, delivery: DeliveryHandle<unknown>): void {
+export function warnIfError(step: ReturnedError['step'], result: unknown, delivery: DeliveryHandle<unknown>): void {
   if (!isError(result) || result === delivery.payload || delivery.settled) return
-  const [what, otherwise] = asksForRetry(result)
-    ? [`a ${result.name}`, '']
-    : ['an error', ' If the error is meant as a result, return { error }.']
-  const message = `${step} has returned ${what}, which acks its message. ${REMEDIES[step]}${otherwise}`
-  delivery.held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_ACKS_EARLY', message })
+  delivery.held.reporter.warn('returned-error', { step, name: asksForRetry(result) ? result.name : undefined })
 }

@@ -1,15 +1,3 @@
-/**
- * Decides whether a run that only waits steps aside. With `whenWaiting: 'keep'` it does so only for a run that it waits for, and
- * that its own place holds back. No new run may get the place meanwhile, so the tickets pass it on:
- *
- *   1. One ack puts the ticket of the child before all others, and gives up the ticket of the parent.
- *   2. The child ends. It frees its place by a message to the parent, which stands behind its report (`leavePlace`).
- *   3. So the parent has put the ticket of its next child first, or a new ticket of its own, before the place is free.
- *
- * Such a child is an *heir*: its place keeps the same runs out as that of its parent. A parent that steps aside for any other run
- * queues again at once, and then its ticket keeps the new runs of its key out.
- */
-import { describeValue } from '../../contract/errors.js'
 import type { Activation } from '../activation/activation.js'
 import { unreported } from '../steps/checks.js'
 import type { RunRecord } from '../stored/record.js'
@@ -75,11 +63,7 @@ async function stepAsideFor(activation: Activation, held: FoundRun, mustQueue: b
   leavePlace(activation, true)
   if (mustQueue) queueUp(activation, 0)
   if (held.isInCircle && held.record.key === key && guardsKey(activation))
-    activation.warn(
-      'MILLRACE_PLACE_LENT',
-      `lets run ${describeValue(held.id)} of its key ${describeValue(key)} go first, because the two wait for each other ` +
-        'through the children of another run. Read again what that run may change',
-    )
+    activation.warn('place-lent', { run: activation.run, other: held.id, key })
 }
 
 /** For a run that has stepped aside, and has no ticket. */

@@ -1,10 +1,3 @@
-/**
- * Says which step waits, since when and for what: to the process by a warning, to the report, and to other processes by the message's log.
- *
- * A log keeps few lines. So a worker writes one when it first meets a message, one for each claim that waits in a lane, and one when such a
- * claim goes on.
- */
-import { describeName } from '../../../contract/safe-text.js'
 import type { AnyDelivery } from '../../claims/delivery.js'
 import type { HeldClaim } from '../../claims/held-claim.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
@@ -38,13 +31,8 @@ export class Announcer {
     this.#outcomes?.onOutage(service, { step, since, error, id, ...(key !== undefined && { key }) }, until)
     if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
     if (!this.#takeWarning(id, held.queue.clock.now())) return
-    const who = `message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
-    const advice =
-      service.isDown || service.symptom === 'down'
-        ? 'Its service seems to be down'
-        : 'If its service is up, the message may be bad'
-    const message = `${who} waits out an outage in ${describeName(step)}, for ${Math.round(ms / 1_000)} s so far, and loses no attempt. ${advice}: ${error}`
-    held.reporter.emit({ type: 'backend-warning', code: 'MILLRACE_OUTAGE', message })
+    const seemsDown = service.isDown || service.symptom === 'down'
+    held.reporter.warn('outage', { id, key, step, ms, reason: error, seemsDown })
   }
 
   onStay(delivery: AnyDelivery, service: Service, since: number): void {
@@ -73,7 +61,7 @@ export class Announcer {
     return this.step.name ?? this.step.stage ?? 'handler'
   }
 
-  /** A process warns once a minute at most. A message that was named lets others go first, so that each bad one gets its turn. */
+  /** A step warns once a minute at most. A message that was named lets others go first, so that each bad one gets its turn. */
   #takeWarning(id: string, now: number): boolean {
     if (now - this.#warnedAt < WARN_EVERY_MS + (this.#named.has(id) ? MAX_RARE_WAIT_MS : 0)) return false
     this.#warnedAt = now

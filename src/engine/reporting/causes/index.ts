@@ -1,0 +1,30 @@
+/**
+ * The table of all causes of warnings. Code elsewhere only detects a cause, and calls `reporter.warn(cause, facts)`.
+ *
+ * Programs filter by a code, so a code cannot be split. A cause tells the warnings of one code apart, and its name is public:
+ * `ignoreWarnings` takes `'CODE:cause'`. If a code has several causes, each needs a comment, which the reference shows.
+ */
+import { FAILURES } from './failures.js'
+import { HANDLERS } from './handlers.js'
+import { LIMITS } from './limits.js'
+import { PIPELINES } from './pipelines.js'
+import { REPEATS } from './repeats.js'
+import { SPLITS } from './splits.js'
+import { STORES } from './stores.js'
+import { WORKFLOWS } from './workflows.js'
+
+export const CAUSES = {
+  ...FAILURES,
+  ...HANDLERS,
+  ...LIMITS,
+  ...PIPELINES,
+  ...REPEATS,
+  ...SPLITS,
+  ...STORES,
+  ...WORKFLOWS,
+}
+
+type CauseName = keyof typeof CAUSES
+
+/** A cause, and the facts that its text needs. */
+export type Problem = { [C in CauseName]: [cause: C, ...facts: Parameters<(typeof CAUSES)[C]['text']>] }[CauseName]

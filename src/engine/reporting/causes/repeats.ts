@@ -1,0 +1,52 @@
+/** The warnings of a release that throws finished work away. `claims/repeats.ts` detects them. */
+import { describeName } from '../../../contract/safe-text.js'
+import type { Causes, OfMessage } from './cause.js'
+
+const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
+
+export const REPEATS = {
+  /** A stop or a release has thrown the finished parts of a message away. */
+  'lost-parts': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id, count, hasCursors }: OfMessage & { count: number; hasCursors: boolean }) =>
+      `${released(id)} Its ${count} finished parts will run again. To keep them, ` +
+      (hasCursors
+        ? 'give the split the option resumable, and store no results of its parts.'
+        : 'move the message with toQueue to a store that keeps cursors, and give the split there the option resumable.'),
+  },
+  /** A `RetryAfter` has released a message that had passed a stage. */
+  'lost-stages': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `${released(id)} Its stages will run again, and so may those of others. ${WAIT_IN_PLACE}`,
+  },
+  /** Many releases of one message have each repeated its earlier calls, such as an async `filter`. */
+  'lost-calls': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id, count }: OfMessage & { count: number }) =>
+      `${released(id)} Its earlier calls have run ${count} times. ${WAIT_IN_PLACE}`,
+  },
+  /** A message has passed a stage, and then has waited for a limit or a lane for all of `maxLeaseMs`. */
+  'long-wait': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `${released(id)} It has waited for a limit or a lane for all of maxLeaseMs, and its stages will run again. ` +
+      'Raise maxLeaseMs above that wait, or move the slow step to a queue of its own.',
+  },
+  /** A message was released many times, and its resumable split has not advanced in the last delivery. */
+  'no-advance': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) => `${released(id)} Its split has not advanced in this delivery.`,
+  },
+  /** A concurrency of 0 has released a message that had passed a stage. */
+  'paused-step': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `message ${describeName(id)} was released, because a stage or its handler is paused. Its stages will run again, and so may those of others. ` +
+      'To keep their work, pause the queue instead, or leave that step one lane.',
+  },
+} satisfies Causes
+
+function released(id: string): string {
+  return `message ${describeName(id)} was released, and may repeat for ever.`
+}

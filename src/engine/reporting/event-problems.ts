@@ -1,0 +1,51 @@
+/** Finds the cause of a warning in an event. */
+import type { Failure, OwnEvent } from '../../contract/events.js'
+import type { Problem } from './causes/index.js'
+import { CAUSES } from './causes/index.js'
+
+/** A driver sends only a code and a text. So each of these causes has a different code. */
+const OF_DRIVERS = ['broker', 'consumer-timeout', 'delivery-limit', 'no-transaction', 'target'] as const
+
+/** Returns `undefined` if the event alone does not name a cause. */
+export function problemIn(event: OwnEvent): Problem | undefined {
+  switch (event.type) {
+    case 'circuit-opened':
+    case 'codec-unavailable':
+    case 'decode-failed':
+    case 'given-up':
+    case 'prefetch-off':
+    case 'reconnecting':
+    case 'runs-alone':
+    case 'setting-changed':
+      return [event.type, event] as Problem
+    case 'acks-early':
+    case 'results-cut':
+      return [event.why]
+    case 'held-back':
+      return event.why === 'unsettled' ? ['credit', event] : [event.why]
+    case 'stalled':
+      return ['unsettled', { id: event.oldestUnsettledId }]
+    case 'stuck':
+      return ['no-progress', event]
+    case 'gap':
+      return event.missed === undefined ? ['queue-gone'] : ['missed', { count: event.missed }]
+    case 'error':
+      return event.cleanUpOf === undefined ? ['background', event] : ['clean-up', { ...event, id: event.cleanUpOf }]
+    case 'backend-warning': {
+      const cause = OF_DRIVERS.find((each) => CAUSES[each].code === event.code)
+      return cause && [cause, event]
+    }
+    default:
+      return undefined
+  }
+}
+
+export function problemOfFailure(failure: Failure, isOutage: ((error: unknown) => boolean) | undefined): Problem {
+  const { next, setAsideTo, batchSize, error } = failure
+  if (next !== 'dead-letter' && setAsideTo === undefined)
+    return [batchSize ? 'batch' : 'attempt', { ...failure, couldOutlast: false }]
+  return [
+    setAsideTo === undefined ? 'last-attempt' : 'set-aside',
+    { ...failure, couldOutlast: isOutage?.(error) ?? false },
+  ]
+}

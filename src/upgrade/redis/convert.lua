@@ -123,7 +123,7 @@ end
 -- A claimed message becomes ready in its old position, as after a release.
 local function store_waiting(old, message)
   local arrivedAt = tonumber(sub(old.arrival, 1, 11), 16)
-  latest = math.max(arrivedAt, latest + ARRIVAL_GAP)
+  latest = math.max(arrivedAt, latest + arrival_gap_at(latest))
   message.arrival = pack_struct(ARRIVAL_LAYOUT, latest)
   -- An old time to live counts from the enqueue, and today's from the arrival.
   if old.expiresAt >= 0 then message.more.ttl = old.expiresAt - math.floor(latest) end

@@ -1,5 +1,7 @@
+import { Redis } from 'ioredis'
 import { BackendUnavailableError } from 'millrace'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
+import { SOURCE } from '../../../src/sources/redis/source.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { message } from '../memory/harness.js'
@@ -31,7 +33,27 @@ async function listed({ driver }: Client, state: 'ready' | 'delayed' | 'claimed'
   }
 }
 
+/** Redis has no command that sets its clock, so each call gets a script with another time. */
+function setServerClock(at: number): void {
+  const send = Redis.prototype.callBuffer as (...args: unknown[]) => Promise<unknown>
+  const script = SOURCE.replace("call('TIME')", `{ 0, ${at * 1_000} }`)
+  vi.spyOn(Redis.prototype, 'callBuffer').mockImplementation(function (this: Redis, ...args) {
+    return send.apply(this, String(args[0]).startsWith('eval') ? ['eval', script, ...args.slice(2)] : args)
+  })
+}
+
 describe('the order', () => {
+  it.each([
+    ['in 2040', Date.UTC(2040, 0), 0],
+    ['in 2200', Date.UTC(2200, 0), 0],
+    ['with a delay that ends in 2040', Date.UTC(2039, 0), 10_000 * HOUR_MS],
+  ])('of a batch is kept %s', async (_, now, delayMs) => {
+    setServerClock(now)
+    const [queue, ids] = [client(), reversed(20)]
+    await queue.enqueue(...ids.map((id) => ({ id, delayMs })))
+    expect(await listed(queue, delayMs > 0 ? 'delayed' : 'ready', 100)).toEqual(ids)
+  })
+
   it('puts a message behind one whose delay has ended in the same millisecond', async () => {
     const queue = client()
     for (let round = 0; round < 50; round += 1) {

@@ -42,7 +42,8 @@ it('a copy shows its progress, its result and what it has left behind, and chang
 - The results of finished messages, whose ids are free again: jobs
 - The history of finished messages: jobs
 - The starts that count for a rate: empty
-- The totals and cooldowns of all queues`)
+- The totals and cooldowns of all queues
+- The counted calls and the cooldowns of each shared rateLimit`)
   expect(JSON.parse((await copy('--json')).out)).toMatchObject({
     queues: expect.arrayContaining([{ name: 'jobs', ready: 6, delayed: 3, claimed: 0, dead: 2 }]),
     leftBehind: { history: ['jobs'] },

@@ -12,6 +12,10 @@ const LEFT_BEHIND: Readonly<Record<keyof CopyReport['leftBehind'], string>> = {
   history: 'The history of finished messages',
   rates: 'The starts that count for a rate',
 }
+const ALWAYS_LEFT = [
+  '- The totals and cooldowns of all queues',
+  '- The counted calls and the cooldowns of each shared rateLimit',
+]
 const MAX_NAMES = 10
 
 export function addCopy(program: Command): void {
@@ -46,7 +50,7 @@ function textOf({ queues, leftBehind }: CopyReport): string {
   })
   return [
     table(['QUEUE', 'READY', 'DELAYED', 'CLAIMED', 'DEAD'], rows),
-    ['Left behind:', ...left, '- The totals and cooldowns of all queues'].join('\n'),
+    ['Left behind:', ...left, ...ALWAYS_LEFT].join('\n'),
     'Both stores have the same messages. Start the service on the target.',
   ].join('\n\n')
 }

@@ -70,6 +70,7 @@ async function useKeyQueues(client: Client): Promise<void> {
   await driver.configure({ ageing: null, perKey: { concurrency: 1, whenFailed: 'wait' } })
   await client.enqueue({ id: 'k1', key: 'k' }, { id: 'k2', key: 'k' })
   await driver.explain('k2')
+  await client.claim(9, { skipKeys: ['k'] })
   await client.claim(9)
   await driver.inspect?.('k2')
   await driver.retry?.('k1', client.token())

@@ -8,20 +8,15 @@ import { sizeOf } from '../contract/ceilings.js'
 import { sleep } from '../contract/clock.js'
 import type { NewMessage } from '../contract/driver.js'
 import type { AnyQueue } from '../engine/claims/context.js'
+import { BurstRoom } from './burst-room.js'
 
-/** A burst takes this share of the free room, because other workers see the same room. */
-const ROOM_SHARE = 1 / 8
 /** A queue without workers delays its overflow by so long at most. */
 const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 
-/** Counts parts. Under `maxBytes`, each is as large as the largest that waits. */
-interface Room {
-  readonly used: number
-  readonly free: number
-}
-
 export class BurstPacer {
+  readonly #length = new BurstRoom()
+  readonly #bytes = new BurstRoom()
   #savedCalls = 0
   #hasLackedRoom = false
   /** The duration of the last burst. Near the bound a burst is small, and takes about as long as a call with one part. */
@@ -35,16 +30,17 @@ export class BurstPacer {
     const { clock } = this.target
     for (;;) {
       const polledAt = clock.now()
-      const room = await this.#readRoom(messages).catch(() => undefined)
-      if (!room) return 0
-      const size = Math.min(messages.length, Math.floor(ROOM_SHARE * room.free))
-      if (size >= Math.min(2, messages.length)) {
+      const rooms = await this.#readRooms(messages).catch(() => undefined)
+      if (!rooms) return 0
+      const size = Math.min(messages.length, ...rooms.map(({ burstSize }) => burstSize))
+      if (size > 0) {
+        for (const room of rooms) room.onSent(size)
         // The read of the room has cost a call too.
         this.#savedCalls = Math.max(0, this.#savedCalls + size - 2)
         return size
       }
-      this.#onLackOfRoom(room, clock.now() - polledAt)
-      if (this.#savedCalls * this.#callMs <= 0 || !isWanted()) return this.#dropsAnyway(room) ? messages.length : 0
+      this.#onLackOfRoom(rooms, clock.now() - polledAt)
+      if (this.#savedCalls * this.#callMs <= 0 || !isWanted()) return this.#dropsAnyway(rooms) ? messages.length : 0
       await sleep(clock, POLL_MS)
       const leftMs = Math.min(this.#savedCalls * this.#callMs, MAX_WAIT_MS) - (clock.now() - polledAt)
       this.#savedCalls = Math.max(0, leftMs / this.#callMs)
@@ -58,31 +54,33 @@ export class BurstPacer {
   }
 
   /** The bursts of another worker may have filled the queue, so the first wait counts all its messages as saved calls. */
-  #onLackOfRoom({ used }: Room, readMs: number): void {
-    if (!this.#hasLackedRoom) this.#savedCalls = Math.max(this.#savedCalls, used)
+  #onLackOfRoom(rooms: readonly BurstRoom[], readMs: number): void {
+    if (!this.#hasLackedRoom)
+      this.#savedCalls = Math.max(this.#savedCalls, ...rooms.map(({ usedPlaces }) => usedPlaces))
     this.#hasLackedRoom = true
     this.#callMs ||= readMs
   }
 
   /** The queue overflows even at the slow pace, and its user has chosen to keep the newest messages. */
-  #dropsAnyway({ free }: Room): boolean {
-    return free < 1 && this.target.settings?.limits.whenFull === 'dropOldest'
+  #dropsAnyway(rooms: readonly BurstRoom[]): boolean {
+    return rooms.some(({ isFull }) => isFull) && this.target.settings?.limits.whenFull === 'dropOldest'
   }
 
-  async #readRoom(messages: readonly NewMessage[]): Promise<Room> {
+  /** One for each bound that the queue has. */
+  async #readRooms(messages: readonly NewMessage[]): Promise<BurstRoom[]> {
     const { target } = this
     await target.refreshSettings()
     const { maxLength = null, maxBytes = null } = target.settings?.limits ?? {}
-    let room = { used: 0, free: Number.POSITIVE_INFINITY }
+    const rooms: BurstRoom[] = []
     if (maxLength !== null) {
       const { ready, delayed, claimed } = await target.call((driver) => driver.stats())
-      const used = ready + delayed + claimed
-      room = { used, free: maxLength - used }
+      this.#length.onRead(ready + delayed + claimed, maxLength, new Array(messages.length).fill(1))
+      rooms.push(this.#length)
     }
-    if (maxBytes === null) return room
-    const usedBytes = await target.call((driver) => driver.usedBytes())
-    const partBytes = Math.max(1, ...messages.map(sizeOf))
-    const free = (maxBytes - usedBytes) / partBytes
-    return free < room.free ? { used: usedBytes / partBytes, free } : room
+    if (maxBytes !== null) {
+      this.#bytes.onRead(await target.call((driver) => driver.usedBytes()), maxBytes, messages.map(sizeOf))
+      rooms.push(this.#bytes)
+    }
+    return rooms
   }
 }

@@ -61,6 +61,28 @@ describe('the parts of a split', () => {
     }),
   )
 
+  const small = (count: number) => upTo(count).map(() => 'x'.repeat(10))
+  const withLarge = (length: number) => small(600).map((row, at) => (at % 300 === 299 ? 'x'.repeat(length) : row))
+
+  it.each([
+    ['290 rows', { maxLength: 300 }, 0, small(290), 100],
+    ['300 rows', { maxLength: 300, whenFull: 'dropOldest' }, 0, small(300), 100],
+    ['280 rows', { maxLength: 300 }, 10, small(280), 300],
+    ['small and large rows', { maxBytes: 50_000 }, 0, withLarge(8_000), 100],
+    ['small and large rows', { maxBytes: 50_000 }, 10, withLarge(8_000), 100],
+  ] as const)('do not wait if %s fit into %o beside %i messages', (_, limits, others, items, maxMs) =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows }] = [await numbers(helpers, 1), targets(helpers, limits)]
+      await rows.enqueueAll(upTo(others).map((payload) => ({ payload })))
+      const split = pipe(
+        queue.source({ until: 'empty' }),
+        flatMapPayload(() => items),
+      )
+      await toQueue(split, rows, { signal: stopAt(maxMs) })
+      expect((await rows.stats()).ready).toBe(others + items.length)
+    }),
+  )
+
   it('share their calls once a queue without workers drops its oldest', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)

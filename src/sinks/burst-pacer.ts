@@ -34,9 +34,7 @@ export class BurstPacer {
       if (!rooms) return 0
       const size = Math.min(messages.length, ...rooms.map(({ burstSize }) => burstSize))
       if (size > 0) {
-        for (const room of rooms) room.onSent(size)
-        // The read of the room has cost a call too.
-        this.#savedCalls = Math.max(0, this.#savedCalls + size - 2)
+        this.#onBurst(rooms, size)
         return size
       }
       this.#onLackOfRoom(rooms, clock.now() - polledAt)
@@ -51,6 +49,12 @@ export class BurstPacer {
     const sentAt = this.target.clock.now()
     await storing
     this.#callMs = this.target.clock.now() - sentAt
+  }
+
+  #onBurst(rooms: readonly BurstRoom[], size: number): void {
+    for (const room of rooms) room.onSent(size)
+    // The read of the room has cost a call too.
+    this.#savedCalls = Math.max(0, this.#savedCalls + size - 2)
   }
 
   /** The bursts of another worker may have filled the queue, so the first wait counts all its messages as saved calls. */

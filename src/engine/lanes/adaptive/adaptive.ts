@@ -1,0 +1,54 @@
+/**
+ * Checks the options of `adaptive`. The rule stands in tuner.ts.
+ */
+import type { Observable } from 'rxjs'
+import { checkArguments } from '../../../contract/arguments.js'
+import { InvalidOptionError } from '../../../contract/errors.js'
+import type { Concurrency } from '../../../contract/handler.js'
+import { checkOptions, integer, type Rules } from '../../../contract/options.js'
+import { AdaptiveConcurrency, concurrencyRule, withCheckedValues } from '../concurrency.js'
+
+export interface AdaptiveOptions {
+  /**
+   * The most lanes of the step in one worker. Choose a number that the worker's memory and the service can bear for a while. An
+   * Observable changes this bound by the rules of {@link Concurrency}, and overrules `min`: at 0 the step pauses.
+   */
+  readonly max: Concurrency
+  /** The fewest lanes. Default 1. */
+  readonly min?: number
+  /** The lanes at each start of the worker. Set it if calls are long: the lanes need about ten calls' time to double. Default 4. */
+  readonly initial?: number
+}
+
+const RULES = { max: concurrencyRule, min: integer(1), initial: integer(1) } satisfies Rules<AdaptiveOptions>
+/** More would overload a small service whenever a fleet starts. */
+const INITIAL_LANES = 4
+
+/**
+ * A `concurrency` that rises while more lanes finish more work, and falls when they only make calls slower, or make them fail.
+ *
+ * It fits `work`, each handler and each stage. Each running step finds its own number, which its report shows. The function of the step
+ * must throw when its service refuses a call, because a swallowed error counts as a quick success.
+ *
+ * Throws an `InvalidOptionError` for a wrong option. Pass the result on unchanged: a subscription to it fails with a `PipelineError`.
+ *
+ * @example
+ * ```ts
+ * await orders.work(ship, { concurrency: adaptive({ max: 100 }) })
+ * ```
+ */
+export function adaptive(options: AdaptiveOptions): Observable<number> {
+  checkArguments('adaptive({ max })', {}, options)
+  checkOptions(options, 'adaptive', RULES, { required: ['max'] })
+  const { max, min = 1, initial } = options
+  if (max instanceof AdaptiveConcurrency)
+    throw new InvalidOptionError('adaptive.max', max, 'a bound that is not adaptive itself')
+  const most = typeof max === 'number' ? max : undefined
+  integer(1, most)(min, 'adaptive.min')
+  if (initial !== undefined) integer(min, most)(initial, 'adaptive.initial')
+  return new AdaptiveConcurrency({
+    max: withCheckedValues(max, 'adaptive.max'),
+    min,
+    initial: initial ?? INITIAL_LANES,
+  })
+}

@@ -1,0 +1,69 @@
+/**
+ * Connects a `Tuner` to one running step: it passes the step's calls in, and emits the number of lanes.
+ */
+import { BehaviorSubject, finalize, type Observable, of, switchMap } from 'rxjs'
+import type { Clock, Timer } from '../../../contract/clock.js'
+import type { AdaptiveReport } from '../../../contract/report.js'
+import type { Deliveries } from '../../claims/delivery.js'
+import type { CallObserver, CallOutcome } from '../../work/step.js'
+import type { AdaptiveBounds } from '../concurrency.js'
+import { Tuner } from './tuner.js'
+
+export class TunedLanes implements CallObserver {
+  /** Takes the place of the user's `adaptive()`. The tuning ends with its subscription. */
+  readonly concurrency: Observable<number>
+  readonly #tuner: Tuner
+  readonly #clock: Clock
+  readonly #lanes = new BehaviorSubject(0)
+  #wakeUp: { readonly at: number; readonly timer: Timer } | undefined
+
+  constructor({ min, initial, max }: AdaptiveBounds, clock: Clock) {
+    this.#tuner = new Tuner(min, initial, clock.now())
+    this.#clock = clock
+    this.concurrency = (typeof max === 'number' ? of(max) : max).pipe(
+      switchMap((most) => {
+        this.#tuner.setMax(most)
+        this.#update()
+        return this.#lanes
+      }),
+      finalize(() => this.#wakeUp?.timer.stop()),
+    )
+  }
+
+  get report(): AdaptiveReport {
+    const { limit, max, isSaturated } = this.#tuner
+    return { limit, max, isSaturated }
+  }
+
+  onCall(deliveries: Deliveries): (outcome: CallOutcome | undefined) => void {
+    const root = deliveries[0]?.root
+    const key = deliveries.every((each) => each.key === root?.claim.key) ? root?.claim.key : undefined
+    const call = { beganAt: this.#clock.now(), key, isRetry: (root?.claim.attempt ?? 1) > 1 }
+    // A claim that waits for its message, as on a broker, says nothing about the clock.
+    if (root && !root.queue.backend.features.longPolls) this.#tuner.setStoreLead(root.lease.storeLeadMs)
+    this.#tuner.onBegun(call)
+    if (this.#lanes.observed) this.#update()
+    return (outcome) => {
+      this.#tuner.onEnded(call, this.#clock.now(), outcome)
+      if (this.#lanes.observed) this.#update()
+    }
+  }
+
+  /** The timer reopens lanes. Otherwise a dip would last as long as the slow calls that fill its lanes. */
+  #update(): void {
+    const now = this.#clock.now()
+    this.#tuner.update(now)
+    const at = this.#tuner.nextUpdateAt(now)
+    if (at < (this.#wakeUp?.at ?? Number.POSITIVE_INFINITY)) {
+      this.#wakeUp?.timer.stop()
+      this.#wakeUp = { at, timer: this.#clock.after(at - now, () => this.#onTime(), { unref: true }) }
+    }
+    const lanes = this.#tuner.lanesAt(now)
+    if (lanes !== this.#lanes.value) this.#lanes.next(lanes)
+  }
+
+  #onTime(): void {
+    this.#wakeUp = undefined
+    this.#update()
+  }
+}

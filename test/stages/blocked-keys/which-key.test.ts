@@ -87,7 +87,7 @@ describe('a key is named', () => {
     ['on a broker', { broker: { key: ({ key }) => key } }, 4, [mergeMap(slow(7_000), 4)], /4 lanes.*step\.$/],
     [
       'if it fills a bulkhead',
-      TURNS,
+      {},
       50,
       [bulkhead({ concurrency: 2, lookAhead: 9 }), mergeMap(hang, 8)],
       /look-ahead of bulkhead/,

@@ -7,6 +7,7 @@ import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
 import { type ConsumeOptions, consumeOptions } from '../sinks/consume.js'
+import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.js'
 
 /** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and it is missing. */
 export type TaskOutcome<O> =
@@ -38,6 +39,15 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   ): Promise<SinkSummary> {
     const checked = checkOptions<ConsumeOptions>(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
+  }
+
+  /** As `queue.runWorker`, but `storeResult` is on unless you turn it off. */
+  override async runWorker<Resumable extends boolean = false>(
+    handler: TaskHandler<I, O, Resumable>,
+    options: QueueWorkerOptions & { readonly resumable?: Resumable } = {},
+  ): Promise<SinkSummary> {
+    const checked = checkOptions<QueueWorkerOptions>(options, 'runWorker', queueWorkerOptions)
+    return super.runWorker(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }
 
   override request(payload: Input<I, In>, options?: RequestOptions): Promise<O>

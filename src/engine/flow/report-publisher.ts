@@ -26,14 +26,18 @@ export class ReportPublisher {
   readonly #records = new Map<SourceQueue, StoredReport>()
   #isStopped = false
 
-  constructor(everyMs: number) {
+  /** If the user has not asked for reports, a queue that cannot store them is left out. */
+  constructor(
+    everyMs: number,
+    readonly isAskedFor: boolean,
+  ) {
     this.#keepMs = Math.max(MIN_KEEP_MS, Math.ceil(INTERVALS_KEPT * everyMs))
   }
 
   readonly addSource = (queue: SourceQueue): void => {
-    if (holdsRecords(queue.name)) throw refusal('the dashboard draws no pipeline for a workflow or for schedules')
-    if (queue.backend.name === 'broker') throw refusal(`the broker of ${describeName(queue.name)} cannot store reports`)
-    if (!this.#isStopped && !this.#records.has(queue))
+    const obstacle = obstacleOf(queue)
+    if (obstacle && this.isAskedFor) throw refusal(obstacle)
+    if (!obstacle && !this.#isStopped && !this.#records.has(queue))
       this.#records.set(queue, new StoredReport(queue, this.#id, this.#keepMs))
   }
 
@@ -54,6 +58,11 @@ export class ReportPublisher {
     void inDriverContext(() => this.#records.get(queue)?.remove())
     this.#records.delete(queue)
   }
+}
+
+function obstacleOf({ name, backend }: SourceQueue): string | undefined {
+  if (holdsRecords(name)) return 'the dashboard draws no pipeline for a workflow or for schedules'
+  return backend.name === 'broker' ? `the broker of ${describeName(name)} cannot store reports` : undefined
 }
 
 function refusal(reason: string): InvalidOptionError {

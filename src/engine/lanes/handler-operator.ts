@@ -24,15 +24,16 @@ export function handlerOperator<V, R, O>(
   lanesOrOptions: Concurrency | (MergeMapOptions & StepOptions),
   lastOptions: MergeMapOptions | undefined,
   emissions: Emissions<R, O>,
+  defaultLanes?: number,
 ): (source: Observable<V>) => BaseFlow<O> {
   const call = `${name}(handler, n, options) or ${name}(handler, { concurrency })`
   checkArguments(call, { handler }, lastOptions)
-  let lanes: Concurrency
+  let lanes: Concurrency | undefined
   let options: MergeMapOptions & StepOptions
   if (lastOptions === undefined && isOptions(lanesOrOptions)) {
     options = lanesOrOptions
     checkOptions(options, name, { concurrency: concurrencyRule, ...RULES })
-    lanes = withCheckedValues(options.concurrency ?? 1, `${name}.concurrency`)
+    lanes = options.concurrency ? withCheckedValues(options.concurrency, `${name}.concurrency`) : defaultLanes
   } else {
     inCall(call, concurrencyRule)(lanesOrOptions, `${name}.n`)
     options = lastOptions ?? {}

@@ -23,6 +23,10 @@ export class FlowMeters {
     this.#reportedAt = clock.now()
   }
 
+  get all(): readonly Meter[] {
+    return this.#meters
+  }
+
   start(everyMs: number): void {
     this.#timer = every(this.#clock, everyMs, () => this.#report(), { unref: true })
   }

@@ -1,0 +1,42 @@
+/**
+ * Names the two settings that `runWorker` cannot choose for its user: `perKey` on the queue, and `timeoutMs` on a step. Each warns once.
+ *
+ * It sees the claims as a throttle that admits everything, and the calls in the meters of the reports.
+ */
+import { hasKeyQueues } from '../contract/checks.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import type { Scope } from '../engine/consumer/scope.js'
+import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
+
+/** `runWorker` warns of a call that has run for so long in a step without `timeoutMs`. @limit A worker */
+const HANGING_MS = 60_000
+
+export class MissingSettings implements ClaimThrottle {
+  readonly allowsSecondClaim = true
+  /** The queues and the meters that need no further look. */
+  readonly #checked = new WeakSet<object>()
+
+  constructor(readonly isolatesKeys: boolean) {}
+
+  admit(_claimant: Claimant, wanted: number): number {
+    return wanted
+  }
+
+  onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
+    const held = granted.find(({ claim }) => claim.key !== undefined)
+    if (!this.isolatesKeys || !held?.queue.settings || this.#checked.has(held.queue)) return
+    const { settings, backend } = held.queue
+    this.#checked.add(held.queue)
+    const couldHavePerKey = backend.features.claimLimits && !backend.features.longPolls && !settings.ageing
+    if (couldHavePerKey && !hasKeyQueues(settings)) held.reporter.warn('no-per-key')
+  }
+
+  readonly checkCalls = ({ options, sources }: Scope): void => {
+    for (const meter of options.meters?.all ?? []) {
+      const { runningMs, subject, outcomes } = meter
+      if (runningMs < HANGING_MS || outcomes.timeoutMs !== undefined || this.#checked.has(meter)) continue
+      this.#checked.add(meter)
+      sources[0]?.reporter.warn('no-timeout', { step: subject.name, runningMs })
+    }
+  }
+}

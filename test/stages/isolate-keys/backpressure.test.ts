@@ -1,0 +1,114 @@
+import { batch, drain, flatMapPayload, mapPayload, mergeMap, pipe } from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { upTo, wait } from '../../support/pipelines.js'
+import { HANGS, runFor, tenants } from './kit.js'
+
+describe('with perKey', () => {
+  it('a message that waits for its key goes to another worker after a second', () =>
+    marbles(async (helpers) => {
+      const { queue, call, calls, send } = await tenants(helpers, { anna: 60_000 })
+      await send('anna', 4)
+      const work = () => runFor(3_000, pipe(queue.source(), mergeMap(call, 4)))
+      await Promise.all([work(), wait(10).then(work)])
+      expect(calls.map(({ at }) => at)).toEqual([0, 0, 1_000, 1_000])
+    }))
+
+  it('a message that has passed a stage waits, so that the stage does not run again', () =>
+    marbles(async (helpers) => {
+      const { queue, seen, call, send } = await tenants(helpers, { anna: 3_000 })
+      const paid: number[] = []
+      await send('anna', 20)
+      const pay = mapPayload((payload: number) => paid.push(payload), { concurrency: 4 })
+      await drain(pipe(queue.source(), pay, mergeMap(call, 4)), { isolateKeys: true })
+      expect([paid, seen.acks.length]).toEqual([upTo(20), 20])
+    }))
+
+  it('the split of a key that hangs reads no further', () =>
+    marbles(async (helpers) => {
+      const { queue, call, send } = await tenants(helpers, { anna: HANGS })
+      let rows = 0
+      const endless = flatMapPayload(function* () {
+        for (;;) yield rows++
+      })
+      await send('anna', 1)
+      await runFor(5_000, pipe(queue.source(), endless, mergeMap(call, 4)))
+      expect(rows).toBeLessThan(10)
+    }))
+
+  it('a wide, slow stage keeps a narrow step of a lone key busy', () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(helpers)
+      await send('anna', 300)
+      await runFor(
+        8_000,
+        pipe(
+          queue.source(),
+          mapPayload(() => wait(800), { concurrency: 40 }),
+          mergeMap(call, 4),
+        ),
+      )
+      expect(callsOf('anna', 3_000).length).toBeGreaterThanOrEqual(145)
+    }))
+
+  it('a batch goes on filling while its key has no lane', () =>
+    marbles(async (helpers) => {
+      const { queue, send } = await tenants(helpers)
+      const sizes: number[] = []
+      await send('anna', 1)
+      const flow = pipe(
+        queue.source(),
+        flatMapPayload(() => upTo(25)),
+        mapPayload(() => wait(20), { concurrency: 1 }),
+        batch({ size: 100, withinMs: 30 }),
+        mergeMap((rows) => sizes.push(rows.length) && wait(1_000), 4),
+      )
+      await runFor(3_000, flow)
+      expect(sizes).toEqual([2, 2, 21])
+    }))
+
+  it('a concurrency of 0 releases the messages that wait for their key, and the work goes on afterwards', () =>
+    marbles(async (helpers) => {
+      const { queue, seen, call, send } = await tenants(helpers)
+      const lanes = new rx.BehaviorSubject(4)
+      await send('anna', 10)
+      const running = runFor(2_000, pipe(queue.source(), mergeMap(call, lanes)))
+      await wait(10)
+      lanes.next(0)
+      await wait(10)
+      expect(await queue.stats()).toMatchObject({ claimed: 2 })
+      await wait(500)
+      lanes.next(4)
+      await running
+      expect(seen.acks).toHaveLength(10)
+    }))
+})
+
+describe('without perKey', () => {
+  it('a healthy key has no more claims than the step has lanes', () =>
+    marbles(async (helpers) => {
+      const { queue, seen, call, send } = await tenants(helpers, {}, {})
+      await send('anna', 100)
+      await runFor(2_500, pipe(queue.source(), mergeMap(call, 4)))
+      expect(seen.mostClaims).toBe(4)
+    }))
+
+  it('the step reads past a key that hangs', () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
+      await send('anna', 50)
+      await send('ben', 1)
+      await runFor(2_000, pipe(queue.source(), mergeMap(call, 4)))
+      expect(callsOf('ben')[0]?.at).toBe(1_000)
+    }))
+
+  it('the worker warns when that key fills the look-ahead', () =>
+    marbles(async (helpers) => {
+      const { queue, seen, call, send } = await tenants(helpers, { anna: HANGS }, {})
+      await send('anna', 110)
+      await send('ben', 1)
+      await runFor(10_000, pipe(queue.source(), mergeMap(call, 4)))
+      expect(seen).toMatchObject({ mostClaims: 104, warnings: ['MILLRACE_BLOCKED'] })
+    }))
+})

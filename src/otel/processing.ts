@@ -81,7 +81,8 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
     const waitMs = claimedAtOf(held.claim) - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
     waitDuration.record(Math.max(0, waitMs) / 1_000, labelsOf(held.queue))
   }
-  void held.whenOver().then(() => onSettled(delivery, attempt))
+  const stored = (delivery as DeliveryHandle<unknown>).withStoredPayload()
+  void held.whenOver().then(() => onSettled(stored, attempt))
   return attempt
 }
 

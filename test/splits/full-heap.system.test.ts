@@ -9,8 +9,11 @@ it.each([
   ['0', ['40000', '100'], ['dead-letter heap', 'saved 100']],
   ['0', ['15000'], ['saved 15000']],
   ['15000', Array(8).fill('1500'), Array(8).fill('saved 1500')],
-])('beside %s vectors in a heap of 256 MB, mapParts ends documents of %j vectors as %j', async (cached, documents, expected) => {
-  const args = ['--max-old-space-size=256', '--import', 'tsx', PROGRAM, cached, ...documents]
-  const { stdout } = await promisify(execFile)(process.execPath, args)
-  expect(stdout.trim().split('\n').sort()).toEqual(expected)
-})
+])(
+  'beside %s vectors in a heap of 256 MB, mapParts ends documents of %j vectors as %j',
+  async (cached, documents, expected) => {
+    const args = ['--max-old-space-size=256', '--import', 'tsx', PROGRAM, cached, ...documents]
+    const { stdout } = await promisify(execFile)(process.execPath, args)
+    expect(stdout.trim().split('\n').sort()).toEqual(expected)
+  },
+)

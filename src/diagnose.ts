@@ -4,6 +4,7 @@
 import type { Finding } from './contract/finding.js'
 import { deferred } from './engine/async/deferred.js'
 import { cancelled, onAbort } from './engine/async/signals.js'
+import { MIN_HOARD } from './engine/reporting/hoard.js'
 import type { OpenQueue } from './engine/store/open-queue.js'
 
 let loading: Promise<typeof import('./diagnosis/sampling.js')> | undefined
@@ -24,7 +25,8 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
         clock: queue.clock,
         signal,
         // Only the findings about a backlog use the reports.
-        readReports: ({ ready }) => (ready > 0 ? readPipelines(queue.backend, queue.name) : undefined),
+        readReports: ({ ready, claimed }) =>
+          ready > 0 || claimed >= MIN_HOARD ? readPipelines(queue.backend, queue.name) : undefined,
       })
       return withStoreFindings(queue.backend, findings)
     })

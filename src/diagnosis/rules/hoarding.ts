@@ -1,0 +1,25 @@
+/**
+ * One worker holds the backlog, while the others find no message: `limited`.
+ */
+import type { Finding } from '../../contract/finding.js'
+import { largestHoard, MIN_HOARD } from '../../engine/reporting/hoard.js'
+import { amount } from '../words.js'
+import type { Facts } from './facts.js'
+
+/** A worker hoards if it holds so many times its even share of the claims. */
+const UNEVEN = 1.5
+
+export function hoarding({ pipelines, stats }: Facts): Finding | undefined {
+  const workers = pipelines.reduce((sum, { workers }) => sum + workers, 0)
+  const { hoard } = largestHoard(pipelines.flatMap(({ details }) => details.map(({ hoard }) => hoard)))
+  if (!hoard || stats.ready > 0) return undefined
+  // The report is older than the counts.
+  const count = Math.min(hoard.count, stats.claimed)
+  if (count < MIN_HOARD || count * workers < UNEVEN * stats.claimed) return undefined
+  return {
+    code: 'limited',
+    severity: 'note',
+    sentence: `One of ${workers} workers holds ${amount(count)} messages that wait for ${hoard.waitsFor}, so the other workers cannot take them.`,
+    remedy: { text: hoard.remedy },
+  }
+}

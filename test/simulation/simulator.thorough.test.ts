@@ -31,6 +31,13 @@ it('the first 300 generated pipelines break no rule', async () => {
   expect(Math.min(counts['parts that a later delivery had to skip'], counts['rows set aside'])).toBeGreaterThan(20)
 })
 
+it('the first 100 of these pipelines break no rule under runWorker', async () => {
+  const { broken, counts } = await search({ from: 1, seeds: scaled(100), family: 'services' })
+  // `npm run simulate -- --services --seed N` shows the pipeline of a seed.
+  expect(broken).toEqual({})
+  expect(Math.min(counts.calls, 2 * counts.faults)).toBeGreaterThan(100)
+})
+
 it('in the first 100 pipelines for many tenants, a troubled key harms no other', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(100), family: 'isolation' })
   // `npm run simulate -- --isolation --seed N` shows both plays of a seed.

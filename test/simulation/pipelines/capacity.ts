@@ -1,5 +1,6 @@
 /** How many messages a reader of the manual expects a pipeline to claim. It knows nothing of the engine. */
 import {
+  allStepsOf,
   batchOf,
   handlersIn,
   isFork,
@@ -9,9 +10,31 @@ import {
   type Steps,
   stepsIn,
 } from '../../workload/pipelines/pipeline.js'
+import type { PipelineScenario } from './scenario.js'
 
 /** A stream of Node in object mode buffers 16 values on each side, and has one more in its hands. */
 const STREAM_BUFFERS = 2 * (16 + 1)
+
+/** Under `runWorker`, a step without a `concurrency` has one lane for each key, up to this number. */
+const KEYS_AT_ONCE = 8
+/** If its source cannot skip keys, such a worker reads past so many messages of a key that is stuck. */
+const LOOK_AHEAD = 1_000
+
+/** How many calls the step may run at once. */
+export function maxCallsOf(step: Step, { pipeline, keys = 1 }: PipelineScenario): number | undefined {
+  const isOneForEachKey = pipeline.isWorker && step.kind === 'split' && !step.options?.concurrency
+  return isOneForEachKey ? Math.min(keys, KEYS_AT_ONCE) : lanesOf(step)
+}
+
+/** Only `runWorker` claims more than the capacity, and only for messages with keys: those of each key may wait for their share of lanes. */
+export function maxClaimsOf(scenario: PipelineScenario): number {
+  const { pipeline, keys, settings } = scenario
+  if (!pipeline.isWorker || !keys) return capacityOf(pipeline)
+  // An async function gets as many lanes as the steps downstream request.
+  const ofFunctions = allStepsOf(pipeline).filter((step) => ['filter', 'map'].includes(step.kind) && !lanesOf(step))
+  const ofOneKey = (1 + ofFunctions.length) * capacityOf(pipeline) + pipeline.inputs.length
+  return keys * ofOneKey + (settings?.perKey ? 0 : LOOK_AHEAD)
+}
 
 /** The most messages that one consumer of the pipeline may hold: the capacities of its steps add up. */
 export function capacityOf(pipeline: Pipeline): number {

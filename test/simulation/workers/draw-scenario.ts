@@ -15,8 +15,8 @@ import {
   type WorkerScenario,
 } from './scenario.js'
 
-const OUTAGE_AT_MS = 25 * SECOND
-const USUAL_ROWS = 3
+const OUTAGE_AT_MS = 15 * SECOND
+const USUAL_ROWS = 2
 const KEY_TROUBLES = ['refuses', 'refuses', 'hangs', 'hangs', 'is slow', 'says later', 'poison', 'a flood'] as const
 
 type Arrival = Omit<Message, 'n'>
@@ -74,7 +74,7 @@ function drawScenario(random: Random): WorkerScenario {
   const steps = new StepDrawer(random).pipeline()
   const outages = Array.from({ length: random.pick([0, 0, 0, 0, 1, 1, 1, 1, 1, 2]) }, () => drawOutage(random, steps))
   // The trouble of a key begins before an outage and outlasts it, so that its effect shows on both sides.
-  const untilMs = Math.max(0, ...outages.map((outage) => outage.untilMs)) + MINUTE
+  const untilMs = Math.max(40 * SECOND, ...outages.map((outage) => outage.untilMs + MINUTE))
   const ofKeys = [0, 1].slice(outages.length).map((tenant) => drawKeyTrouble(random, steps, tenant, untilMs))
   const troubles = [...ofKeys, ...outages]
   const arrivals = [...drawQuiet(random, troubles, untilMs), ...ofKeys.flatMap((each) => drawLoad(random, steps, each))]
@@ -95,7 +95,7 @@ function drawScenario(random: Random): WorkerScenario {
 function drawOutage(random: Random, steps: Steps): Trouble {
   const { service } = random.pick(callersOf(steps))
   const fromMs = OUTAGE_AT_MS + random.below(5 * SECOND)
-  const untilMs = fromMs + random.pick([20 * SECOND, 40 * SECOND, 2 * MINUTE])
+  const untilMs = fromMs + random.pick([20 * SECOND, 20 * SECOND, 40 * SECOND, 2 * MINUTE])
   return { kind: random.pick(['refuses', 'refuses', 'hangs']), service, fromMs, untilMs }
 }
 
@@ -110,8 +110,8 @@ function drawKeyTrouble(random: Random, steps: Steps, tenant: number, untilMs: n
 function drawQuiet(random: Random, troubles: readonly Trouble[], untilMs: number): Arrival[] {
   const tenants = random.pick([1, 2, 3, 8])
   return [
-    ...troubles.flatMap(({ fromMs }) => [1, 3, 10].map((seconds) => fromMs + random.below(seconds * SECOND))),
-    ...Array.from({ length: 10 }, () => random.below(untilMs)),
+    ...troubles.flatMap(({ fromMs }) => [2, 10].map((seconds) => fromMs + random.below(seconds * SECOND))),
+    ...Array.from({ length: 6 }, () => random.below(untilMs)),
   ].map((atMs) => ({ atMs, tenant: FIRST_QUIET_TENANT + random.below(tenants), rows: USUAL_ROWS }))
 }
 
@@ -119,14 +119,14 @@ function drawQuiet(random: Random, troubles: readonly Trouble[], untilMs: number
 function drawLoad(random: Random, steps: Steps, { kind, tenant = 0, fromMs, untilMs }: Trouble): Arrival[] {
   const lanes = callersOf(steps).map((step) => step.lanes ?? 4)
   const isLoad = kind === 'a flood' || kind === 'a huge upload'
-  const calls = isLoad ? 40 * Math.min(...lanes) : random.pick([1, 3, 6]) * Math.max(...lanes)
+  const calls = isLoad ? 30 * Math.min(...lanes) : random.pick([1, 2, 4]) * Math.max(...lanes)
   const isFewFiles = kind === 'a huge upload' || (!isLoad && random.chance(0.4))
   const rows = isFewFiles ? Math.max(USUAL_ROWS, calls) : USUAL_ROWS
   const burst = Array.from({ length: hasSplit(steps) ? Math.ceil(calls / rows) : calls }, () => ({
-    atMs: Math.max(0, fromMs - 400),
+    atMs: Math.max(0, fromMs - 250),
     rows,
   }))
-  const later = Array.from({ length: random.pick([0, 4]) }, () => ({ atMs: random.below(untilMs), rows: USUAL_ROWS }))
+  const later = Array.from({ length: random.pick([0, 3]) }, () => ({ atMs: random.below(untilMs), rows: USUAL_ROWS }))
   return [...burst, ...later].map((arrival, at) => ({
     ...arrival,
     tenant,

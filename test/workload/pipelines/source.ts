@@ -116,10 +116,12 @@ function handling({ name, operator, lanes, canPause, batch, options }: Handler, 
 }
 
 /** The last argument of a sink or of `stream.pipeline`. */
-function optionsOf({ way, stop, reportEveryMs, targets }: Pipeline): string {
+function optionsOf({ way, stop, reportEveryMs, targets, isWorker }: Pipeline): string {
   const reports = reportEveryMs !== undefined && ['run', 'collect', 'forEach'].includes(way)
   const fields = [
     ...(stop === 'sink signal' || stop === 'stream signal' ? ['signal'] : []),
+    // The simulated processes share one real process, and would share its shutdown.
+    ...(isWorker ? ['handleSignals: false'] : []),
     ...(targets ? ['waitForRoom: true'] : []),
     ...(reports ? ['onReport: app.onReport', `reportEveryMs: ${reportEveryMs}`] : []),
   ]

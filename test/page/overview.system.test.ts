@@ -12,6 +12,19 @@ import { NARROW, serve, useBrowser } from './tab.system.js'
 const { open } = useBrowser()
 const LEAP_DAY = { cron: '0 0 29 2 *' }
 
+it('shows the findings of one cause as one banner, with the badge and the button of that cause', async () => {
+  const { backend, watched } = onSqlite()
+  const queue = new Queue('mails', { backend, limits: { maxLength: 1 } })
+  await queue.pause()
+  await queue.enqueue(1)
+  const tab = await open(await serve(watched))
+  await tab.sees(/Paused.*The queue is paused.*The queue uses 100 %.*Resume queue/)
+  await tab.go('queues/mails')
+  const banners = tab.get('list', 'Findings').getByRole('listitem')
+  await tab.sees(/alarm: The queue is paused.*The queue uses 100 %.*Resume queue/, banners)
+  expect(await banners.count()).toBe(1)
+})
+
 it('shows the runs and the schedules of a healthy service, and follows them', async () => {
   const { backend, watched } = onSqlite()
   const { orders, payments } = workOnOrders(backend)

@@ -1,0 +1,116 @@
+/** Real pipelines run in virtual time. promtool evaluates `scaling.yml` on their scraped metrics, and the test scales as KEDA would. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { batch, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
+import { expect, it } from 'vitest'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
+import {
+  type Deployment,
+  forAcme,
+  hang,
+  type Plan,
+  refuse,
+  taking,
+  withDeployment,
+} from '../../diagnosis/deployment.js'
+import { upTo, wait } from '../../support/pipelines.js'
+import { pathOf, SCALING } from './prometheus-files.js'
+
+const SCRAPES = 20
+/** No multiple of the producers' second, so the scrapes see all phases of the traffic. */
+const SCRAPE_MS = 15_130
+
+/** Scrapes for five minutes. Fulfils with the last values of the two rules. */
+async function wantedBy({ monitor }: Deployment): Promise<{ workers?: number; lanes?: number }> {
+  const series = new Map<string, string[]>()
+  for (const index of upTo(SCRAPES)) {
+    const [{ text }] = await Promise.all([metricsOf(monitor), wait(SCRAPE_MS)])
+    for (const [, name, value] of text.matchAll(/^(millrace.*) (\S+)$/gm))
+      series.set(name, (series.get(name) ?? Array(SCRAPES).fill('stale')).with(index, value))
+  }
+  return evaluate([...series].map(([name, values]) => ({ series: name, values: values.join(' ') })))
+}
+
+/** promtool prints a result only if a test has not expected it. */
+function evaluate(input_series: readonly object[]): Record<string, number> {
+  const [interval, eval_time] = [`${SCRAPE_MS}ms`, `${(SCRAPES - 1) * SCRAPE_MS}ms`]
+  const tests = [{ interval, input_series, promql_expr_test: [{ expr: '{__name__=~"queue:.*"}', eval_time }] }]
+  const folder = mkdtempSync(join(tmpdir(), 'scaling-'))
+  const file = join(folder, 'cases.json')
+  writeFileSync(file, JSON.stringify({ rule_files: [pathOf(SCALING)], evaluation_interval: interval, tests }))
+  const output = spawnSync('promtool', ['test', 'rules', file], { encoding: 'utf8' }).output.join('')
+  rmSync(folder, { recursive: true })
+  expect(output).toContain('got:')
+  const found = [...output.matchAll(/wanted_(\w+):max[^}]*\} ([^,\s]+)/g)]
+  return Object.fromEntries(found.map(([, name, value]) => [name, Number(value)]))
+}
+
+const WORKER = { sink: 'runWorker' } as const
+const BATCHES = { upstream: () => [batch({ size: 50, withinMs: 20_000 })], lanes: 1 }
+const SPLIT = { upstream: () => [flatMapPayload(() => upTo(4))], traffic: { none: 1 } }
+const KEYS = { settings: { perKey: {} }, traffic: { acme: 2, ben: 1 } }
+
+it.each<[string, Partial<Plan>, number | undefined]>([
+  ['an idle queue', { traffic: {} }, 0],
+  ['messages without a worker', { workers: 0 }, 1],
+  ['a nearly idle worker with batches', BATCHES, 1],
+  ['three nearly idle workers with a split', { ...SPLIT, workers: 3 }, 1],
+  ['one long message', { backlog: { none: 1 }, traffic: {}, lanes: 1, call: taking(900_000) }, 1],
+  ['a backlog of long messages', { backlog: { none: 50 }, traffic: {}, call: taking(900_000) }, 2],
+  ['workers without reports', { publishReports: false }, undefined],
+])('knows the workers for %s', (_, plan, workers) =>
+  withDeployment({ ...WORKER, ...plan }, async (deployment) =>
+    expect((await wantedBy(deployment)).workers).toBe(workers),
+  ),
+)
+
+it.each<[string, Partial<Plan>]>([
+  ['a handler', { call: taking(4_000) }],
+  ['batches', { upstream: () => [batch({ size: 5, withinMs: 20_000 })], lanes: 1, call: taking(5_000) }],
+  ['a split', { ...SPLIT, call: taking(2_000) }],
+  ['a slow stage', { upstream: () => [mapPayload(taking(1_000), { concurrency: 1 })], lanes: 16 }],
+  ['a lone key', { ...KEYS, traffic: { acme: 2 }, lanes: 8, call: taking(6_000) }],
+])('clears the backlog of %s with twice the load of one worker, and then keeps about three', (_, plan) =>
+  withDeployment({ ...WORKER, ...plan }, async (deployment) => {
+    const { workers } = await wantedBy(deployment)
+    expect(workers).toBeOneOf([4, 5])
+    await deployment.deploy({ workers })
+    await wait(300_000)
+    expect((await deployment.queue.stats()).ready).toBeLessThan(3)
+    expect((await wantedBy(deployment)).workers).toBeOneOf([3, 4])
+  }),
+)
+
+const fromMessage20 = (trouble) => (each) => ([each].flat()[0].payload < 20 ? wait(200) : trouble(each))
+
+it.each<[string, Partial<Plan>]>([
+  ['a shared rateLimit', { limit: 1 }],
+  ['a rateLimit on parts', { ...SPLIT, limit: 1 }],
+  ['the rate of the queue', { settings: { rate: { limit: 1, perMs: 1_000 } } }],
+  ['the limit of a key', { ...KEYS, settings: { perKey: { concurrency: 1 } }, call: forAcme(taking(1_000)) }],
+  ['cooldowns', { call: fromMessage20(() => Promise.reject(new RetryAfter(7_000))) }],
+  ['an outage', { call: fromMessage20(refuse) }],
+  ['an outage downstream of a split', { ...SPLIT, call: refuse }],
+  ['calls that time out', { call: fromMessage20(hang), timeoutMs: 5_000 }],
+  ['calls that time out under run', { call: fromMessage20(hang), timeoutMs: 5_000, sink: 'run', publishReports: true }],
+  ['calls that hang', { call: fromMessage20(hang) }],
+  ['the outage of one key', { ...KEYS, call: forAcme(hang), timeoutMs: 5_000 }],
+  ['a key that hangs', { ...KEYS, call: forAcme(hang) }],
+])('adds no worker for %s', (_, plan) =>
+  withDeployment({ ...WORKER, workers: 2, ...plan }, async (deployment) => {
+    const { workers, lanes } = await wantedBy(deployment)
+    const { ready, delayed } = await deployment.queue.stats()
+    expect(ready + delayed).toBeGreaterThan(100)
+    expect(workers).toBeOneOf([1, 2])
+    expect(lanes).toBeLessThanOrEqual(2 * deployment.plan.lanes)
+  }),
+)
+
+it('adds workers for the other keys during the outage of one key', () => {
+  const call = ({ key }) => (key === 'acme' ? refuse() : wait(4_000))
+  return withDeployment({ ...WORKER, ...KEYS, traffic: { acme: 1, ben: 1, cleo: 1 }, call }, async (deployment) =>
+    expect((await wantedBy(deployment)).workers).toBeGreaterThan(1),
+  )
+})

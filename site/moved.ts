@@ -7,10 +7,13 @@ import type { Page } from './page.js'
 
 /** Old and new addresses below `docs`. A section without an entry follows its page, and keeps its anchor. */
 export const MOVED: Readonly<Record<string, string>> = {
+  'guide/3-failures#when-a-service-says-later': 'guide/3-failures#when-a-service-is-down-or-says-later',
   'guide/5-first-workflow': 'guide/6-first-workflow',
   'guide/6-schedules': 'guide/7-schedules',
   'guide/7-tests': 'guide/8-tests',
   'guide/8-production': 'guide/5-production',
+  'guide/8-production#deploy-while-runs-are-open': 'guide/6-first-workflow#deploy-while-runs-are-open',
+  'guide/8-production#find-a-finished-message': 'manual/history#keep-finished-messages',
   'manual/limits': 'manual/rate-limits',
   'manual/limits#a-service-that-says-later': 'manual/failures#a-service-that-says-later',
   'manual/limits#keys': 'manual/many-tenants#keys',
@@ -19,6 +22,8 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/limits#rates': 'manual/rate-limits#limit-a-queue',
   'manual/limits#what-it-costs': 'manual/rate-limits#limit-a-queue',
   'manual/limits#where-the-message-waits': 'manual/failures#where-the-message-waits',
+  'manual/many-tenants#a-worker': 'manual/many-tenants#many-tenants',
+  'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
   'manual/outages': 'manual/failures#a-service-that-is-down',
   'manual/resuming': 'manual/splits#jobs-that-resume',
   'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',

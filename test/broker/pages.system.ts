@@ -31,7 +31,7 @@ export function runsPage(page: string, prepare: (program: Program) => Promise<Re
       let printed = ''
       running.child.stdout?.on('data', (text) => {
         printed += text
-        if (code.includes('gracefulShutdown') && printed.length >= output.length) running.child.kill('SIGTERM')
+        if (code.includes('runWorker') && printed.length >= output.length) running.child.kill('SIGTERM')
       })
       expect((await running).stdout).toBe(output)
     })

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { allBundled } from '../support/bundled.js'
 import { STEADY } from '../support/child.js'
 import { writePrograms } from './document-code.js'
-import { transcriptOf, writeLesson } from './guide.js'
+import { CTRL_C, transcriptOf, writeLesson } from './guide.js'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../${folder}`, import.meta.url))
@@ -35,10 +35,12 @@ describe('the programs in the documents', () => {
     expect(await run(COMPILER, '-p', folder).catch((error) => error.stdout)).toBe('')
   })
 
-  it.each(runnable.map(({ name, output }, index) => [name, output, bundles[index] as string] as const))(
+  it.each(runnable.map((program, index) => [program.name, program, bundles[index] as string] as const))(
     '%s prints what it says',
-    async (_, output, bundle) => {
-      expect(await run(STEADY, bundle)).toBe(output)
+    async (_, { code, output }, bundle) => {
+      const runsForEver = code.includes('runWorker(') && !/until:|\.abort\(/.test(code)
+      if (runsForEver) expect(await transcriptOf(bundle, output + CTRL_C, folder)).toBe(output + CTRL_C)
+      else expect(await run(STEADY, bundle)).toBe(output)
     },
   )
 

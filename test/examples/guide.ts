@@ -18,7 +18,7 @@ interface Command {
   readonly output: string
 }
 
-const CTRL_C = '^C\n'
+export const CTRL_C = '^C\n'
 /** The durations and totals of `node:test`, which the guide leaves out. */
 const TEST_STATISTICS = / \([\d.]+ms\)$|^ℹ .*\n/gm
 
@@ -33,7 +33,7 @@ export function writeLesson(page: string, folder: string): Command[] {
   }
   const [, ...commands] = blocksOf(text, 'console').join('').split(/^\$ /m)
   return commands.map((command) => {
-    const [, name, output = ''] = /^npx tsx (?:--test )?(\S+)\n(.*)$/s.exec(command) ?? []
+    const [, name, output = ''] = /^(?:npx|node --import) tsx (?:--test )?(\S+)\n(.*)$/s.exec(command) ?? []
     if (name === undefined) throw new Error(`${page} has a command that the test cannot run: ${command}`)
     return { file: pathToFileURL(join(folder, name)), output }
   })

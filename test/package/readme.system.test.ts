@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
 import { blocksOf, outputOf } from '../examples/document-code.js'
 import { Project } from './project.js'
-import { ROOT } from './run.js'
+import { ROOT, run } from './run.js'
 
 const CLONE = 'git+file:///path/to/millrace'
 const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
@@ -18,14 +18,16 @@ describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => 
     const commands = blocksOf(page, 'sh').find((block) => block.includes(CLONE)) as string
     let output = ''
     for (const command of commands.replace(CLONE, inject('tarball')).trim().split('\n')) {
+      const isWorker = command.startsWith('node ')
+      if (isWorker) output = await run(project.folder, ['sh', '-c', `exec ${command}`], { node, isWorker })
       // Only Node 20 needs better-sqlite3, and the link saves a minute of compiling.
-      if (!command.includes('better-sqlite3')) output = await project.run('sh', '-c', command)
+      else if (!command.includes('better-sqlite3')) output = await project.run('sh', '-c', command)
       else if (version === '20') project.linkBetterSqlite()
     }
     return { project, output }
   }
 
-  it("the README's pipeline prints what it says", async () => {
+  it("the README's pipeline prints what it says, and exits with 0 at SIGTERM", async () => {
     const readme = read('README.md')
     const { output } = await follow(readme)
     expect(output).toBe(outputOf(readme))

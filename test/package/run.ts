@@ -25,6 +25,8 @@ export interface RunOptions {
   /** The Node that comes first on the PATH, so that npm runs on it too. Default: the one that runs the tests. */
   readonly node?: string
   readonly env?: NodeJS.ProcessEnv
+  /** The program is a worker, and gets SIGTERM at its first output. */
+  readonly isWorker?: boolean
 }
 
 /** Runs a program in a folder. Fulfils with its stdout. Rejects with all its output unless it exits with 0. */
@@ -36,8 +38,9 @@ export function run(
   const path = [dirname(options.node ?? process.execPath), ...PATH].join(delimiter)
   const env = { ...process.env, PATH: path, ...options.env }
   return new Promise((resolve, reject) => {
-    execFile(program, args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout) =>
+    const child = execFile(program, args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout) =>
       error ? reject(new Error(`${error.message}\n${stdout}`)) : resolve(stdout),
     )
+    if (options.isWorker) child.stdout?.once('data', () => child.kill('SIGTERM'))
   })
 }

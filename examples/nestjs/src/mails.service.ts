@@ -17,8 +17,8 @@ export class MailsService {
   }
 
   onApplicationBootstrap(): void {
-    const options = { concurrency: 8, signal: this.stop.signal, drainMs: 10_000, afterAbort: 'keep' } as const
-    this.worker = this.queue.work(({ payload, signal }) => this.mailer.send(payload, signal), options)
+    const options = { concurrency: 8, timeoutMs: 30_000, signal: this.stop.signal, handleSignals: false }
+    this.worker = this.queue.runWorker(({ payload, signal }) => this.mailer.send(payload, signal), options)
   }
 
   async onModuleDestroy(): Promise<void> {

@@ -1,6 +1,6 @@
 // The bad day of the examples on Redis and PostgreSQL, and the same day with BullMQ and Bottleneck.
 import { openBackend } from '../examples/bad-day/backend.js'
-import { type Day, type DayOptions, playDay } from '../examples/bad-day/day.js'
+import { type Day, type DayOptions, OUTAGE_MS, playDay } from '../examples/bad-day/day.js'
 import { openFiles } from '../examples/bad-day/pipeline.js'
 import { connectionOf, importLibraries } from './support/bad-day/libraries.js'
 import { headerOf } from './support/header.js'
@@ -9,7 +9,7 @@ import { formatTable } from './support/report.js'
 import { scaled } from './support/trial.js'
 import { postgres, redis } from './support/waking/stores.js'
 
-const DEADLINE_MS = 120_000
+const DEADLINE_MS = 120_000 + OUTAGE_MS
 const GOAL = { paid: 1.05, smallMs: 2_000 }
 
 interface Product extends Pick<DayOptions, 'send' | 'worker'> {
@@ -32,8 +32,8 @@ async function bullmq(store: string): Promise<Product> {
   const files = new Queue('files', { connection: connectionOf(store) })
   return {
     worker: new URL('support/bad-day/worker-process.ts', import.meta.url),
-    // The retries that Millrace has by default.
-    send: (file) => files.add('file', file, { attempts: 5, backoff: { type: 'exponential', delay: 1_000 } }),
+    // The backoff of Millrace, with enough attempts for the outage.
+    send: (file) => files.add('file', file, { attempts: 10, backoff: { type: 'exponential', delay: 1_000 } }),
     countAcked: () => files.getCompletedCount(),
     close: () => files.close(),
   }
@@ -48,7 +48,9 @@ const CONTENDERS = [
 function figuresOf({ files, paidPerNeededRow, refusedCalls }: Day, acked: number): Record<string, string> {
   // By rank, because an infinite time cannot be interpolated.
   const msOf = (kind: string, fraction: number): number => {
-    const times = files.filter(({ tenant }) => tenant.startsWith(kind)).map(({ ms }) => ms)
+    const times = files
+      .filter(({ tenant, isBeforeOutage }) => (isBeforeOutage ? tenant : 'outage').startsWith(kind))
+      .map(({ ms }) => ms)
     return times.sort((a, b) => a - b)[Math.ceil(fraction * times.length) - 1] ?? Number.POSITIVE_INFINITY
   }
   const secondsOf = (kind: string, fraction = 1): string => (msOf(kind, fraction) / 1_000).toFixed(2)
@@ -59,6 +61,7 @@ function figuresOf({ files, paidPerNeededRow, refusedCalls }: Day, acked: number
     'paid for a needed row': paidPerNeededRow.toFixed(3),
     'small p50 s': secondsOf('small', 0.5),
     'small p95 s': secondsOf('small', 0.95),
+    'small in the outage, max s': secondsOf('outage'),
     'large s': secondsOf('large'),
     'limited s': secondsOf('limited'),
     'calls above the limit': `${refusedCalls}`,
@@ -75,7 +78,7 @@ console.log(
     durability: 'the default of each backend, on the servers of the tests',
     packages: ['millrace', 'bullmq', 'bottleneck'],
     notes: [
-      `Goal: each file but the hanging one ends within ${DEADLINE_MS} ms, and 95 % of the small ones within ${GOAL.smallMs} ms.`,
+      `Goal: each file but the hanging one ends within ${DEADLINE_MS} ms, and 95 % of the small ones before the outage within ${GOAL.smallMs} ms.`,
       `Goal: at most ${GOAL.paid} paid rows for each needed row. All payments for the hanging file count as waste.`,
       'The BullMQ worker resumes, batches and bounds each tenant by hand. It also stores the vectors of unsaved rows in its job.',
     ],

@@ -1,7 +1,7 @@
 // The share of an API's limit that the ingest of the examples reaches, from PostgreSQL, Redis and NATS.
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { run } from 'millrace'
+import { runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { tap } from 'rxjs'
 import { CALLS_PER_SECOND, startApi, TEXTS_PER_CALL } from '../examples/ingest/api.js'
@@ -36,7 +36,9 @@ function contender(name: string, start: () => Promise<Started>, options: { busyE
         seconds = (performance.now() - beganAt) / 1_000
         if (index.count('marks') === DOCUMENTS.length) done.abort()
       })
-      await run(ingest(inbox.source(), api.url, index, memoryBackend()).pipe(stopAtLastMark), { signal: done.signal })
+      await runWorker(ingest(inbox.source(), api.url, index, memoryBackend()).pipe(stopAtLastMark), {
+        signal: done.signal,
+      })
       api.close()
       await inbox.close()
       await stop()

@@ -1,5 +1,5 @@
 /** A worker on a SQLite file. It stops on SIGTERM; kill it and start it again, and it goes on where it was. */
-import { consume, gracefulShutdown, Queue } from 'millrace'
+import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 
 await using mails = new Queue<{ to: string }>('mails', { backend: sqliteBackend('mails.db') })
@@ -12,7 +12,7 @@ async function send(to: string): Promise<void> {
   if (to.startsWith('bob')) process.kill(process.pid, 'SIGTERM')
 }
 
-const summary = await consume(mails.source(), ({ payload }) => send(payload.to), gracefulShutdown())
+const summary = await mails.runWorker(({ payload }) => send(payload.to))
 console.log('acked', summary.acked, 'left', await mails.size())
 
 // Prints:

@@ -1,6 +1,6 @@
 /**
- * Stands in for two services, on loopback. `/embed` takes 10 calls in any second, and bills each row. `/save` has the troubles: the tenant
- * "limited" has a quota, "hanging" gets no answer, and "large" has a bad row.
+ * Stands in for two services, on loopback. `/embed` takes 10 calls in any second, and bills each row. `/save` is the database, and
+ * has the troubles: an outage, a quota for the tenant "limited", no answer for "hanging", and a bad row of "large".
  */
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
@@ -15,8 +15,10 @@ const BAD_ROW = 3
 
 export interface Api {
   readonly url: string
-  /** The rows that `/embed` has billed, and its calls that have got a 429. */
-  readonly usage: { paid: number; refused: number }
+  /** The rows that `/embed` has billed, its calls that have got a 429, and the saves that have met the outage. */
+  readonly usage: { paid: number; refused: number; unavailable: number }
+  /** From its next call on, the database answers 503 for that long. */
+  beginOutage(ms: number): void
   /** Fulfils when each row of the file is saved, or rejected as bad. */
   whenSaved(file: TenantFile): Promise<void>
   close(): void
@@ -24,7 +26,8 @@ export interface Api {
 
 /** The tenant "limited" may save 50 rows in `quotaMs`. */
 export async function startApi(quotaMs: number): Promise<Api> {
-  const usage = { paid: 0, refused: 0 }
+  const usage = { paid: 0, refused: 0, unavailable: 0 }
+  let outage: { readonly ms: number; endsAt?: number } = { ms: 0 }
   const files = new Map<string, { rows: number; saved: Set<number>; resolve(): void }>()
   const [admitCall, admitLimitedRow] = [slidingWindow(10, 1_000), slidingWindow(50, quotaMs)]
 
@@ -35,8 +38,17 @@ export async function startApi(quotaMs: number): Promise<Api> {
     } else usage.refused += 1
   }
 
+  function admitSave(response: ServerResponse): boolean {
+    const now = performance.now()
+    outage.endsAt ??= now + outage.ms
+    if (now >= outage.endsAt) return true
+    usage.unavailable += 1
+    response.writeHead(503).end()
+    return false
+  }
+
   function save({ tenant, file: name, number }: Row, response: ServerResponse): void {
-    if (tenant === 'hanging' || (tenant === 'limited' && !admitLimitedRow(response))) return
+    if (tenant === 'hanging' || !admitSave(response) || (tenant === 'limited' && !admitLimitedRow(response))) return
     if (tenant === 'large' && number === BAD_ROW) response.writeHead(422).end('the row has no text')
     else setTimeout(() => response.end(), SAVE_MS)
     const file = files.get(name)
@@ -52,6 +64,9 @@ export async function startApi(quotaMs: number): Promise<Api> {
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     usage,
+    beginOutage(ms) {
+      outage = { ms }
+    },
     whenSaved: ({ name, rows }) => new Promise((resolve) => files.set(name, { rows, saved: new Set(), resolve })),
     close: () => server.close().closeAllConnections(),
   }

@@ -26,7 +26,7 @@ export class Client {
     const text = await response.text()
     if (response.status === 429) throw new RetryAfter(response.headers.get('retry-after'))
     if (response.status === 422) throw new BadRow(text)
-    if (!response.ok) throw new Error(`the API has answered ${response.status}`)
+    if (!response.ok) throw new Error(`the API has answered ${response.status}`, { cause: response })
     return text
   }
 }

@@ -1,4 +1,4 @@
-/** Plays the bad day: three files with troubles, then a small file each second for a minute, and a deploy each 20 s. */
+/** Plays the bad day: three files with troubles, then a small file each second for a minute, a deploy each 20 s, and an outage. */
 import { addAbortListener } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startApi } from './api.js'
@@ -18,14 +18,17 @@ export interface DayOptions {
 
 export interface Day {
   /** All but the hanging one, each with the time from its enqueue to its last row. That is infinite if it has not ended. */
-  readonly files: readonly (TenantFile & { readonly ms: number })[]
+  readonly files: readonly (TenantFile & { readonly ms: number; readonly isBeforeOutage: boolean })[]
   /** The payments for the hanging file count too, but its rows do not count as needed. */
   readonly paidPerNeededRow: number
   readonly refusedCalls: number
+  readonly savesInOutage: number
   readonly deploys: number
 }
 
 const WORKER = new URL('worker.ts', import.meta.url)
+/** Longer than the five attempts of a message take. */
+export const OUTAGE_MS = 20_000
 
 export async function playDay({
   store,
@@ -39,13 +42,13 @@ export async function playDay({
   const end = new AbortController()
   using _listener = signal && addAbortListener(signal, () => end.abort())
   const goesOnAfter = (ms: number) => sleep(ms, true, { signal: end.signal }).catch(() => false)
-  const files: (TenantFile & { ms: number })[] = []
+  const files: Day['files'][number][] = []
   const saves: Promise<unknown>[] = []
   let deploys = 0
 
-  async function upload(tenant: string, rows: number): Promise<void> {
+  async function upload(tenant: string, rows: number, isBeforeOutage = true): Promise<void> {
     const file = { tenant, name: `${tenant}/${files.length}.csv`, rows }
-    const [timed, sentAt] = [{ ...file, ms: Number.POSITIVE_INFINITY }, performance.now()]
+    const [timed, sentAt] = [{ ...file, ms: Number.POSITIVE_INFINITY, isBeforeOutage }, performance.now()]
     files.push(timed)
     saves.push(api.whenSaved(file).then(() => (timed.ms = performance.now() - sentAt)))
     await send(file)
@@ -55,8 +58,11 @@ export async function playDay({
     await send({ tenant: 'hanging', name: 'hanging/0.csv', rows: 150 })
     await upload('limited', 150)
     await upload('large', scaled(6_000))
-    for (let n = 0; n < scaled(60) && (await goesOnAfter(1_000)); n += 1)
-      await upload(`small-${n % 12}`, 5 + ((n * 7) % 30))
+    const filesBeforeOutage = Math.floor(0.75 * scaled(60))
+    for (let n = 0; n < scaled(60) && (await goesOnAfter(1_000)); n += 1) {
+      if (n === filesBeforeOutage) api.beginOutage(scaled(OUTAGE_MS))
+      await upload(`small-${n % 12}`, 5 + ((n * 7) % 30), n < filesBeforeOutage)
+    }
     void Promise.all(saves).then(() => end.abort())
   }
 
@@ -73,5 +79,6 @@ export async function playDay({
   await fleet.stop()
   api.close()
   const needed = files.reduce((sum, { rows }) => sum + rows, 0)
-  return { files, paidPerNeededRow: api.usage.paid / needed, refusedCalls: api.usage.refused, deploys }
+  const { paid, refused, unavailable } = api.usage
+  return { files, paidPerNeededRow: paid / needed, refusedCalls: refused, savesInOutage: unavailable, deploys }
 }

@@ -1,9 +1,8 @@
-/** Splits the files of many tenants into rows, buys a vector for each row, and saves it. No tenant can stop the others. */
+/** Splits the files of many tenants into rows, buys a vector for each row, and saves it. `runWorker` keeps the tenants apart. */
 import {
   type Backend,
   batch,
   batchSignal,
-  bulkhead,
   type Flow,
   flatMapPayload,
   mapBatch,
@@ -22,19 +21,21 @@ export interface TenantFile {
 }
 
 export function openFiles(backend: Backend): Queue<TenantFile> {
-  return new Queue<TenantFile>('files', { backend, perKey: { concurrency: 2 } })
+  return new Queue<TenantFile>('files', { backend, perKey: {} })
 }
 
 export function importFiles(backend: Backend, api: Client): Flow<unknown> {
   const setAside = { to: new Queue<Row>('bad-rows', { backend }), when: (error: unknown) => error instanceof BadRow }
   return pipe(
     openFiles(backend).source(),
-    flatMapPayload(rowsOf, { concurrency: 8, resumable: true, setAside, name: 'split' }),
-    bulkhead({ concurrency: 32 }), // a tenant in trouble wastes at most 32 paid rows in each attempt
+    flatMapPayload(rowsOf, { resumable: true, setAside, name: 'split' }),
     batch({ size: 16, withinMs: 100 }),
     rateLimit({ name: 'api', backend, limit: 10, perMs: 1_000 }), // for all workers together
-    mapBatch((rows, members) => api.embed(rows, batchSignal(members)), { concurrency: 4, name: 'embed' }),
-    bulkhead({ concurrency: 4 }), // a tenant takes at most 4 of the 16 lanes
+    mapBatch((rows, members) => api.embed(rows, batchSignal(members)), {
+      concurrency: 4,
+      timeoutMs: 10_000,
+      name: 'embed',
+    }),
     mergeMap(({ payload, signal }) => api.save(payload, signal), 16, { timeoutMs: 10_000, name: 'save' }),
   )
 }

@@ -2,7 +2,7 @@
 import { statSync, writeFileSync } from 'node:fs'
 import { parse, resolve } from 'node:path'
 import Database from 'better-sqlite3'
-import { gracefulShutdown, Queue, run } from 'millrace'
+import { Queue, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { toLine } from './csv.js'
 import { COLUMNS, type Customer, importCustomers, type Result, resultOf, type Upload } from './pipeline.js'
@@ -43,8 +43,7 @@ await using badRows = new Queue<Customer>('bad-rows', { backend, ttlMs: 30 * 86_
 const { id } = await uploads.enqueue({ path, modifiedAt: file.mtimeMs }, { id: `${file.ino}/${file.mtimeMs}` })
 if ((await uploads.explain(id)).state === 'done') console.log('This file was imported before.')
 
-await run(importCustomers(uploads.source({ until: 'idle' }), badRows, save, tell), {
-  ...gracefulShutdown(),
+await runWorker(importCustomers(uploads.source({ until: 'idle' }), badRows, save, tell), {
   onFailure: ({ next, error }) => next === 'retry' && console.error(`The import will try again: ${error}`),
 })
 

@@ -1,5 +1,5 @@
 /** Ingests 100 documents through an API that has a limit. Stop it or kill it, and run it again: it goes on. */
-import { drawReport, gracefulShutdown, Queue, run } from 'millrace'
+import { drawReport, Queue, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { startApi } from './api.js'
 import { type Document, ingest } from './pipeline.js'
@@ -19,8 +19,7 @@ await documents.enqueueAll(
   }),
 )
 
-await run(ingest(documents.source({ until: 'idle' }), api.url, index, backend), {
-  ...gracefulShutdown(), // a document that has begun may end, so that its chunks are not paid twice
+await runWorker(ingest(documents.source({ until: 'idle' }), api.url, index, backend), {
   onReport: (report) => console.error(`${drawReport(report)}\n`),
   reportEveryMs: 2_000,
 })

@@ -11,7 +11,6 @@ import {
   pipe,
   RetryAfter,
   rateLimit,
-  retryInPlace,
 } from 'millrace'
 import type { Chunk, SearchIndex } from './search-index.js'
 
@@ -32,14 +31,13 @@ export function ingest(
     const response = await fetch(apiUrl, { method: 'POST', body, signal: batchSignal(deliveries) })
     // Only this call waits and runs again. The other chunks of its documents keep their vectors.
     if (response.status === 429) throw new RetryAfter(response.headers.get('retry-after'))
-    if (!response.ok) throw new Error(`the API has answered ${response.status}`)
+    if (!response.ok) throw new Error(`the API has answered ${response.status}`, { cause: response })
     const vectors = (await response.json()) as number[][]
     return chunks.map((chunk, at) => ({ ...chunk, vector: vectors[at] as number[] }))
   }
 
   return pipe(
     documents,
-    retryInPlace({ times: 5, baseMs: 500 }), // a later attempt would pay for the whole document again
     mapParts(
       chunksOf,
       (chunks) =>

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import { type Delivery, gracefulShutdown } from 'millrace'
+import type { Delivery } from 'millrace'
 import { queues } from './lib/queues'
 
 async function send({ payload, signal }: Delivery<{ to: string }>): Promise<void> {
@@ -8,5 +8,5 @@ async function send({ payload, signal }: Delivery<{ to: string }>): Promise<void
 }
 
 const { mails } = queues()
-await mails.work(send, { concurrency: 8, ...gracefulShutdown() })
+await mails.runWorker(send, { concurrency: 8, timeoutMs: 30_000 })
 await mails.close()

@@ -12,7 +12,7 @@ import { ignoreStalls } from '../support/steady-clock.js'
 ignoreStalls()
 const worker = await bundled(new URL('../../examples/bad-day/worker.ts', import.meta.url))
 
-it('ends each file but the hanging one through deploys, sets the bad row aside, and leaves no claim', async () => {
+it('ends each file but the hanging one through deploys and an outage, sets the bad row aside, and leaves no claim', async () => {
   vi.stubEnv('NODE_OPTIONS', STEADY)
   onTestFinished(() => void vi.unstubAllEnvs())
   const redis = await startRedis()
@@ -30,8 +30,9 @@ it('ends each file but the hanging one through deploys, sets the bad row aside, 
   const day = await playDay({ store: redis.url, send, worker, scaled: (amount) => amount / 20 })
 
   expect(day.files.filter(({ ms }) => Number.isFinite(ms)).map(({ rows }) => rows)).toEqual([150, 300, 5, 12, 19])
+  expect(day.savesInOutage).toBeGreaterThan(0)
   expect(day.deploys).toBeGreaterThan(0)
-  expect(await files.stats()).toMatchObject({ enqueuedTotal: 6, ackedTotal: 5, claimed: 0 })
+  expect(await files.stats()).toMatchObject({ enqueuedTotal: 6, ackedTotal: 5, claimed: 0, dead: 0 })
   const badRows: unknown[] = []
   for await (const { payload } of new Queue('bad-rows', { backend }).peek()) badRows.push(payload)
   expect(badRows).toEqual([{ tenant: 'large', file: 'large/1.csv', number: 3 }])

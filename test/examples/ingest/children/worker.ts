@@ -1,6 +1,6 @@
 /** Runs the pipeline of the example from each `start` to the next `stop`, and reports each stop. */
 import { on } from 'node:events'
-import { run } from 'millrace'
+import { runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { ingest } from '../../../../examples/ingest/pipeline.js'
 import { SearchIndex } from '../../../../examples/ingest/search-index.js'
@@ -26,6 +26,6 @@ for await (const [order] of orders) {
   else {
     shutdown = new AbortController()
     const options = { signal: shutdown.signal, drainMs: order.drainMs, graceMs: order.graceMs }
-    void run(ingest(inbox.source(), apiUrl, index, limits), options).then(() => process.send?.('stopped'))
+    void runWorker(ingest(inbox.source(), apiUrl, index, limits), options).then(() => process.send?.('stopped'))
   }
 }

@@ -26,14 +26,16 @@ export class Outliers<Group> {
     if (!hasFailed) this.#lastToSucceed = own
   }
 
-  /** One call does not make an outlier. Otherwise no failure would count if each message has its own key. */
+  /** One failure makes an outlier only if no other group fails. Otherwise no failure would count if each message has its own key. */
   has(group: Group): boolean {
     const all = this.#all
     const own = this.#groups.get(group)
-    if (!own || own.ended <= 1 || this.#doesMostWork(own)) return false
-    const usualFailures = (own.ended * (all.failed - own.failed)) / (all.ended - own.ended)
+    if (!own || this.#doesMostWork(own)) return false
+    const otherFailures = all.failed - own.failed
+    const usualFailures = (own.ended * otherFailures) / (all.ended - own.ended)
     const usualMs = (all.ms - own.ms) / (all.succeeded - own.succeeded)
-    return own.failed > 1 + FACTOR * usualFailures || own.meanMs > FACTOR * usualMs
+    const isSlow = own.succeeded > 1 && own.meanMs > FACTOR * usualMs
+    return isSlow || own.failed > Math.min(1, otherFailures) + FACTOR * usualFailures
   }
 
   /** The lanes should fit such a group, however badly it fares. */

@@ -7,6 +7,7 @@ import type { AdaptiveReport } from '../../../contract/report.js'
 import type { Deliveries } from '../../claims/delivery.js'
 import type { CallObserver, CallOutcome } from '../../work/step.js'
 import type { AdaptiveBounds } from '../concurrency.js'
+import type { Share, Shares } from '../shares/shares.js'
 import { Tuner } from './tuner.js'
 
 export class TunedLanes implements CallObserver {
@@ -15,14 +16,24 @@ export class TunedLanes implements CallObserver {
   readonly #tuner: Tuner
   readonly #clock: Clock
   readonly #lanes = new BehaviorSubject(0)
+  #max = 0
+  /** A key whose last call has failed. Its values may wait in their lanes, so the step keeps one lane more than that key holds. */
+  #failing: Share | undefined
   #wakeUp: { readonly at: number; readonly timer: Timer } | undefined
 
-  constructor({ min, initial, max }: AdaptiveBounds, clock: Clock) {
+  /** A step has `shares` only under `isolateKeys`. */
+  constructor(
+    { min, initial, max }: AdaptiveBounds,
+    clock: Clock,
+    readonly shares: () => Shares | undefined,
+  ) {
     this.#tuner = new Tuner(min, initial, clock.now())
     this.#clock = clock
     this.concurrency = (typeof max === 'number' ? of(max) : max).pipe(
       switchMap((most) => {
-        this.#tuner.setMax(most)
+        this.#max = most
+        // A pause leaves the limit as it is.
+        if (most > 0) this.#tuner.setMax(most)
         this.#update()
         return this.#lanes
       }),
@@ -31,8 +42,8 @@ export class TunedLanes implements CallObserver {
   }
 
   get report(): AdaptiveReport {
-    const { limit, max, isSaturated } = this.#tuner
-    return { limit, max, isSaturated }
+    const { limit, isSaturated } = this.#tuner
+    return { limit: Math.min(limit, this.#max), max: this.#max, isSaturated }
   }
 
   onCall(deliveries: Deliveries): (outcome: CallOutcome | undefined) => void {
@@ -44,9 +55,20 @@ export class TunedLanes implements CallObserver {
     this.#tuner.onBegun(call)
     if (this.#lanes.observed) this.#update()
     return (outcome) => {
+      if (key !== undefined && outcome) this.#onOutcomeOfKey(key, outcome)
       this.#tuner.onEnded(call, this.#clock.now(), outcome)
       if (this.#lanes.observed) this.#update()
     }
+  }
+
+  #onOutcomeOfKey(key: string, { hasFailed }: CallOutcome): void {
+    const shares = this.shares()
+    if (!shares) return
+    const share = shares.of(key)
+    if (hasFailed && share.lanes >= (this.#failing?.lanes ?? 0)) this.#failing = share
+    if (!hasFailed && share === this.#failing) this.#failing = undefined
+    // If a healthy key may take no further lane, the free lanes stay free on purpose.
+    if (!hasFailed && !shares.mayStart(share)) this.#tuner.onLackOfLanes()
   }
 
   /** The timer reopens lanes. Otherwise a dip would last as long as the slow calls that fill its lanes. */
@@ -58,7 +80,7 @@ export class TunedLanes implements CallObserver {
       this.#wakeUp?.timer.stop()
       this.#wakeUp = { at, timer: this.#clock.after(at - now, () => this.#onTime(), { unref: true }) }
     }
-    const lanes = this.#tuner.lanesAt(now)
+    const lanes = Math.min(this.#max, Math.max(this.#tuner.lanesAt(now), (this.#failing?.lanes ?? 0) + 1))
     if (lanes !== this.#lanes.value) this.#lanes.next(lanes)
   }
 

@@ -33,6 +33,8 @@ const DOUBT = 0.7
 const STRIDE = { least: 0.1, up: Math.LN2, down: -Math.log(DIP_SHARE) }
 /** After an overload, the limit does not rise for so many calls and cooldowns. A shorter hold would cause more refusals. */
 const HOLD = 20
+/** A longer cooldown counts as this one. Otherwise an hour of maintenance would hold the limit down for a day. */
+const MAX_COOLDOWN_MS = 60_000
 /** The limit swings around the capacity. So a service counts as saturated until the limit has not fallen for so many rounds. */
 const SATURATED_ROUNDS = 6
 
@@ -49,14 +51,19 @@ class Round {
   closed = 0
   lacksLanes = false
 
-  constructor(readonly beganAt: number) {}
+  constructor(
+    readonly beganAt: number,
+    readonly followsOutage = false,
+  ) {}
 }
 
 export class Tuner {
   /** How far the store's clock is ahead of this process's. */
   #storeLeadMs = 0
-  #max = 0
+  #max = NEVER
   #exactLimit: number
+  /** The limit of the last round that has closed no lane. */
+  #calmLimit: number
   /** The logarithm of the last change. */
   #stride = STRIDE.up
   #round: Round
@@ -78,15 +85,12 @@ export class Tuner {
     now: number,
   ) {
     this.#exactLimit = initial
+    this.#calmLimit = initial
     this.#round = new Round(now)
   }
 
   get limit(): number {
     return this.#clamp(Math.round(this.#exactLimit))
-  }
-
-  get max(): number {
-    return this.#max
   }
 
   get isSaturated(): boolean {
@@ -146,7 +150,7 @@ export class Tuner {
     if (this.#isDip(beganAt)) {
       round.dip.addCall(now - beganAt, hasFailed)
       this.#budget.onDipCall(hasFailed)
-    } else if (beganAt >= round.beganAt && beganAt < this.#dipAt) round.full.addCall(now - beganAt, hasFailed)
+    } else if (this.#countsAsFull(beganAt)) round.full.addCall(now - beganAt, hasFailed)
     if (!hasFailed) {
       this.#latestSuccesses.fadeTo(Math.max(50, 2 * this.limit))
       this.#latestSuccesses.addCall(now - beganAt, false)
@@ -155,47 +159,61 @@ export class Tuner {
     } else if (!this.#budget.trySpend()) this.#closeLane(now, cooldownMs)
   }
 
+  /** After a rise, the calls that have outlasted their round count too. Otherwise an overload could hide its slowest calls. */
+  #countsAsFull(beganAt: number): boolean {
+    return beganAt < this.#dipAt && (beganAt >= this.#round.beganAt || this.#stride > 0)
+  }
+
   #closeLane(now: number, cooldownMs: number): void {
     this.#round.closed += 1
-    this.#holdsUntil = now + HOLD * (cooldownMs + this.#latestSuccesses.longMs)
+    this.#holdsUntil = now + HOLD * (Math.min(cooldownMs, MAX_COOLDOWN_MS) + this.#latestSuccesses.longMs)
     // Otherwise a short outage would close most lanes until a rare dip.
     const fallsBelowDip = this.limit - this.#round.closed === this.#dipLanes - 1
     if (fallsBelowDip && now < this.#dipAt) this.#planDip(now, ROUND.usual)
   }
 
   #endRound(now: number): void {
-    const { full, dip, closed } = this.#round
+    const { full, dip, closed, followsOutage } = this.#round
     const canCompare = full.succeeded > 0 && dip.succeeded > 0
-    if (closed > 0) this.#keepLanesClosed()
+    const isOutage = closed > 0 && full.succeeded + dip.succeeded === 0
+    if (isOutage || (closed > 0 && followsOutage)) this.#forgetFailures()
+    else if (closed > 0) this.#keepLanesClosed()
     else if (canCompare) this.#compare(now)
-    if (closed > 0 || canCompare) this.#round = new Round(now)
+    if (closed > 0 || canCompare) this.#round = new Round(now, isOutage)
     this.#planDip(now)
   }
 
+  /** An outage says nothing about the capacity. Neither do the rounds in which it begins and ends. */
+  #forgetFailures(): void {
+    this.#exactLimit = this.#calmLimit
+    this.#holdsUntil = 0
+  }
+
   #keepLanesClosed(): void {
-    const { full, closed } = this.#round
-    // A round without any success is an outage, and says nothing about the capacity.
-    if (full.succeeded === 0) return
-    this.#exactLimit = Math.max(this.#dipLanes, this.limit - closed)
+    this.#exactLimit = Math.max(this.#dipLanes, this.limit - this.#round.closed)
     this.#stride = -Math.abs(this.#stride) / 2
     this.#roundsSinceFall = 0
   }
 
   #compare(now: number): void {
     const { beganAt, full, dip, lacksLanes } = this.#round
+    this.#calmLimit = this.#exactLimit
     const mayRise = now >= this.#holdsUntil && !this.#wasDipTooShort
     if (mayRise) this.#roundsSinceFall += 1
     const busyLanes = (full.ms + dip.ms) / (now - beganAt)
     if (!lacksLanes && busyLanes <= this.limit / 3) return
+    const { limit } = this
     const dips = this.#latestDips
     const variance = this.#latestSuccesses.variance + full.failed / full.succeeded
     // The more the calls vary, the more earlier dips count too: enough to know their cost within a tenth.
     dips.fadeTo(100 * variance)
     dips.addAll(dip)
     const error = Math.sqrt(variance * (1 / full.ended + 1 / dips.ended))
-    const allowed = MAX_SLOWDOWN * Math.log(this.limit / this.#dipLanes)
+    const allowed = MAX_SLOWDOWN * Math.log(limit / this.#dipLanes)
     if (allowed > 0 && Math.log(full.costMs / dips.costMs) > allowed + DOUBT * error) this.#move(-1)
     else if (mayRise) this.#move(1)
+    // After a long stride, this whole round is as good as a dip for the next one.
+    if (limit <= this.#dipLanes) dips.addAll(full)
   }
 
   /** Strides grow while their direction stays, and shrink when it turns. The limit stays above `min`, so that a dip is possible. */

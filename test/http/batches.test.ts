@@ -295,10 +295,12 @@ it.each([
   ['replace', 'duplicate', 'older'],
   ['again', 'replaced', 'newer'],
 ])('a push that has one id twice with %s answers %s, and keeps the %s payload', async (ifExists, status, kept) => {
-  const { call, receiveBatch } = await served(memoryQueue().queue)
+  const warnings: string[] = []
+  const { call, receiveBatch } = await served(memoryQueue({ onWarning: ({ kind }) => warnings.push(kind) }).queue)
   const messages = ['older', 'newer'].map((payload) => ({ id: 'a', ifExists, payload }))
   expect((await call('batch/push', { messages })).body.results).toMatchObject([{ status: 'enqueued' }, { status }])
   expect(await receiveBatch(2)).toMatchObject([{ payload: kept }])
+  expect(warnings).toEqual(kept === 'older' ? ['MILLRACE_ERROR:id-twice'] : [])
 })
 
 it('hidePayloads refuses batch/receive', async () => {

@@ -15,7 +15,7 @@ import type { StagePlan } from '../engine/stages/stage.js'
 import { Originals } from '../engine/work/originals.js'
 
 export interface FlatMapPayloadOptions extends NameOption {
-  /** How many messages are split at once. Each lane adds one message to the claims of the flow. Default 1. */
+  /** How many messages are split at once. Each lane adds one message to the claims of the flow. Default 1, for each key under `isolateKeys`. */
   readonly concurrency?: number
   /**
    * Emits all parts of a message before those of the next. Default: true upstream of `oneAtATime`, and otherwise false.

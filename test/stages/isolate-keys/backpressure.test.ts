@@ -68,6 +68,24 @@ describe('with perKey', () => {
       expect(sizes).toEqual([2, 2, 21])
     }))
 
+  it('the batches of a lone key stay full, although its split pauses', () =>
+    marbles(async (helpers) => {
+      const { queue, send } = await tenants(helpers)
+      const sizes: number[] = []
+      await send('anna', 1)
+      const save = mergeMap((rows: unknown[]) => wait(1_000 + 70 * sizes.push(rows.length)), 4)
+      await runFor(
+        5_000,
+        pipe(
+          queue.source(),
+          flatMapPayload(() => upTo(1_000)),
+          batch({ size: 20, withinMs: 30 }),
+          save,
+        ),
+      )
+      expect(new Set(sizes)).toEqual(new Set([20]))
+    }))
+
   it('a concurrency of 0 releases the messages that wait for their key, and the work goes on afterwards', () =>
     marbles(async (helpers) => {
       const { queue, seen, call, send } = await tenants(helpers)

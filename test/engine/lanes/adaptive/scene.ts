@@ -69,6 +69,7 @@ export function scene(
     const queue = new Queue<number>('jobs', { backend: memoryBackend(), onWarning: () => {}, ...options })
     const made = new Scene(queue, new Service(capacity))
     await play(made).finally(() => made.stop.abort())
+    await pass(CALL_MS)
     await queue.close()
   })
 }

@@ -2,6 +2,8 @@
 import { Command, Option } from 'commander'
 import { NEWEST, TODAY } from '../releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
+import { printVerdicts } from './adaptive/judge.js'
+import { KIND_COUNT } from './adaptive/scenario.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
 import { printProgram, printSearch } from './releases/print.js'
@@ -45,15 +47,21 @@ command.addOption(
     `play the same programs on two commits, and compare them (default: ${NEWEST}, and then the working tree)`,
   ).conflicts([...families, 'plant']),
 )
+command.addOption(
+  new Option('--adaptive', 'judge an adaptive concurrency on drawn services (default: one seed of each kind)')
+    .conflicts([...families, 'plant', 'compare'])
+    .implies({ seeds: KIND_COUNT }),
+)
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
+const drawn = seed === undefined ? Array.from({ length: seeds }, (_, at) => (from ?? 1) + at) : [seed]
 
-if (commits) {
+if (flags.adaptive) end(await printVerdicts(drawn))
+else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)
   const [earlier = NEWEST, later = TODAY] = named
-  const drawn = seed === undefined ? Array.from({ length: seeds }, (_, at) => (from ?? 1) + at) : [seed]
   const all = await compare([earlier, later], drawn)
   end(seed === undefined ? printSearch(all, ['--compare', ...named].join(' ')) : printProgram(all[0]))
 } else if (seed === undefined) {

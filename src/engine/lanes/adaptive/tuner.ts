@@ -7,6 +7,7 @@
  * 1. If calls are much quicker in the dip, the other lanes only queue at the service, and the limit falls.
  * 2. Otherwise the limit rises, if the lanes are in use.
  * 3. Each failure beyond those that dips have too closes a lane at once, and the limit does not rise for a while (failure-budget.ts).
+ *    If no call succeeds for a whole round, the service is down, and the limit returns to its earlier value.
  * 4. A key that fares much worse than the others does not count (outliers.ts). Neither does a call that hangs (calls-in-flight.ts).
  *
  * Dips follow the store's clock, so that all workers dip together. One of ten workers could not shorten the service's queue alone.
@@ -196,24 +197,37 @@ export class Tuner {
   }
 
   #compare(now: number): void {
-    const { beganAt, full, dip, lacksLanes } = this.#round
-    this.#calmLimit = this.#exactLimit
-    const mayRise = now >= this.#holdsUntil && !this.#wasDipTooShort
-    if (mayRise) this.#roundsSinceFall += 1
-    const busyLanes = (full.ms + dip.ms) / (now - beganAt)
-    if (!lacksLanes && busyLanes <= this.limit / 3) return
     const { limit } = this
-    const dips = this.#latestDips
-    const variance = this.#latestSuccesses.variance + full.failed / full.succeeded
+    const mayRise = now >= this.#holdsUntil && !this.#wasDipTooShort
+    this.#calmLimit = this.#exactLimit
+    if (mayRise) this.#roundsSinceFall += 1
+    if (!this.#usesLanes(now)) return
     // The more the calls vary, the more earlier dips count too: enough to know their cost within a tenth.
-    dips.fadeTo(100 * variance)
-    dips.addAll(dip)
-    const error = Math.sqrt(variance * (1 / full.ended + 1 / dips.ended))
-    const allowed = MAX_SLOWDOWN * Math.log(limit / this.#dipLanes)
-    if (allowed > 0 && Math.log(full.costMs / dips.costMs) > allowed + DOUBT * error) this.#move(-1)
+    this.#latestDips.fadeTo(100 * this.#variance)
+    this.#latestDips.addAll(this.#round.dip)
+    if (this.#isCongested) this.#move(-1)
     else if (mayRise) this.#move(1)
     // After a long stride, this whole round is as good as a dip for the next one.
-    if (limit <= this.#dipLanes) dips.addAll(full)
+    if (limit <= this.#dipLanes) this.#latestDips.addAll(this.#round.full)
+  }
+
+  /** Lanes also wait for the store and for the next step, so a third of their time is enough. */
+  #usesLanes(now: number): boolean {
+    const { beganAt, full, dip, lacksLanes } = this.#round
+    return lacksLanes || (full.ms + dip.ms) / (now - beganAt) > this.limit / 3
+  }
+
+  get #isCongested(): boolean {
+    const [full, dips] = [this.#round.full, this.#latestDips]
+    const error = Math.sqrt(this.#variance * (1 / full.ended + 1 / dips.ended))
+    const allowed = MAX_SLOWDOWN * Math.log(this.limit / this.#dipLanes)
+    return allowed > 0 && Math.log(full.costMs / dips.costMs) > allowed + DOUBT * error
+  }
+
+  /** How much the cost of one success varies, by its duration and by the failures before it. */
+  get #variance(): number {
+    const { full } = this.#round
+    return this.#latestSuccesses.variance + full.failed / full.succeeded
   }
 
   /** Strides grow while their direction stays, and shrink when it turns. The limit stays above `min`, so that a dip is possible. */

@@ -13,9 +13,22 @@ import { type AnyDelivery, type Deliveries, deliveriesOf } from '../claims/deliv
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void
+type Helper = (typeof HELPERS)[number]
 type AnyFunction = (...args: unknown[]) => unknown
 
-const HELPERS = ['map', 'filter', 'flatMap', 'take', 'drop', 'forEach', 'some', 'every', 'find', 'reduce'] as const
+const HELPERS = [
+  'map',
+  'filter',
+  'flatMap',
+  'take',
+  'drop',
+  'compose',
+  'forEach',
+  'some',
+  'every',
+  'find',
+  'reduce',
+] as const
 
 /** Watches the stream of a flow, which is the *root*, and all streams that helpers derive from the root. */
 export class StreamReaders {
@@ -40,33 +53,36 @@ export class StreamReaders {
     return stream
   }
 
-  #watchHelper(stream: Readable, name: (typeof HELPERS)[number]): void {
+  #watchHelper(stream: Readable, name: Helper): void {
     const helper = stream[name] as AnyFunction
     // `reduce` puts its accumulator before the value, and its initial value before the options.
     const shift = name === 'reduce' ? 1 : 0
     Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
-      const callback = typeof first === 'function' ? this.#watchCallback(first as AnyFunction, shift) : first
+      // The function of `compose` gets the whole stream.
+      const isCallback = typeof first === 'function' && name !== 'compose'
+      const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift) : first
       const result = helper.call(stream, callback, ...rest)
       // The result of the helper reports the error.
       stream.on('error', () => {})
       const signal = rest[shift]?.signal
       const forgetSignal = onAbort(signal, () => this.#end(signal))
       stream.once('close', forgetSignal)
-      return result instanceof Readable ? this.#watchDerived(result) : this.#endAfter(result as Promise<unknown>)
+      return result instanceof Readable ? this.#watchDerived(result, name) : this.#endAfter(result as Promise<unknown>)
     })
   }
 
-  #watchCallback(callback: AnyFunction, valueIndex: number): AnyFunction {
+  #watchCallback(callback: AnyFunction, name: Helper, valueIndex: number): AnyFunction {
     return async (...args) => {
       const deliveries = this.#trace(args[valueIndex])
       addUntilOver(this.#received, deliveries)
       this.#inFlight += 1
       try {
         const result = await callback(...args)
-        if (typeof result === 'object' && result !== null) this.#origins.set(result, deliveries)
+        if (name === 'flatMap') return this.#watchItems(result as AsyncIterable<unknown>, deliveries)
+        this.#setOrigin(result, deliveries)
         return result
       } catch (error) {
-        this.#onError(deliveries, error)
+        this.#onThrown(deliveries, error)
         throw error
       } finally {
         this.#inFlight -= 1
@@ -75,16 +91,38 @@ export class StreamReaders {
     }
   }
 
+  /** The generator that a callback of `flatMap` returns does its work after that callback. */
+  #watchItems(items: AsyncIterable<unknown>, deliveries: Deliveries): AsyncGenerator<unknown> {
+    const iterator = passOn(items)
+    const { next } = iterator
+    iterator.next = async () => {
+      try {
+        const result = await next.call(iterator)
+        this.#setOrigin(result.value, deliveries)
+        return result
+      } catch (error) {
+        this.#onThrown(deliveries, error)
+        throw error
+      }
+    }
+    return iterator
+  }
+
   /** A writer that fails destroys this stream. It has worked on the oldest unsettled delivery that the stream has emitted. */
-  #watchDerived(stream: Readable): Readable {
+  #watchDerived(stream: Readable, name: Helper): Readable {
     const emitted = new Set<AnyDelivery>()
     const { push, _destroy: destroy } = stream
     stream.push = (value) => {
+      if (name === 'compose' && this.#trace(value).length === 0) this.#setOrigin(value, deliveriesIn(value))
       addUntilOver(emitted, this.#trace(value))
       return push.call(stream, value)
     }
     stream._destroy = (error: NodeJS.ErrnoException | null, done) => {
-      if (error && error.code !== 'ERR_STREAM_PREMATURE_CLOSE') this.#onError([...emitted], error)
+      if (error && error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
+        // The values of a composed stream may not show their deliveries. Then the oldest one fails, as it does for a Transform.
+        if (name === 'compose' && emitted.size === 0 && !isAbortError(error)) this.root.destroy(error)
+        this.#onError([...emitted], error)
+      }
       if (this.#state !== 'left' || (error && !isAbortError(error))) this.#end()
       destroy.call(stream, error, done)
     }
@@ -115,6 +153,10 @@ export class StreamReaders {
     }
   }
 
+  #setOrigin(value: unknown, deliveries: Deliveries): void {
+    if (typeof value === 'object' && value !== null) this.#origins.set(value, deliveries)
+  }
+
   #trace(value: unknown): Deliveries {
     const deliveries = deliveriesOf(value)
     return deliveries.length > 0 ? deliveries : (this.#origins.get(value as object) ?? [])
@@ -123,6 +165,17 @@ export class StreamReaders {
   /** After an abort, the error may be the reason of the signal, which can be any value. */
   #onError(deliveries: Deliveries, error: unknown): void {
     if (this.#state !== 'ending' && !isAbortError(error)) this.blame(deliveries, error)
+  }
+
+  /**
+   * A callback may obey a shutdown signal that the stream has not got. So its `AbortError` is a failure only if a timeout has caused it,
+   * or with `blamesLoops`, where a program must give that signal to the stream.
+   */
+  #onThrown(deliveries: Deliveries, error: unknown): void {
+    if (!isAbortError(error)) return this.#onError(deliveries, error)
+    const isShutdown = this.#state === 'ending' || deliveries.some(({ held }) => held.abortReason)
+    const isTimeout = (error.cause as Error | undefined)?.name === 'TimeoutError'
+    if (!isShutdown && (isTimeout || this.blamesLoops)) this.blame(deliveries, error)
   }
 
   async #endAfter(reading: Promise<unknown>): Promise<unknown> {
@@ -151,6 +204,16 @@ export class StreamReaders {
     this.#aborted ??= signal
     if (this.#inFlight === 0) this.root.destroy(cancelled(this.#aborted))
   }
+}
+
+async function* passOn(items: AsyncIterable<unknown>): AsyncGenerator<unknown> {
+  yield* items
+}
+
+/** The deliveries among the fields of a plain object, such as `{ delivery, row }`. Calls no getter. */
+function deliveriesIn(value: unknown): Deliveries {
+  if (value?.constructor !== Object) return []
+  return Object.values(Object.getOwnPropertyDescriptors(value)).flatMap((field) => deliveriesOf(field.value))
 }
 
 function addUntilOver(set: Set<AnyDelivery>, deliveries: Deliveries): void {

@@ -49,7 +49,11 @@ describe.each([
   ],
   [
     'forEach after flatMap',
-    (rows, save) => rows.flatMap((row) => [() => save(row)].map((work) => ({ work }))).forEach(({ work }) => work()),
+    (rows, save) =>
+      forEach(
+        rows.flatMap((row) => [{ row }]),
+        ({ row }) => save(row),
+      ),
   ],
   ['forEach after a composed generator', (rows, save) => rows.compose(passOn).forEach(save)],
   [

@@ -15,6 +15,15 @@ export class Listener<A = void> {
     this.#callback?.(value)
   }
 
+  /** Returns a listener that calls both. Usually this one was removed, so a list would cost more. */
+  and(next: Listener<A>): Listener<A> {
+    if (!this.#callback) return next
+    return new Listener((value) => {
+      this.call(value)
+      next.call(value)
+    })
+  }
+
   remove(): void {
     this.#callback = undefined
   }

@@ -48,14 +48,16 @@ command.addOption(
   ).conflicts([...families, 'plant']),
 )
 command.addOption(
-  new Option('--adaptive', 'judge an adaptive concurrency on drawn services (default: one seed of each kind)')
-    .conflicts([...families, 'plant', 'compare'])
-    .implies({ seeds: KIND_COUNT }),
+  new Option(
+    '--adaptive',
+    'judge an adaptive concurrency on drawn services (default: one seed of each kind)',
+  ).conflicts([...families, 'plant', 'compare']),
 )
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
-const drawn = seed === undefined ? Array.from({ length: seeds }, (_, at) => (from ?? 1) + at) : [seed]
+const length = flags.adaptive && command.getOptionValueSource('seeds') === 'default' ? KIND_COUNT : seeds
+const drawn = seed === undefined ? Array.from({ length }, (_, at) => (from ?? 1) + at) : [seed]
 
 if (flags.adaptive) end(await printVerdicts(drawn))
 else if (commits) {

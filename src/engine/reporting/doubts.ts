@@ -53,7 +53,7 @@ const DOUBTS: readonly Doubt[] = [
 
 /** These changes restore work that has come to a halt, so the pace of other steps cannot cancel their gain. */
 const DOUBTS_OF_REPAIRS = new Map<Finding['change'], readonly Doubt[]>([
-  ['isolate-key', [hangs, fails, resistsBulkhead]],
+  ['isolate-key', [hangs, fails, resistsIsolation]],
   ['fewer-lanes', [adaptsItself]],
   ['fix-failures', []],
   ['resume', []],
@@ -90,8 +90,8 @@ function hangs(reading: Reading, { at, change }: Proposal): string | undefined {
   return `A call of ${nameOf(reading)} has not ended after ${Math.round(runningMs / 1_000)} s.`
 }
 
-/** A bulkhead would shrink the batches of all keys. And it frees no lane of a step that moves at the pace of a later one. */
-function resistsBulkhead(reading: Reading, { at }: Proposal): string | undefined {
+/** Batches by key would be smaller for all keys. And isolation frees no lane of a step that moves at the pace of a later one. */
+function resistsIsolation(reading: Reading, { at }: Proposal): string | undefined {
   const { step, batchSize, succeeded } = reading
   if (reading !== at) return undefined
   if (batchSize > 1) return 'That step works on batches.'

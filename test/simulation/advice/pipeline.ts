@@ -22,16 +22,18 @@ import { Service } from './service.js'
 type Message = Delivery<number>
 type Operator = (flow: Observable<never>) => Observable<unknown>
 
-export function settingsOf({ queueLimit }: AdviceScenario): Pick<QueueOptions<number>, 'rate' | 'limits' | 'perKey'> {
-  if (!queueLimit) return {}
+export function settingsOf({ queueLimit, isolateKeys }: AdviceScenario): Pick<QueueOptions<number>, 'rate' | 'limits' | 'perKey'> {
+  const turns = isolateKeys ? { perKey: {} } : {}
+  if (!queueLimit) return turns
   const { kind, value } = queueLimit
   const rate = { limit: value, perMs: 1_000 }
-  return {
+  const limits = {
     rate: { rate },
     maxClaimed: { limits: { maxClaimed: value } },
     perKey: { perKey: { concurrency: value } },
     pause: {},
-  }[kind]
+  }
+  return { ...turns, ...limits[kind] }
 }
 
 export function pipelineOf({
@@ -77,9 +79,8 @@ function stageOf(step: Step, call: ReturnType<typeof callOf>): Operator {
 }
 
 /** The operators between a step and the one upstream of it. */
-function* inletOf({ limit, batch: batches, bulkhead: concurrency }: Step): Generator<Operator> {
+function* inletOf({ limit, batch: batches }: Step): Generator<Operator> {
   const { kind, value = 0 } = limit ?? {}
-  if (concurrency) yield bulkhead({ concurrency })
   if (kind === 'bulkhead') yield bulkhead({ concurrency: value, lookAhead: 30 })
   if (kind === 'oneAtATime') yield oneAtATime<number>({ by: ({ payload }) => (payload >> 1) % value, lookAhead: 30 })
   if (kind === 'circuitBreaker') yield circuitBreaker({ failures: value, windowMs: 5_000, halfOpenAfterMs: 5_000 })

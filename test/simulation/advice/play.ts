@@ -97,7 +97,7 @@ async function measure(
       if (event.type === 'settled' && event.as === 'acked')
         acks.push({ at: world.elapsedMs, key: keyOf(Number(event.id), scenario) })
     })
-    void run(pipelineOf(scenario)(source), { onReport })
+    void run(pipelineOf(scenario)(source), { onReport, isolateKeys: scenario.isolateKeys ?? false })
   })
   await world.play(() => world.elapsedMs > END_MS || (needsAdvice && report !== undefined && !report.bottleneck.change))
   return { report: report as Required<FlowReport>, acks }

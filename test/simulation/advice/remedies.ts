@@ -12,7 +12,7 @@ const REMEDIES: Record<Exclude<Change['kind'], 'more-processes' | 'resume'>, Rem
   'fewer-lanes': ({ lanes }) => ({ lanes: Math.ceil(lanes / 2) }),
   prefetch: ({ lanes, prefetch = 0 }) => ({ prefetch: 2 * (lanes + prefetch) }),
   'look-ahead': ({ batch }, { keys }) => (batch ? { batch: { ...batch, lookAhead: batch.size * keys } } : {}),
-  'isolate-key': ({ lanes }) => ({ lanes: Math.max(2, lanes), bulkhead: Math.ceil(lanes / 4) }),
+  'isolate-key': ({ lanes }) => ({ lanes: Math.max(2, lanes), ordered: false }),
   'higher-limit': raiseLimit,
   'finer-keys': raiseLimit,
   'higher-quota': ({ service: { quota, fault, ...service } }) => ({
@@ -36,7 +36,8 @@ export function applyAdvice(scenario: AdviceScenario, report: Required<FlowRepor
   const names = steps.map((index) => ownerOf(index, report))
   const change = (step: Step): Step =>
     names.includes(step.name) ? { ...step, ...REMEDIES[kind](step, scenario) } : step
-  return { ...scenario, stages: stages.map(change), handlers: handlers.map(change) }
+  const isolation = kind === 'isolate-key' && { isolateKeys: true }
+  return { ...scenario, ...isolation, stages: stages.map(change), handlers: handlers.map(change) }
 }
 
 /** In a scenario, a limit belongs to the step that it feeds. */

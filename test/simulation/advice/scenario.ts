@@ -21,8 +21,6 @@ export interface Step {
   readonly batch?: { readonly size: number; readonly byKey: boolean; readonly lookAhead?: number }
   /** The operator upstream of the step. `'tokens'` is a `rateLimit` with costs. */
   readonly limit?: Limit<'rateLimit' | 'tokens' | 'oneAtATime' | 'bulkhead' | 'circuitBreaker'>
-  /** The concurrency of a `bulkhead` that a remedy has added. */
-  readonly bulkhead?: number
 }
 
 export interface AdviceScenario {
@@ -32,6 +30,8 @@ export interface AdviceScenario {
   readonly backlog: number
   readonly arrivalsPerSecond: number
   readonly keys: number
+  /** A remedy has added this option, and `perKey`. */
+  readonly isolateKeys?: boolean
   readonly queueLimit?: Limit<'rate' | 'maxClaimed' | 'perKey' | 'pause'> | undefined
   readonly stages: readonly Step[]
   /** Two are the branches of the `router`. */

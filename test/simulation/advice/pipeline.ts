@@ -22,7 +22,10 @@ import { Service } from './service.js'
 type Message = Delivery<number>
 type Operator = (flow: Observable<never>) => Observable<unknown>
 
-export function settingsOf({ queueLimit, isolateKeys }: AdviceScenario): Pick<QueueOptions<number>, 'rate' | 'limits' | 'perKey'> {
+export function settingsOf({
+  queueLimit,
+  isolateKeys,
+}: AdviceScenario): Pick<QueueOptions<number>, 'rate' | 'limits' | 'perKey'> {
   const turns = isolateKeys ? { perKey: {} } : {}
   if (!queueLimit) return turns
   const { kind, value } = queueLimit

@@ -45,23 +45,17 @@ async function play(
 
 describe('a key is named', () => {
   it.each([
-    [
-      'if its calls hang',
-      TURNS,
-      50,
-      [mergeMap(hang, 8)],
-      /8 lanes of .?mergeMap.*Use runWorker or isolateKeys\.$/,
-    ],
+    ['if its calls hang', TURNS, 50, [mergeMap(hang, 8)], /8 lanes of .?mergeMap.*Use runWorker or isolateKeys\.$/],
     ['if it has no backlog', TURNS, 4, [mergeMap(hang, 4)], /4 lanes/],
     ['if the others wait in a prefetch', TURNS, 4, [mergeMap(hang, 4, { prefetch: 9 })], /4 lanes/],
+    ['if its batches hang', TURNS, 50, [batch({ size: 5, withinMs: 5 }), mergeMap(hang, 2)], /2 lanes.*Batch by key/],
     [
-      'if its batches hang',
+      'in an ordered stage',
       TURNS,
       50,
-      [batch({ size: 5, withinMs: 5 }), mergeMap(hang, 2)],
-      /2 lanes.*Batch by key/,
+      [mapPayload((_, d) => hang(d), { concurrency: 4, ordered: true }), mergeMap(slow(1), 2)],
+      /ordered: false/,
     ],
-    ['in an ordered stage', TURNS, 50, [mapPayload((_, d) => hang(d), { concurrency: 4, ordered: true }), mergeMap(slow(1), 2)], /ordered: false/],
     [
       'in a stage',
       TURNS,

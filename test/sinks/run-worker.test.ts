@@ -123,6 +123,23 @@ describe('a missing setting', () => {
   )
 })
 
+it.each([
+  [undefined, 0],
+  [false, 1],
+])(
+  'with advanceResetsAttempts: %s, a job that advances between eight failures makes %i dead letters',
+  (advanceResetsAttempts, dead) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { advanceResetsAttempts })
+      async function* job({ cursor = 0 }) {
+        yield cursor + 1
+        if (cursor < 8) throw new Error('passing')
+      }
+      const { acked } = await queue.runWorker(job, { ...quiet, resumable: true, signal: stopAt(30_000) })
+      expect([acked, (await queue.stats()).dead]).toEqual([1 - dead, dead])
+    }),
+)
+
 it('a Task stores the result of its handler', async () => {
   await using task = new Task<number, number>('double', { backend: memoryBackend() })
   const stop = new AbortController()

@@ -22,6 +22,8 @@ const MAX_KEYS = 10_000
 export class OrderedCalls {
   /** Includes the calls that wait to begin, or to run again. */
   readonly #open = new Set<Deliveries>()
+  /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */
+  readonly #waiting = new Set<HeldClaim>()
   readonly #quotas = new Map<string, Quota>()
   #nextChange: Deferred<void> | undefined
 
@@ -35,6 +37,13 @@ export class OrderedCalls {
     const quota = hasResult && call[0] && this.#find(call[0].held)
     if (quota) quota.current += 1
     this.onChange()
+  }
+
+  setWaiting(call: Deliveries, isWaiting: boolean): void {
+    for (const { held } of call) {
+      if (isWaiting) this.#waiting.add(held)
+      else this.#waiting.delete(held)
+    }
   }
 
   /** A call has ended, or has begun to wait. */
@@ -51,7 +60,7 @@ export class OrderedCalls {
   /** A call of this claim's key comes after its own, and is in flight. */
   hasLaterInFlight(held: HeldClaim): boolean {
     const isInFlight = ({ held: other }: AnyDelivery): boolean =>
-      other.isHeld && !other.isWaiting && sharesCooldown(other, held)
+      other.isHeld && !this.#isWaiting(other) && sharesCooldown(other, held)
     let isLater = false
     for (const call of this.#open) {
       if (isLater && call.some(isInFlight)) return true
@@ -65,7 +74,7 @@ export class OrderedCalls {
     for (const call of this.#open) {
       for (const { held: other } of call) {
         if (other === held) return false
-        if (other.isHeld && other.isWaiting && sharesCooldown(other, held)) return true
+        if (other.isHeld && this.#isWaiting(other) && sharesCooldown(other, held)) return true
       }
     }
     return false
@@ -97,6 +106,10 @@ export class OrderedCalls {
 
   forgetQuota(held: HeldClaim): void {
     this.#quotas.delete(groupOf(held))
+  }
+
+  #isWaiting(held: HeldClaim): boolean {
+    return held.isSeen ? held.isWaiting : this.#waiting.has(held)
   }
 
   #find(held: HeldClaim): Quota | undefined {

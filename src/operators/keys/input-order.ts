@@ -3,6 +3,7 @@
  *
  * Their calls run side by side, and a quick result waits for the earlier calls that may have its key. That result counts towards the
  * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
+ * If its claim ends meanwhile, the result still travels on, to use up that request. Otherwise more calls would run than lanes exist.
  */
 import { callSync } from '../../contract/arguments.js'
 import type { Clock } from '../../contract/clock.js'
@@ -97,8 +98,7 @@ export class InputOrder {
 
   async #leaveAfter<D extends AnyDelivery>(previous: Turn | undefined, outcome: Outcome<D>): Promise<D | undefined> {
     const result = await outcome
-    if (!result || !previous || previous.isOver) return result
-    await this.order.wait(result, previous.over)
-    return result.held.isHeld ? result : undefined
+    if (result && previous && !previous.isOver) await this.order.wait(result, previous.over)
+    return result
   }
 }

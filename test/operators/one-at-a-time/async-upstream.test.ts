@@ -77,3 +77,56 @@ it.each([
     expect(await run(flow, { signal: stopAt(100) })).toMatchObject({ released })
   }),
 )
+
+it.each([
+  ['without perKey', {}, []],
+  ['with perKey', { perKey: {} }, []],
+  ['downstream of a stage', {}, [mapPayload((n) => n, { concurrency: 4 })]],
+])('%s, the repeats after a RetryAfter do not use up a quota', (_, options, upstream) =>
+  marbles(async (helpers) => {
+    const [queue, save] = [await threeKeys(helpers, options), worker<number>(1)]
+    const paid: number[] = []
+    let calls = 0
+    async function call(payload: number): Promise<number> {
+      await uneven(++calls)
+      const second = Math.floor(rx.asyncScheduler.now() / 1_000)
+      if (paid.filter((each) => each === second).length >= 8) throw new RetryAfter(1_000)
+      paid.push(second)
+      return payload
+    }
+    const flow = pipe(queue.source(), ...upstream, mapPayload(call), byPayload(), mergeMap(save, 16))
+    await run(flow, { signal: stopAt(30_000) })
+    expect(byKey(save.done)).toEqual(byKey(upTo(45)))
+    expect(paid.length).toBeLessThanOrEqual(45 + 3 * 8)
+  }),
+)
+
+it('results that were released while they waited leave no surplus of requests', () =>
+  marbles(async (helpers) => {
+    const [queue, calls, save] = [await threeKeys(helpers), worker<number>(5), worker<number>(1)]
+    async function call(payload: number, delivery): Promise<number> {
+      await calls(delivery)
+      if (payload === 0 && delivery.deliveryCount === 1) throw await wait(200).then(() => new RetryAfter(50))
+      return payload
+    }
+    const steps = [mapPayload(call), mapPayload((n) => n), byPayload(), mergeMap(save, 4)]
+    await run(pipe(queue.source(), ...steps), { signal: stopAt(2_000) })
+    expect([calls.most, byKey(save.done)]).toEqual([4, byKey(upTo(45))])
+  }))
+
+it('a RetryAfter releases no earlier message', () =>
+  marbles(async (helpers) => {
+    const [queue, save] = [
+      await threeKeys(helpers, { perKey: {}, latencies: { claim: 's 19ms r' } }),
+      worker<number>(50),
+    ]
+    const repeated: number[] = []
+    async function call(payload: number, { deliveryCount }): Promise<number> {
+      if (deliveryCount > 1) repeated.push(payload)
+      await wait({ 3: 7, 6: 5 }[payload] ?? 1)
+      if (payload === 6 && deliveryCount === 1) throw new RetryAfter(100)
+      return payload
+    }
+    await run(pipe(queue.source(), mapPayload(call), oneAtATime(), mergeMap(save, 12)), { signal: stopAt(2_000) })
+    expect([Math.min(...repeated), byKey(save.done)]).toEqual([6, byKey(upTo(45))])
+  }))

@@ -8,7 +8,7 @@
 #
 #   60   a backlog counts once its oldest message has waited for so many seconds
 #   300  the workers are to clear that backlog within so many seconds
-#   0.7  the workers are to be busy for this share of their time. A lone key can use only about 0.75 under `isolateKeys`
+#   0.7  the workers are to be busy for this share of their time. A lone key can use only 0.7 to 0.8 under `isolateKeys`
 #   0.8  the same share for the lanes
 #
 # Give each store a job of its own. Several servers of one job then count once.

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { batch, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
+import { adaptive, batch, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
 import {
@@ -107,6 +107,16 @@ it.each<[string, Partial<Plan>]>([
     expect(lanes).toBeLessThanOrEqual(2 * deployment.plan.lanes)
   }),
 )
+
+it('adds no worker for a service that adaptive has found saturated', () => {
+  const slots = upTo(4).map(() => Promise.resolve())
+  const call = () => {
+    slots.push(slots.shift().then(taking(1_000)))
+    return slots.at(-1)
+  }
+  const plan = { ...WORKER, traffic: { none: 6 }, lanes: adaptive({ max: 64 }), call }
+  return withDeployment(plan, async (deployment) => expect((await wantedBy(deployment)).workers).toBe(1))
+})
 
 it('adds workers for the other keys during the outage of one key', () => {
   const call = ({ key }) => (key === 'acme' ? refuse() : wait(4_000))

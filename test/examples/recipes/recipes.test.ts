@@ -204,7 +204,6 @@ const RECIPES: Record<string, Recipe> = {
   'a queue for dead letters': {
     page: 'manual/failures',
     from: 'const flow = pipe(\n  cards',
-    until: 'console.log',
     queue: 'cards',
     names: ({ call }, { testQueue }) => ({
       charge: (card) => call(card).catch((error) => Promise.reject(card % 2 ? new RangeError('refused') : error)),
@@ -214,7 +213,7 @@ const RECIPES: Record<string, Recipe> = {
   },
   'a queue for the poison of a broker': {
     page: 'manual/brokers',
-    from: 'await run(pipe(orders, deadLetter(',
+    from: 'await runWorker(pipe(orders, deadLetter(',
     within: 'const orders = queue.source()\n$',
     queue: 'broker',
     options: { broker: { maxDeliveries: 2 } },

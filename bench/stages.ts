@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import * as millrace from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import PQueue from 'p-queue'
+import { calling, type EffectModule } from './support/effect.js'
 import { fill, PAYLOAD, type Payload } from './support/messages.js'
 import { importPeer, installPeers, installServers } from './support/peers.js'
 import { bullmq } from './support/redis/bullmq.js'
@@ -137,24 +138,13 @@ async function savedWithin(ms: number, job: Job, run: Pipeline['run']): Promise<
   return sample
 }
 
-/** The few functions of Effect that the bench calls. */
-interface EffectModule {
-  readonly Effect: Record<'promise', (work: () => Promise<unknown>) => unknown> &
-    Record<'runPromiseExit', (effect: unknown, options: object) => Promise<unknown>>
-  readonly Stream: Record<
-    'fromIterable' | 'mapEffect' | 'buffer' | 'groupedWithin' | 'runDrain',
-    (...args: unknown[]) => unknown
-  >
-}
-
-function effectStream({ Effect, Stream }: EffectModule, job: Job, count: number, capacity: number): Pipeline['run'] {
-  const calling = <T>(stream: unknown, work: (value: T) => Promise<unknown>, concurrency: number): unknown =>
-    Stream.mapEffect(stream, (value: T) => Effect.promise(() => work(value)), { concurrency, unordered: true })
+function effectStream(effect: EffectModule, job: Job, count: number, capacity: number): Pipeline['run'] {
+  const { Effect, Stream } = effect
   return (save, signal) => {
-    const enriched = calling(Stream.fromIterable(new Array(count).fill(PAYLOAD)), job.enrich, job.lanes)
+    const enriched = calling(effect, Stream.fromIterable(new Array(count).fill(PAYLOAD)), job.enrich, job.lanes)
     const buffered = capacity > 0 ? Stream.buffer(enriched, { capacity }) : enriched
     const batches = Stream.groupedWithin(buffered, BATCH.size, BATCH.withinMs)
-    return Effect.runPromiseExit(Stream.runDrain(calling(batches, save, SAVES_AT_ONCE)), { signal })
+    return Effect.runPromiseExit(Stream.runDrain(calling(effect, batches, save, SAVES_AT_ONCE)), { signal })
   }
 }
 

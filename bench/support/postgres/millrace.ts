@@ -19,7 +19,7 @@ async function today(): Promise<Library> {
 /** With `refills`, each handler enqueues a new message, so the queue never runs empty. */
 export function millrace(
   schema: string,
-  { refills = false, hasKeys = false, prefetches = false, library = today } = {},
+  { refills = false, hasKeys = false, prefetchOf = (_lanes: number): number => 0, library = today } = {},
 ): Product {
   const options = { onWarning() {}, ...(hasKeys && { perKey: { concurrency: 1 } }) }
   async function open(url: string): Promise<Queue<unknown>> {
@@ -41,7 +41,7 @@ export function millrace(
     async work(url, concurrency, handle) {
       const [queue, stop] = [await open(url), new AbortController()]
       const refill = ({ key }: Delivery<unknown>) => queue.enqueue(PAYLOAD, key ? { key } : {}).then(handle)
-      const prefetch = prefetches ? concurrency + 1 : 0
+      const prefetch = prefetchOf(concurrency)
       const working = queue.work(refills ? refill : handle, { concurrency, prefetch, signal: stop.signal })
       return () => {
         stop.abort()

@@ -5,7 +5,8 @@ import { importRelease } from './release.js'
 
 export const PRODUCTS = {
   millrace: millrace('plain'),
-  'millrace with prefetch': millrace('plain', { prefetches: true }),
+  'millrace with prefetch': millrace('plain', { prefetchOf: (lanes) => lanes + 1 }),
+  'millrace with prefetch 1': millrace('plain', { prefetchOf: () => 1 }),
   'millrace, refilled': millrace('refilled', { refills: true }),
   'millrace, refilled with keys': millrace('refilled_keys', { refills: true, hasKeys: true }),
   'millrace run.do': durableMillrace('do'),

@@ -15,6 +15,8 @@ export const QUEUES = [
   'graphile-worker',
   'graphile-worker with batches',
 ] as const
+/** graphile-worker fetches its next job before the last is completed, so its one lane holds two jobs. */
+const WITH_ONE_LANE = [...QUEUES, 'millrace with prefetch 1'] as const
 const DURABLE = ['millrace run.do', 'millrace run.step', 'DBOS'] as const
 const MATRIX = [1, 4].flatMap((processes) => [1, 10, 100].map((lanes) => ({ processes, lanes })))
 const DURABLE_SHAPES: readonly Shape[] = [
@@ -45,7 +47,7 @@ export function rateScenarios(workers: Workers): Scenario[] {
     warmed.add(product)
   }
 
-  function beside(part: string, products: typeof QUEUES | typeof DURABLE, shape: Shape): Scenario {
+  function beside(part: string, products: readonly [ProductName, ...ProductName[]], shape: Shape): Scenario {
     const { processes, lanes } = shape
     return {
       title: `${part}: ${processes} process${processes > 1 ? 'es' : ''}, ${lanes} lane${lanes > 1 ? 's' : ''}`,
@@ -56,7 +58,7 @@ export function rateScenarios(workers: Workers): Scenario[] {
   }
 
   return [
-    ...distinct(MATRIX).map((shape) => beside('matrix', QUEUES, shape)),
+    ...distinct(MATRIX).map((shape) => beside('matrix', shape.lanes === 1 ? WITH_ONE_LANE : QUEUES, shape)),
     beside('a tenth failing', QUEUES, { processes: 1, lanes: 10, failsEach: 10 }),
     ...distinct(DURABLE_SHAPES).map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
   ]

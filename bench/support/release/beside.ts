@@ -37,10 +37,10 @@ let stores = 0
 let etcd: EtcdServer | undefined
 let postgres: PostgresServer | undefined
 
-const BACKEND_ARGS: Record<Store, (redis: Server) => Promise<unknown[]>> = {
+const BACKEND_ARGS: Record<Store, (redis: Server | undefined) => Promise<unknown[]>> = {
   memory: async () => [],
   sqlite: async () => [join(folder, `bench-${++stores}.db`), { durability: 'normal' }],
-  redis: async (redis) => [redis.address],
+  redis: async (redis) => [redis?.address],
   async postgres() {
     postgres ??= await startPostgres({ settings: { synchronous_commit: 'off' } })
     return [postgres.url, { schema: `bench_${++stores}` }]
@@ -51,7 +51,8 @@ const BACKEND_ARGS: Record<Store, (redis: Server) => Promise<unknown[]>> = {
   },
 }
 
-export function contender(server: Server, name: string, job: Omit<Job, 'backendArgs'>): Contender {
+/** Only a job on Redis needs the `server`. */
+export function contender(server: Server | undefined, name: string, job: Omit<Job, 'backendArgs'>): Contender {
   let child: ChildProcess
   let exited: Promise<unknown>
   async function answerTo(request?: 'prepare' | 'run'): Promise<Sample> {
@@ -69,7 +70,7 @@ export function contender(server: Server, name: string, job: Omit<Job, 'backendA
     },
     async run() {
       await answerTo('prepare')
-      if (job.store !== 'redis') return answerTo('run')
+      if (job.store !== 'redis' || !server) return answerTo('run')
       let own: Sample | undefined
       const withServer = await timedWith(server, job.count, async () => (own = await answerTo('run')))
       return { ...withServer, ...own }
@@ -81,11 +82,17 @@ export function contender(server: Server, name: string, job: Omit<Job, 'backendA
   }
 }
 
+/** Returns the `root` for the jobs of that commit. Call it once in a bench. */
+export function buildCommit(commit: string): string {
+  buildRelease(commit, folder)
+  return folder
+}
+
 type Beside = (store: Store, lanes: number, operations: number, load?: Job['load']) => Scenario
 
 /** Builds the commit, and returns a function that makes scenarios. Call it once in a bench. */
 export function besideCommit(commit: string, server: Server): Beside {
-  buildRelease(commit, folder)
+  const root = buildCommit(commit)
   return (store, lanes, operations, load = 'draining') => {
     const job = { store, load, lanes, count: scaled(operations) }
     return {
@@ -93,10 +100,7 @@ export function besideCommit(commit: string, server: Server): Beside {
       baseline: commit,
       rounds: store === 'redis' && load === 'draining' ? MANY_ROUNDS : ROUNDS,
       staysWarm: true,
-      contenders: [
-        contender(server, 'today', { ...job, root: ROOT }),
-        contender(server, commit, { ...job, root: folder }),
-      ],
+      contenders: [contender(server, 'today', { ...job, root: ROOT }), contender(server, commit, { ...job, root })],
     }
   }
 }

@@ -14,6 +14,7 @@ import {
   enqueueing,
   enqueueingKeys,
   messageSteps,
+  messages,
   splittingWith,
   threeStages,
   through,
@@ -21,6 +22,7 @@ import {
   withTimeout,
   working,
 } from './loads.js'
+import { arraysOfRows, downloads, rows, rowsInEffect, rowsInPMap, rowsInReadable } from './rows.js'
 
 const LOADS = {
   draining,
@@ -41,6 +43,19 @@ const LOADS = {
   timeoutMs: withTimeout,
   'ackWithin at once': ackingWithin(false),
   'ackWithin in turn': ackingWithin(true),
+  messages: messages('run', false),
+  'messages under runWorker': messages('runWorker', false),
+  keys: messages('run', true),
+  'keys under runWorker': messages('runWorker', true),
+  rows: rows('run'),
+  'rows under runWorker': rows('runWorker'),
+  'rows in large batches': rows('run', 10_000),
+  'arrays of rows': arraysOfRows,
+  'rows in Effect': rowsInEffect,
+  'rows in Readable.map': rowsInReadable,
+  'rows in p-map': rowsInPMap,
+  downloads: downloads('run'),
+  'downloads under runWorker': downloads('runWorker'),
 }
 
 export interface Job {
@@ -60,6 +75,10 @@ function load<Module>(entry: string): Promise<Module> {
   return import(pathToFileURL(join(job.root, 'dist', entry, 'index.js')).href)
 }
 
+function importPeer<Module>(name: string): Promise<Module> {
+  return import(pathToFileURL(createRequire(join(job.root, 'bench/support/peers/package.json')).resolve(name)).href)
+}
+
 async function connect(): Promise<Client> {
   const pg: typeof import('pg') = createRequire(join(job.root, 'package.json'))('pg')
   const client = new pg.Client(job.backendArgs[0] as string)
@@ -71,10 +90,10 @@ const millrace = await load<typeof import('millrace')>('.')
 const factories = await load<Record<`${Job['store']}Backend`, (...args: unknown[]) => Backend>>(`sources/${job.store}`)
 const backend = factories[`${job.store}Backend`](...job.backendArgs)
 const queue = new millrace.Queue<Payload>(randomUUID().slice(0, 8), { backend })
-const round = await LOADS[job.load]({ millrace, backend, queue, load, connect }, job.lanes, job.count)
+const round = await LOADS[job.load]({ millrace, backend, queue, load, importPeer, connect }, job.lanes, job.count)
 
 process.on('message', async (request) => {
   if (request === 'prepare') await round.prepare?.()
-  process.send?.(request === 'run' ? await timed(job.count, round.run) : 'ready')
+  process.send?.(request === 'run' ? { ...(await timed(job.count, round.run)), amounts: round.amounts?.() } : 'ready')
 })
 process.send?.('ready')

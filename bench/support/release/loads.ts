@@ -5,6 +5,7 @@ import type { Backend, Delivery, HandlerOptions, PartOptions, Queue, QueueOption
 import type { Run, Task } from 'millrace/workflow'
 import type { Client } from 'pg'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
+import type { Amounts } from '../scenario.js'
 
 export interface Build {
   readonly millrace: typeof import('millrace')
@@ -12,6 +13,7 @@ export interface Build {
   /** Stays open between the rounds, because a new connection would measure the compiler. */
   readonly queue: Queue<Payload>
   load<Module>(entry: string): Promise<Module>
+  importPeer<Module>(name: string): Promise<Module>
   /** Opens a connection of the program's own, if the store is PostgreSQL. */
   connect(): Promise<Client>
 }
@@ -20,7 +22,10 @@ export interface Round {
   /** Is not measured. */
   prepare?(): Promise<unknown>
   run(): Promise<unknown>
+  amounts?(): Amounts
 }
+
+export type Sink = 'run' | 'runWorker'
 
 /** Sets up rounds of `count` operations, of which `lanes` run at once. */
 export type Load = (build: Build, lanes: number, count: number) => Round | Promise<Round>
@@ -31,7 +36,7 @@ const EVENTS_PER_TRANSACTION = 500
 
 async function work(): Promise<void> {}
 
-function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
+export function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
   return () => fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))), ETCD_MAX_BATCH)
 }
 
@@ -118,6 +123,18 @@ export function withKeys(isRandom: boolean, settings: KeySettings = { perKey: {}
     const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
       queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: keyOf(index) })))
     return { ...(await working({ ...build, queue }, lanes, count)), prepare: () => fill(count, enqueue) }
+  }
+}
+
+export function messages(sink: Sink, hasKeys: boolean): Load {
+  return ({ millrace, backend }, lanes, count) => {
+    const queue = new millrace.Queue<Payload>('messages', { backend, ...(hasKeys && { perKey: {} }) })
+    const entryOf = (payload: Payload, index: number) => ({ payload, ...(hasKeys && { key: `key ${index % KEYS}` }) })
+    const flow = queue.source({ until: 'empty' }).pipe(millrace.mergeMap(work, lanes))
+    return {
+      prepare: () => fill(count, (payloads) => queue.enqueueAll(payloads.map(entryOf))),
+      run: async () => assert.equal((await millrace[sink](flow)).acked, count),
+    }
   }
 }
 

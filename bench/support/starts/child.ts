@@ -1,8 +1,9 @@
 /** One start of a worker. Its argument is a `Start`. It prints a sample of the second half of its messages. */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { GCProfiler, type GCProfilerResult } from 'node:v8'
+import { GCProfiler } from 'node:v8'
 import { fill, type Payload } from '../messages.js'
+import { promotedBytes } from '../old-generation.js'
 import { type Sample, timed } from '../scenario.js'
 
 export interface Start {
@@ -14,22 +15,10 @@ export interface Start {
   readonly collects: boolean
 }
 
-type Collection = GCProfilerResult['statistics'][number]
-
 const { root, lanes, count, collects }: Start = JSON.parse(process.argv[2] as string)
 const load = (entry: string): Promise<unknown> => import(pathToFileURL(join(root, 'dist', entry, 'index.js')).href)
 const { Queue, drain, mergeMap, pipe } = (await load('.')) as typeof import('millrace')
 const { memoryBackend } = (await load('sources/memory')) as typeof import('millrace/memory')
-
-function oldBytes({ heapSpaceStatistics }: Collection['afterGC']): number {
-  return heapSpaceStatistics.find(({ spaceName }) => spaceName === 'old_space')?.spaceUsedSize ?? 0
-}
-
-/** Adds up what V8 has made in the old generation between the collections, and what they have moved there. */
-function growthOver(collections: readonly Collection[]): number {
-  const sizes = collections.flatMap(({ beforeGC, afterGC }) => [oldBytes(beforeGC), oldBytes(afterGC)])
-  return sizes.reduce((sum, size, index) => sum + Math.max(0, size - (sizes[index - 1] ?? size)), 0)
-}
 
 const queue = new Queue<Payload>('bench', { backend: memoryBackend() })
 await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
@@ -49,5 +38,5 @@ async function handle(): Promise<void> {
 const draining: Promise<unknown> = drain(pipe(queue.source(), mergeMap(handle, lanes)))
 await draining
 const sample = await sampling
-const amounts = { 'bytes of a message that become old': growthOver(profiler.stop().statistics) / half }
+const amounts = { 'bytes of a message that become old': promotedBytes(profiler.stop().statistics) / half }
 console.log(JSON.stringify({ ...sample, amounts }))

@@ -1,5 +1,5 @@
 /**
- * Judges `adaptive` against the best fixed concurrency for a drawn service, and beside two numbers that a user might guess.
+ * Judges `adaptive` against the best fixed concurrency for a drawn service, under `run` and under `runWorker`.
  *
  *   scenario.ts    draws a service.ts, its workers and their supply
  *   play.ts        measures one rule, on the pipeline of worker.ts
@@ -9,33 +9,19 @@
 import { runBundled } from '../simulator.js'
 import type { Figures } from './play.js'
 import type { Scenario } from './scenario.js'
-import type { Rule, Sink } from './worker.js'
+import type { Sink } from './worker.js'
 
-interface Entrant {
-  readonly rule: Rule
-  readonly sink: Sink
-}
-
-export const ADAPTIVE: readonly Entrant[] = [
-  { rule: 'adaptive', sink: 'run' },
-  { rule: 'adaptive', sink: 'runWorker' },
-]
-const GUESSES: readonly Entrant[] = [8, 64].map((rule) => ({ rule, sink: 'run' }))
 const MIN_GOOD_SHARE = 0.85
 
-export interface Order {
-  readonly seeds: readonly number[]
-  readonly entrants: readonly Entrant[]
-}
-
 /** Its `goodput` is a share of that of the best fixed concurrency. */
-export interface Verdict extends Figures, Entrant {
+export interface Verdict extends Figures {
+  readonly sink: Sink
   readonly scenario: Scenario
   readonly bestLanes: number
 }
 
-export function judge(order: Order): Promise<Verdict[]> {
-  return runBundled('adaptive/program.ts', order, {})
+export function judge(seeds: readonly number[]): Promise<Verdict[]> {
+  return runBundled('adaptive/program.ts', seeds, {})
 }
 
 export function isGood({ goodput, latency, refused, dead }: Verdict): boolean {
@@ -44,18 +30,18 @@ export function isGood({ goodput, latency, refused, dead }: Verdict): boolean {
 
 /** Returns the number of sinks under which too few plays of `adaptive` were good. */
 export async function printVerdicts(seeds: readonly number[]): Promise<number> {
-  const all = await judge({ seeds, entrants: [...ADAPTIVE, ...GUESSES] })
-  const verdictsOf = ({ rule, sink }: Entrant) => all.filter((each) => each.rule === rule && each.sink === sink)
-  for (const verdict of ADAPTIVE.flatMap(verdictsOf).filter((each) => seeds.length === 1 || !isGood(each)))
-    console.log(
-      `${verdict.sink}: ${describe(verdict)}, best with ${verdict.bestLanes}: ${JSON.stringify(verdict.scenario)}`,
-    )
-  for (const each of [...ADAPTIVE, ...GUESSES])
-    console.log(`${each.rule} under ${each.sink}: ${summarise(verdictsOf(each))}`)
-  const broken = ADAPTIVE.filter((each) => verdictsOf(each).filter(isGood).length < MIN_GOOD_SHARE * seeds.length)
-  for (const { sink } of broken)
+  const all = await judge(seeds)
+  let broken = 0
+  for (const sink of new Set(all.map((each) => each.sink))) {
+    const verdicts = all.filter((each) => each.sink === sink)
+    console.log(`Under ${sink}: ${summarise(verdicts)}`)
+    for (const each of verdicts.filter((verdict) => seeds.length === 1 || !isGood(verdict)))
+      console.log(`  ${describe(each)}, best with ${each.bestLanes} lanes: ${JSON.stringify(each.scenario)}`)
+    if (verdicts.filter(isGood).length >= MIN_GOOD_SHARE * seeds.length) continue
     console.log(`BROKEN adaptive is good in ${100 * MIN_GOOD_SHARE} % of the plays under ${sink}`)
-  return broken.length
+    broken += 1
+  }
+  return broken
 }
 
 function summarise(verdicts: readonly Verdict[]): string {

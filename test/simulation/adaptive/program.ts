@@ -1,20 +1,20 @@
 /** The program that `judge.ts` bundles and starts. */
 import '../world.js'
 import { bestFixed } from './best-fixed.js'
-import type { Order, Verdict } from './judge.js'
+import type { Verdict } from './judge.js'
 import { Play } from './play.js'
 import { drawScenario } from './scenario.js'
 
 Error.stackTraceLimit = 0
-const { seeds, entrants }: Order = JSON.parse(process.argv[2] as string)
+const seeds: number[] = JSON.parse(process.argv[2] as string)
 const verdicts: Verdict[] = []
 for (const scenario of seeds.map(drawScenario)) {
   const bestUnderRun = await bestFixed(scenario, 'run')
-  for (const { rule, sink } of entrants) {
+  for (const sink of ['run', 'runWorker'] as const) {
     // Only beside a troubled tenant can `runWorker` finish more than `run`.
     const best = scenario.tenantService && sink !== 'run' ? await bestFixed(scenario, sink) : bestUnderRun
-    const figures = await new Play(scenario, rule === 'adaptive' ? rule : Math.min(rule, scenario.max), sink).run()
-    verdicts.push({ ...figures, goodput: figures.goodput / best.goodput, scenario, rule, sink, bestLanes: best.lanes })
+    const figures = await new Play(scenario, 'adaptive', sink).run()
+    verdicts.push({ ...figures, goodput: figures.goodput / best.goodput, scenario, sink, bestLanes: best.lanes })
   }
 }
 process.stdout.write(JSON.stringify(verdicts))

@@ -4,7 +4,7 @@
  * Successes fill the budget, and failures drain it. If calls never fail in a dip, the budget stays empty.
  */
 
-/** The usual share of failures is that of so many calls in dips. More would learn a new share later. */
+/** The usual share of failures is that of so many calls. More would learn a new share later. */
 const MEMORY = 200
 /** So many usual failures in a row may be chance. More would let an overload last longer. */
 const BURST = 8
@@ -14,17 +14,18 @@ const ASSUMED_CALLS = 20
 const MIN_PRICE = 0.1
 
 export class FailureBudget {
-  #dipCalls = 0
+  #usualCalls = 0
   #usualShare = 0
   #left = 3
 
-  onDipCall(hasFailed: boolean): void {
-    this.#dipCalls += 1
-    this.#usualShare += (Number(hasFailed) - this.#usualShare) / Math.min(this.#dipCalls, MEMORY)
+  /** A call whose outcome does not depend on the load. */
+  onUsualCall(hasFailed: boolean): void {
+    this.#usualCalls += 1
+    this.#usualShare += (Number(hasFailed) - this.#usualShare) / Math.min(this.#usualCalls, MEMORY)
   }
 
   onSuccess(): void {
-    const assumedShare = 1 / (this.#dipCalls + ASSUMED_CALLS)
+    const assumedShare = 1 / (this.#usualCalls + ASSUMED_CALLS)
     const most = BURST * Math.min(1, this.#usualShare * MEMORY + assumedShare * ASSUMED_CALLS)
     this.#left = Math.min(most, this.#left + 1 - this.#price + assumedShare)
   }

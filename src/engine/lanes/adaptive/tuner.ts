@@ -8,12 +8,14 @@
  * 2. Otherwise the limit rises, if the lanes are in use.
  * 3. Each failure beyond those that dips have too closes a lane at once, and the limit does not rise for a while (failure-budget.ts).
  *    If no call succeeds for a whole round, the service is down, and the limit returns to its earlier value.
- * 4. A key that fares much worse than the others does not count (outliers.ts). Neither does a call that hangs (calls-in-flight.ts).
+ * 4. A key that fares much worse than the others does not count (outliers.ts). Neither do bad messages (bad-input.ts), or calls
+ *    that hang (calls-in-flight.ts).
  *
  * Dips follow the store's clock, so that all workers dip together. One of ten workers could not shorten the service's queue alone.
  * This class has no timer, and knows no message: tuned-lanes.ts connects it to a step. `npm run simulate -- --adaptive` judges a change.
  */
 import type { CallOutcome } from '../../work/step.js'
+import { BadInput } from './bad-input.js'
 import { CallsInFlight } from './calls-in-flight.js'
 import { FailureBudget } from './failure-budget.js'
 import { Outliers } from './outliers.js'
@@ -77,8 +79,7 @@ export class Tuner {
   readonly #latestDips = new Sample()
   readonly #budget = new FailureBudget()
   readonly #oddKeys = new Outliers<Call['key']>()
-  /** Retries of bad input often come in a row, which would look like an overload. */
-  readonly #oddRetries = new Outliers<Call['isRetry']>()
+  readonly #badInput = new BadInput()
 
   constructor(
     readonly min: number,
@@ -134,8 +135,9 @@ export class Tuner {
     if (!outcome) return
     this.#oddKeys.addCall(call.key, now - call.beganAt, outcome.hasFailed)
     if (this.#oddKeys.has(call.key)) return
-    this.#oddRetries.addCall(call.isRetry, now - call.beganAt, outcome.hasFailed)
-    if (!(call.isRetry && this.#oddRetries.has(true))) this.#learn(call, now, outcome)
+    this.#badInput.addCall(call.isRetry, now - call.beganAt, outcome.hasFailed)
+    // The retries of bad input often come in a row, which would look like an overload.
+    if (!(call.isRetry && this.#badInput.explainsFailures)) this.#learn(call, now, outcome)
   }
 
   update(now: number): void {
@@ -148,10 +150,10 @@ export class Tuner {
   /** A call counts for the phase in which it began. */
   #learn({ beganAt }: Call, now: number, { hasFailed, cooldownMs = 0 }: CallOutcome): void {
     const round = this.#round
-    if (this.#isDip(beganAt)) {
-      round.dip.addCall(now - beganAt, hasFailed)
-      this.#budget.onDipCall(hasFailed)
-    } else if (this.#countsAsFull(beganAt)) round.full.addCall(now - beganAt, hasFailed)
+    const isDip = this.#isDip(beganAt)
+    if (isDip || this.#badInput.explainsFailures) this.#budget.onUsualCall(hasFailed)
+    if (isDip) round.dip.addCall(now - beganAt, hasFailed)
+    else if (this.#countsAsFull(beganAt)) round.full.addCall(now - beganAt, hasFailed)
     if (!hasFailed) {
       this.#latestSuccesses.fadeTo(Math.max(50, 2 * this.limit))
       this.#latestSuccesses.addCall(now - beganAt, false)

@@ -3,19 +3,23 @@
  * report tells of it, and no warning.
  */
 import type { HoardReport } from '../../contract/report.js'
-import type { HeldClaim } from '../claims/held-claim.js'
 
 /** Fewer messages, or a shorter wait, may just keep the lanes busy. */
 export const MIN_HOARD = 20
 const MIN_WAIT_MS = 5_000
 
+/** The parts of one message share its `claim`. */
+interface Held {
+  readonly claim: object
+}
+
 /** An operator in which messages wait. */
-export interface Hoarder {
+export interface Hoarder<H extends Held = Held> {
   /** The oldest comes first. */
-  readonly room: { readonly waits: readonly { readonly claims: readonly HeldClaim[]; readonly since: number }[] }
+  readonly room: { readonly waits: readonly { readonly claims: readonly H[]; readonly since: number }[] }
   readonly waitsFor: string
   /** `undefined` if the claims skip the backlog already. */
-  remedyFor(held: HeldClaim): string | undefined
+  remedyFor(held: H): string | undefined
 }
 
 export function hoardOf({ room: { waits }, waitsFor, remedyFor }: Hoarder, now: number): HoardReport | undefined {

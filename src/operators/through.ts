@@ -5,10 +5,7 @@
 import type { Observable } from 'rxjs'
 import { checkArguments } from '../contract/arguments.js'
 import type { Flow } from '../contract/flow.js'
-import type { Reader } from '../engine/async/reader.js'
-import { DerivedFlow } from '../engine/flow/flow.js'
-import { Offers } from '../engine/rxjs/offers.js'
-import { beforeHandler } from '../engine/stages/stage.js'
+import { beforeHandler, handoverFlow } from '../engine/stages/stage.js'
 import { GeneratorStage } from './through/generator-stage.js'
 import type { DeliveriesBeforeTheHandler } from './transform.js'
 
@@ -72,9 +69,6 @@ export function through<V extends DeliveriesBeforeTheHandler, R extends Deliveri
   checkArguments('through(async function* (deliveries) { … })', { generate })
   return (source) => {
     const flow = beforeHandler('through', source)
-    return new DerivedFlow(flow.clock, (scope) => {
-      const { handover, source } = new GeneratorStage(generate, flow, scope)
-      return new Offers(handover, scope, undefined, source.credit) as Reader<unknown> as Reader<R>
-    })
+    return handoverFlow(flow, (scope) => new GeneratorStage(generate, flow, scope))
   }
 }

@@ -5,7 +5,7 @@
  */
 import { YoungSet } from '../async/young-set.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { Claimant, ClaimThrottle } from './throttles.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from './throttles.js'
 
 /** How many deliveries user code may hold without the option `credit`. */
 export const MAX_UNSETTLED = 1_000
@@ -40,16 +40,14 @@ class Credit implements ClaimThrottle {
   /** How many messages the unanswered claims may still grant. */
   #requested = 0
   #isWaived = false
-  readonly #waiting = new Set<Claimant>()
+  readonly #blocked = new BlockedClaimants()
 
   constructor(readonly limit: number) {}
 
   admit(claimant: Claimant, wanted: number): number {
     if (this.isClosed) return 0
     const room = this.#isWaived ? wanted : Math.max(0, this.limit - this.#requested - this.#claims.size)
-    if (room === 0 && wanted > 0) this.#waiting.add(claimant)
-    else this.#waiting.delete(claimant)
-    return Math.min(wanted, room)
+    return this.#blocked.admit(claimant, wanted, room)
   }
 
   onClaim(requested: number): void {
@@ -79,6 +77,6 @@ class Credit implements ClaimThrottle {
   }
 
   #resume(): void {
-    for (const claimant of this.#waiting) claimant.resume()
+    this.#blocked.resume()
   }
 }

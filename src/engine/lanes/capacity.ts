@@ -10,7 +10,7 @@ import type { DeliveryHandle } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { isSuspect } from '../consumer/quarantine.js'
 import type { Scope } from '../consumer/scope.js'
-import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../consumer/throttles.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Prefetch } from './prefetch.js'
 
@@ -31,7 +31,7 @@ export class Capacity implements ClaimThrottle {
   #onFreeLane: (() => void) | undefined
   #requested = 0
   #occupied = 0
-  readonly #waiting = new Set<Claimant>()
+  readonly #blocked = new BlockedClaimants()
   /** The consumers that ask this throttle. Each consumer has its own reporter, which stands for it here. */
   readonly #consumers = new WeakSet<Reporter>()
 
@@ -99,17 +99,14 @@ export class Capacity implements ClaimThrottle {
 
   resumeClaims(): void {
     if (this.letsBatchesFill && this.#hasFreeLane) this.#onFreeLane?.()
-    if (this.#waiting.size > 0 && (this.free > 0 || this.#isOpen))
-      for (const claimant of this.#waiting) claimant.resume()
+    if (!this.#blocked.isEmpty && (this.free > 0 || this.#isOpen)) this.#blocked.resume()
   }
 
   /** If only half of the open calls of `next()` fit, admits half of the `wanted` messages. One call may stand for a whole batch. */
   admit(claimant: Claimant, wanted: number): number {
     const { free } = this
-    if (free <= 0 && wanted > 0 && !this.#isOpen) this.#waiting.add(claimant)
-    else this.#waiting.delete(claimant)
-    if (this.#isOpen) return wanted
-    return free <= 0 ? 0 : Math.ceil((wanted * free) / Math.max(free, this.#requested))
+    const share = free <= 0 ? 0 : Math.ceil((wanted * free) / Math.max(free, this.#requested))
+    return this.#blocked.admit(claimant, wanted, this.#isOpen ? wanted : share)
   }
 
   onAnswer(_requested: number, granted: readonly HeldClaim[]): void {

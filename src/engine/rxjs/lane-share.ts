@@ -7,7 +7,7 @@
  */
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Outlet } from '../consumer/border.js'
-import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../consumer/throttles.js'
 
 /** The counts of all sources before one outlet. */
 interface Pool {
@@ -33,7 +33,7 @@ export class LaneShare implements ClaimThrottle {
   #unsettled = 0
   #isAutoAck = false
   readonly #notBegun = new Set<HeldClaim>()
-  readonly #waiting = new Set<Claimant>()
+  readonly #blocked = new BlockedClaimants()
 
   /** How many sources share the lanes. */
   get sources(): number {
@@ -53,10 +53,7 @@ export class LaneShare implements ClaimThrottle {
   }
 
   admit(claimant: Claimant, wanted: number): number {
-    const max = Math.min(wanted, this.#room)
-    if (max === 0 && wanted > 0) this.#waiting.add(claimant)
-    else this.#waiting.delete(claimant)
-    return max
+    return this.#blocked.admit(claimant, wanted, this.#room)
   }
 
   onClaim(requested: number): void {
@@ -96,7 +93,7 @@ export class LaneShare implements ClaimThrottle {
   /** Resumes the claim loops if they have room now. */
   update(): void {
     if (this.#pool) this.#pool.lanes = Math.max(this.#pool.lanes, this.#pool.outlet.demand)
-    if (this.#waiting.size > 0 && this.#room > 0) for (const claimant of this.#waiting) claimant.resume()
+    if (!this.#blocked.isEmpty && this.#room > 0) this.#blocked.resume()
   }
 
   #updateAll(): void {

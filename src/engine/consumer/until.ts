@@ -2,6 +2,7 @@
  * Ends a source when its queue is empty: the option `until`, and the sink `drain`.
  */
 import type { ClaimReply, QueueStats } from '../../contract/driver.js'
+import { isBroker } from '../claims/context.js'
 import type { Context } from '../claims/store-claim.js'
 import type { ClaimCalls } from './claim-calls.js'
 import type { Drain } from './drain.js'
@@ -50,7 +51,7 @@ export class Until {
     if (!triesOnce) {
       if (!this.isWatching) return false
       // A message that this consumer held during the claim may have held its FIFO group back, and a broker does not say so.
-      if (this.#wasBusy && this.context.queue.backend.features.longPolls) return true
+      if (this.#wasBusy && isBroker(this.context.queue)) return true
       // A paused queue grants nothing, but may hold messages, and so does one at a limit.
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
       if (mayHoldMore && !(await this.#isEmpty())) return false

@@ -2,7 +2,7 @@
  * While one key fills a step, looks for a message of another key that suffers from that. Such a message waits upstream in this process,
  * is ready in its store, or arrives late. A broker cannot list its messages, so those show only when they arrive.
  */
-import type { AnyQueue } from '../claims/context.js'
+import { type AnyQueue, canListMessages, isBroker } from '../claims/context.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Scope } from '../consumer/scope.js'
 
@@ -55,7 +55,7 @@ export class BlockedKeys {
     if (!isFull || !this.#isSlow || this.first.isStopping) this.#foundAt = undefined
     else if (this.#now >= this.#looksAt) void this.#look()
     const { queue, isStopping } = this.first
-    const isBlind = queue.backend.features.longPolls && queue.settings?.perKey && this.#foundAt === undefined
+    const isBlind = isBroker(queue) && queue.settings?.perKey && this.#foundAt === undefined
     if (isBlind && !isStopping && this.#now - this.#movedAt >= BLIND_MS) this.onBlocked('may wait')
   }
 
@@ -63,7 +63,7 @@ export class BlockedKeys {
   onArrival({ claim, queue, parent }: HeldClaim): void {
     if (claim.key === this.key || claim.deliveryCount > 1 || parent || queue !== this.first.queue) return
     // Where keys take turns, an old message has waited for a delay, a limit or its own key's backlog.
-    if (queue.settings?.perKey && !queue.backend.features.longPolls) return
+    if (queue.settings?.perKey && !isBroker(queue)) return
     const waitedMs = this.#now - this.#since - Math.max(0, claim.enqueuedAt - this.first.claim.enqueuedAt)
     this.#since = this.#now
     // Some brokers give no times. A message that comes right after a standstill has probably waited for its end.
@@ -99,7 +99,7 @@ export class BlockedKeys {
 
   /** Whether a claim could get a message of another key now. */
   async #hasOtherKeys(queue: AnyQueue): Promise<boolean> {
-    if (queue.backend.features.longPolls) return false
+    if (!canListMessages(queue)) return false
     const { signal } = this.#ending
     const { ready, limited, paused, largestKeys } = await queue.request((driver) => driver.stats(), { signal })
     if (paused || ready <= limited) return false

@@ -4,6 +4,8 @@
  *
  * Giving way repeats paid work, and is in vain if the outage is general. So a step gives way less often as more services fail.
  */
+
+import { canListMessages } from '../../claims/context.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
 import { type Service, waitMsAfter } from './service.js'
 
@@ -82,7 +84,7 @@ export class GiveWay {
   }
 
   async #askStore({ queue }: StoreClaim): Promise<Waiting | undefined> {
-    if (queue.backend.features.longPolls) return 'unknown'
+    if (!canListMessages(queue)) return 'unknown'
     const options = { boundMs: LOOK_EVERY_MS }
     const { items, next } = await queue.request((driver) => driver.list('ready', { limit: PAGE }), options)
     if (!this.services.areKeys) return items.length > 0 ? 'unknown' : undefined

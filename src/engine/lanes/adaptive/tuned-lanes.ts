@@ -4,6 +4,7 @@
 import { BehaviorSubject, finalize, type Observable, of, switchMap } from 'rxjs'
 import type { Clock, Timer } from '../../../contract/clock.js'
 import type { AdaptiveReport } from '../../../contract/report.js'
+import { isBroker } from '../../claims/context.js'
 import type { Deliveries } from '../../claims/delivery.js'
 import type { CallObserver, CallOutcome } from '../../work/step.js'
 import type { AdaptiveBounds } from '../concurrency.js'
@@ -51,7 +52,7 @@ export class TunedLanes implements CallObserver {
     const key = deliveries.every((each) => each.key === root?.claim.key) ? root?.claim.key : undefined
     const call = { beganAt: this.#clock.now(), key, isRetry: (root?.claim.attempt ?? 1) > 1 }
     // A claim that waits for its message, as on a broker, says nothing about the clock.
-    if (root && !root.queue.backend.features.longPolls) this.#tuner.setStoreLead(root.lease.storeLeadMs)
+    if (root && !isBroker(root.queue)) this.#tuner.setStoreLead(root.lease.storeLeadMs)
     this.#tuner.onBegun(call)
     if (this.#lanes.observed) this.#update()
     return (outcome) => {

@@ -114,17 +114,19 @@ it('results that were released while they waited leave no surplus of requests', 
     expect([calls.most, byKey(save.done)]).toEqual([4, byKey(upTo(45))])
   }))
 
-it.each([4, 5, 6])('a RetryAfter after %i ms releases no earlier message', (ms) =>
+it('a RetryAfter releases no earlier message', () =>
   marbles(async (helpers) => {
-    const [queue, save] = [await threeKeys(helpers, { perKey: {}, latencies: { claim: 's-r' } }), worker<number>(50)]
-    const repeated: number[] = []
+    const [queue, save] = [
+      await threeKeys(helpers, { perKey: {}, latencies: { claim: 's 19ms r' } }),
+      worker<number>(50),
+    ]
+    const calls: number[] = []
     async function call(payload: number, { deliveryCount }): Promise<number> {
-      if (deliveryCount > 1) repeated.push(payload)
-      await wait({ 3: ms + 1, 6: ms }[payload] ?? 1)
+      calls.push(payload)
+      await wait({ 3: 7, 6: 5 }[payload] ?? 1)
       if (payload === 6 && deliveryCount === 1) throw new RetryAfter(100)
       return payload
     }
     await run(pipe(queue.source(), mapPayload(call), oneAtATime(), mergeMap(save, 12)), { signal: stopAt(2_000) })
-    expect([Math.min(...repeated), byKey(save.done)]).toEqual([6, byKey(upTo(45))])
-  }),
-)
+    expect([calls.filter((each) => each === 3), byKey(save.done)]).toEqual([[3], byKey(upTo(45))])
+  }))

@@ -6,7 +6,7 @@ import { blocks, ROOT, table } from '../../../site/page.js'
 import { GROUPS } from './scenes.js'
 
 const FOLDER = join(ROOT, 'src/operators')
-const NOT_OPERATORS = ['batchSignal']
+const NOT_OPERATORS = ['adaptive', 'batchSignal']
 
 const FUNCTION = /(?:^\/\*\*\n((?: \*(?: .*)?\n)+) \*\/\n)?^export (?:function|const) (\w+)/gm
 const PARAGRAPH = '(?:.+\n)+'

@@ -11,10 +11,10 @@ import {
   pipe,
   run,
 } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { BehaviorSubject, map, of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { readPipelines } from '../../../../src/diagnosis/pipelines.js'
-import { memoryBackend } from 'millrace/memory'
 import { pass } from '../../../support/fake-clock.js'
 import { scene } from './scene.js'
 

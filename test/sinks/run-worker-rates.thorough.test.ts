@@ -11,12 +11,20 @@ const save = () => wait(100)
 /** The payload of a file is its number of rows. */
 const OF_FILES = {
   'an import': (source, concurrency: number) =>
-    pipe(source, flatMapPayload(upTo, { resumable: true }), mapPayload(call, { concurrency }), batch({ size: 100, withinMs: 100 }), mergeMap(save, 2)),
-  mapParts: (source, concurrency: number) => pipe(source, mapParts(upTo, mapPayload(call, { concurrency })), mergeMap(save, 2)),
+    pipe(
+      source,
+      flatMapPayload(upTo, { resumable: true }),
+      mapPayload(call, { concurrency }),
+      batch({ size: 100, withinMs: 100 }),
+      mergeMap(save, 2),
+    ),
+  mapParts: (source, concurrency: number) =>
+    pipe(source, mapParts(upTo, mapPayload(call, { concurrency })), mergeMap(save, 2)),
 }
 const OF_MESSAGES = {
   'one step': (source, concurrency: number) => pipe(source, mergeMap(save, concurrency)),
-  'two steps': (source, concurrency: number) => pipe(source, mapPayload(call, { concurrency }), mergeMap(save, concurrency)),
+  'two steps': (source, concurrency: number) =>
+    pipe(source, mapPayload(call, { concurrency }), mergeMap(save, concurrency)),
 }
 
 /** The time until the last ack under `runWorker`, as a multiple of that time under `run`. */

@@ -25,18 +25,8 @@ export class SharedReader<V> implements Reader<V> {
     return this.gate.source.credit
   }
 
-  /** Makes a worker that counts each value for its key, until the lane may request its next value. */
   workerFor(make: (onSettling: OnSettling) => LaneWorker<V>, onSettling: OnSettling): LaneWorker<V> {
-    return (value) => {
-      const leave = this.gate.enter(value)
-      const working = make((mayRequest) => {
-        if (mayRequest) leave()
-        onSettling(mayRequest)
-      })(value)
-      if (working === undefined) leave()
-      else working.then(leave, leave)
-      return working
-    }
+    return this.gate.loans.workerFor(make, onSettling)
   }
 
   next(): Promise<Result<V>> {

@@ -6,6 +6,7 @@
  *   program.ts   prints and compiles the pipeline, which calls services.ts
  *   facts.ts     says what has become of each message
  *   rules.ts     judges these facts, and counts the figures
+ *   limits.ts    names the shapes that cannot isolate their keys
  */
 import { Fleet } from '../outages/fleet.js'
 import { idOf } from '../outages/journal.js'

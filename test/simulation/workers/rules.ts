@@ -1,10 +1,11 @@
-/** What `runWorker` promises, and the shapes of pipeline that cannot isolate their keys. */
+/** What `runWorker` promises. */
 import { type Delay, MAX_DELAY_MS } from '../isolation/rules.js'
 import { idOf } from '../outages/journal.js'
 import { FLEET_RULES } from '../outages/rules.js'
 import { MINUTE, SECOND } from '../outages/scenario.js'
 import type { Facts, Fate } from './facts.js'
-import { callersOf, TIMEOUT_MS, type WorkerScenario } from './scenario.js'
+import { limitOf } from './limits.js'
+import { TIMEOUT_MS } from './scenario.js'
 
 const MAX_STOP_MS = 10 * SECOND
 /** A worker learns of the end of an outage by its next probe. Chance decides when that is due, and the probe before may hang. */
@@ -48,18 +49,6 @@ export const WORKER_RULES: Readonly<Record<string, Rule>> = {
   },
 
   ...FLEET_RULES,
-}
-
-/** Names the reason why no sharing of lanes can protect the other keys. A search counts these plays and their delays. */
-function limitOf({ steps, troubles }: WorkerScenario): string | undefined {
-  const ofKeys = troubles.filter(({ tenant }) => tenant !== undefined)
-  // No step interrupts a call to free its lane.
-  const slowKeys = ofKeys.filter(({ kind }) => kind === 'hangs' || kind === 'is slow').length
-  const callers = callersOf(steps).filter(({ service }) => service === 'api')
-  if (callers.some(({ lanes = Infinity }) => lanes <= slowKeys)) return 'no more lanes than keys with slow calls'
-  if (slowKeys > 0 && callers.some(({ batch }) => batch === 'mixed')) return 'a slow call for a batch of mixed keys'
-  if (ofKeys.length > 0 && callers.some(({ ordered }) => ordered)) return 'an ordered step'
-  return undefined
 }
 
 interface Loss {

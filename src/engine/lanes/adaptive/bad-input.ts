@@ -8,15 +8,19 @@ const HOPELESS_RETRIES = 8
 
 export class BadInput {
   readonly #attempts = new Outliers<'first' | 'retry'>()
-  #retriesSinceSuccess = HOPELESS_RETRIES
+  #retriesSinceSuccess = 0
 
-  /** Retries keep failing, while most first attempts succeed. */
+  /** Retries keep failing although lanes have closed, while most first attempts succeed. */
   get explainsFailures(): boolean {
     return this.#retriesSinceSuccess >= HOPELESS_RETRIES && this.#attempts.has('retry')
   }
 
   addCall(isRetry: boolean, ms: number, hasFailed: boolean): void {
     this.#attempts.addCall(isRetry ? 'retry' : 'first', ms, hasFailed)
-    if (isRetry) this.#retriesSinceSuccess = hasFailed ? this.#retriesSinceSuccess + 1 : 0
+    if (isRetry && !hasFailed) this.#retriesSinceSuccess = 0
+  }
+
+  onLaneClosedByRetry(): void {
+    this.#retriesSinceSuccess += 1
   }
 }

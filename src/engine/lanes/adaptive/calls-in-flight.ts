@@ -19,6 +19,7 @@ interface Begun {
 export class CallsInFlight {
   /** The oldest comes first. */
   readonly #timely = new Set<Begun>()
+  readonly #odd = new Set<Begun>()
   #overdue = 0
   #patienceMs = FIRST_PATIENCE_MS
   #succeededAt = Number.NEGATIVE_INFINITY
@@ -26,6 +27,11 @@ export class CallsInFlight {
 
   get timely(): number {
     return this.#timely.size
+  }
+
+  /** How many of the timely calls belong to a key that fares much worse than the others. */
+  get odd(): number {
+    return this.#odd.size
   }
 
   /** When the oldest call began that is not overdue. */
@@ -42,11 +48,13 @@ export class CallsInFlight {
     return this.#isStalled ? Math.max(wanted, this.#overdue + 1) : wanted + this.#overdue
   }
 
-  add(call: Begun): void {
+  add(call: Begun, isOdd: boolean): void {
+    if (isOdd) this.#odd.add(call)
     this.#timely.add(call)
   }
 
   delete(call: Begun): void {
+    this.#odd.delete(call)
     if (!this.#timely.delete(call)) this.#overdue -= 1
   }
 
@@ -60,6 +68,7 @@ export class CallsInFlight {
     for (const call of this.#timely) {
       if (now < call.beganAt + this.#patienceMs) return
       this.#timely.delete(call)
+      this.#odd.delete(call)
       this.#overdue += 1
       this.#isStalled = now - this.#succeededAt > this.#patienceMs / 2
       if (this.#isStalled && this.#timely.size === 0) this.#patienceMs *= 2

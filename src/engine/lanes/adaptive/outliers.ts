@@ -11,31 +11,52 @@ const FACTOR = 3
 const MEMORY = 1_000
 /** A group is forgotten when its calls weigh less. This bounds the memory if each message has its own key. */
 const MIN_WEIGHT = 0.2
+/** So many calls show that a group has just become slow. Its sums would take hundreds. */
+const LATEST_CALLS = 8
+
+class History extends Sample {
+  readonly latest = new Sample()
+
+  override addCall(ms: number, hasFailed: boolean): void {
+    super.addCall(ms, hasFailed)
+    this.latest.fadeTo(LATEST_CALLS)
+    this.latest.addCall(ms, hasFailed)
+  }
+}
 
 export class Outliers<Group> {
-  readonly #all = new Sample()
-  readonly #groups = new Map<Group, Sample>()
+  readonly #all = new History()
+  readonly #groups = new Map<Group, History>()
   #lastToSucceed: Sample | undefined
 
   addCall(group: Group, ms: number, hasFailed: boolean): void {
     if (this.#all.ended >= MEMORY) this.#fade()
-    const own = this.#groups.get(group) ?? new Sample()
+    const own = this.#groups.get(group) ?? new History()
     this.#groups.set(group, own)
     own.addCall(ms, hasFailed)
     this.#all.addCall(ms, hasFailed)
     if (!hasFailed) this.#lastToSucceed = own
   }
 
-  /** One failure makes an outlier only if no other group fails. Otherwise no failure would count if each message has its own key. */
   has(group: Group): boolean {
-    const all = this.#all
     const own = this.#groups.get(group)
-    if (!own || this.#doesMostWork(own)) return false
-    const otherFailures = all.failed - own.failed
-    const usualFailures = (own.ended * otherFailures) / (all.ended - own.ended)
+    return own !== undefined && !this.#doesMostWork(own) && (this.#failsOften(own) || this.#isSlow(own))
+  }
+
+  /** One failure is enough only if no other group fails. Otherwise no failure would count if each message has its own key. */
+  #failsOften(own: Sample): boolean {
+    const otherFailures = this.#all.failed - own.failed
+    const usualFailures = (own.ended * otherFailures) / (this.#all.ended - own.ended)
+    return own.failed > Math.min(1, otherFailures) + FACTOR * usualFailures
+  }
+
+  #isSlow(own: History): boolean {
+    const all = this.#all
     const usualMs = (all.ms - own.ms) / (all.succeeded - own.succeeded)
-    const isSlow = own.succeeded > 1 && own.meanMs > FACTOR * usualMs
-    return isSlow || own.failed > Math.min(1, otherFailures) + FACTOR * usualFailures
+    // A single call is often slow by chance.
+    if (own.succeeded <= 1) return own.meanMs > FACTOR ** 2 * usualMs
+    // An overload slows the latest calls of all groups. Those include the group's own calls, so they count half.
+    return own.meanMs > FACTOR * usualMs || own.latest.meanMs > FACTOR * Math.max(usualMs, all.latest.meanMs / 2)
   }
 
   /** The lanes should fit such a group, however badly it fares. */

@@ -100,7 +100,9 @@ export class Tuner {
   }
 
   lanesAt(now: number): number {
-    const open = Math.min(this.limit - this.#round.closed, this.#isDip(now) ? this.#dipLanes : NEVER)
+    // The slow calls of an odd key outlast a dip. So the other keys give up only their own part of the lanes.
+    const dipLanes = this.#dipLanes + Math.ceil((1 - DIP_SHARE) * this.#inFlight.odd)
+    const open = Math.min(this.limit - this.#round.closed, this.#isDip(now) ? dipLanes : NEVER)
     return this.#clamp(this.#inFlight.lanesFor(this.#clamp(open)))
   }
 
@@ -125,7 +127,7 @@ export class Tuner {
 
   onBegun(call: Call): void {
     this.update(call.beganAt)
-    this.#inFlight.add(call)
+    this.#inFlight.add(call, this.#oddKeys.has(call.key))
     if (this.#inFlight.timely >= this.limit) this.onLackOfLanes()
   }
 
@@ -148,7 +150,7 @@ export class Tuner {
   }
 
   /** A call counts for the phase in which it began. */
-  #learn({ beganAt }: Call, now: number, { hasFailed, cooldownMs = 0 }: CallOutcome): void {
+  #learn({ beganAt, isRetry }: Call, now: number, { hasFailed, cooldownMs = 0 }: CallOutcome): void {
     const round = this.#round
     const isDip = this.#isDip(beganAt)
     if (isDip || this.#badInput.explainsFailures) this.#budget.onUsualCall(hasFailed)
@@ -159,7 +161,10 @@ export class Tuner {
       this.#latestSuccesses.addCall(now - beganAt, false)
       this.#inFlight.onSuccess(now, this.#latestSuccesses.longMs)
       this.#budget.onSuccess()
-    } else if (!this.#budget.trySpend()) this.#closeLane(now, cooldownMs)
+    } else if (!this.#budget.trySpend()) {
+      this.#closeLane(now, cooldownMs)
+      if (isRetry) this.#badInput.onLaneClosedByRetry()
+    }
   }
 
   /** After a rise, the calls that have outlasted their round count too. Otherwise an overload could hide its slowest calls. */

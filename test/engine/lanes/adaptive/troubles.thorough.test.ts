@@ -36,6 +36,14 @@ describe('calls that hang', () => {
     }),
   )
 
+  it('the timeouts of one tenant do not keep the limit from rising, even without isolateKeys', () =>
+    scene({ perKey: {} }, async ({ send, work, limit }) => {
+      for (const key of ['anna', 'ben', 'cleo']) await send(400, key)
+      work(({ key }) => pass(key === 'anna' ? 400 : 8), { timeoutMs: 390 })
+      await pass(5_001)
+      expect(limit()).toBe(16)
+    }))
+
   it('a service that hangs altogether gets only a few more calls', () =>
     scene({}, async ({ queue, send, work, rateFor }) => {
       await send(100)

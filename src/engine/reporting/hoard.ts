@@ -9,7 +9,7 @@ export const MIN_HOARD = 20
 const MIN_WAIT_MS = 5_000
 
 /** The parts of one message share its `claim`. */
-interface Held {
+export interface Held {
   readonly claim: object
 }
 

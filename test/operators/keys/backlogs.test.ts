@@ -107,3 +107,16 @@ describe('a message passes the backlog of its own key', () => {
       expect(seen.acks).toEqual(['small'])
     }))
 })
+
+it.each([
+  ['flushes at once for a key that waits for its batch', bulkhead({ concurrency: 4 }), { calls: 15, ms: 1_630 }],
+  ['lets a batch fill while a key waits for its rate', paced(50), { calls: 7, ms: 1_400 }],
+])('drain %s', (_, limit, expected) =>
+  marbles(async (helpers) => {
+    const { queue } = await backlog(helpers, 60)
+    let calls = 0
+    const save = mergeMap(() => ++calls && wait(100), 1)
+    await drain(pipe(queue.source(), limit, batch({ size: 10, withinMs: 20_000 }), save))
+    expect({ calls, ms: now() }).toEqual(expected)
+  }),
+)

@@ -82,7 +82,7 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
     // A stage before it keeps the order by itself, until a message goes back and the later ones are still in that stage.
     const noneWentBack = !scenario.isBroker && claims.every(({ settled }) => settled?.isLast)
     const keepsOrder = (step: Step): boolean =>
-      step.kind === 'map' ? noneWentBack && !step.batch && !!step.options : ['policy', 'rate'].includes(step.kind)
+      step.kind === 'map' ? noneWentBack && !step.batch : ['policy', 'rate'].includes(step.kind)
     const first = steps.find((step) => !keepsOrder(step))
     // The keys of the queue and a second process would change the order.
     if (

@@ -17,6 +17,7 @@ export class BurstRoom {
   #sizes: readonly number[] = []
   #sentParts = 0
   #sent = 0
+  #largest = 0
   /** The amount that this writer has sent since the queue was empty. `undefined` if another writer or a worker has changed the queue. */
   #own: number | undefined
 
@@ -43,6 +44,7 @@ export class BurstRoom {
     this.#used = used
     this.#free = max - used
     this.#sizes = sizes
+    this.#largest = Math.max(this.#largest, ...sizes)
   }
 
   onSent(count: number): void {
@@ -57,8 +59,14 @@ export class BurstRoom {
     return Math.max(1, (this.#sent + sumOf(this.#sizes)) / (this.#sentParts + this.#sizes.length))
   }
 
+  /** Each other writer may be sending its largest part. Half the bound stays usable, however large that part is. */
+  get #roomOfOthers(): number {
+    if (this.#own !== undefined) return 0
+    return Math.min((WRITERS - 1) * this.#largest, (this.#used + this.#free) / 2)
+  }
+
   #countLeaving(places: number): number {
-    return this.#countWithin(this.#free - places * this.#placeSize)
+    return this.#countWithin(this.#free - Math.max(places * this.#placeSize, this.#roomOfOthers))
   }
 
   #countWithin(amount: number): number {

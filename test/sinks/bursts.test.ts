@@ -12,7 +12,6 @@ const FORTY = { maxLength: 40 }
 const BURSTS = [5, 4, 3, 3, 3, 2, 2, 2, 2]
 
 const fill = (count: number) => (rows) => rows.enqueueAll(upTo(count).map(() => ({ payload: TEN_BYTES })))
-const purgeAt = (ms: number) => (rows) => void wait(ms).then(() => rows.purge())
 
 /** Moves `count` parts. `before` gets the target on a connection of its own, and `read` answers each question about the room. */
 async function move(
@@ -39,39 +38,52 @@ async function move(
 }
 
 describe('near the bound', () => {
+  /** The queue has a message of another writer, and room for 40 parts. */
+  const share = (count: number, scene = {}, limits: object = { maxLength: 41 }) =>
+    move(count, limits, { before: fill(1), ...scene })
+  const makeRoomAt = (ms: number) => (rows) => {
+    void wait(ms).then(() => rows.purge().then(() => fill(1)(rows)))
+    return fill(1)(rows)
+  }
+  const singles = Array(8).fill(1)
+
   it.each([
-    FORTY,
-    { maxBytes: 400 },
-    { maxLength: 40, maxBytes: 4_000 },
-    { maxLength: 400, maxBytes: 400 },
-    { maxLength: 40, whenFull: 'dropOldest' },
+    { maxLength: 41 },
+    { maxBytes: 410 },
+    { maxLength: 41, maxBytes: 4_000 },
+    { maxLength: 400, maxBytes: 410 },
+    { maxLength: 41, whenFull: 'dropOldest' },
   ])('of %j, parts wait for as long as single calls would have taken, and then go one by one', async (limits) => {
-    const { sizes, instants } = await move(29, limits)
-    expect([sizes, instants[9]]).toEqual([[...BURSTS, 1, 1, 1], 9 * 10 + 26 * 10])
+    const { sizes, instants } = await share(34, {}, limits)
+    expect([sizes, instants[9]]).toEqual([[...BURSTS, ...singles], 9 * 10 + 27 * 10])
   })
 
   it('the wait takes ten seconds at most', async () => {
-    expect((await move(28, FORTY, { callMs: 512 })).instants[9]).toBe(9 * 512 + 10_000)
+    expect((await share(34, { callMs: 512 })).instants[9]).toBe(9 * 512 + 10_000)
   })
 
-  it('a last single part does not wait', async () => {
-    expect((await move(27, FORTY)).instants[9]).toBe(90)
+  it('the last parts do not wait if they leave seven places free', async () => {
+    expect((await share(33)).instants[9]).toBe(90)
+  })
+
+  it('a writer that has the queue to itself takes half the room, and then all that fits', async () => {
+    expect((await move(40, FORTY)).sizes).toEqual([5, 17, 9, 9])
   })
 
   it('new room is noticed within 5 ms', async () => {
-    const { sizes, instants } = await move(30, FORTY, { before: purgeAt(152) })
-    expect([sizes, instants[9]]).toEqual([[...BURSTS, 4], 155])
+    const { sizes, instants } = await share(34, { before: makeRoomAt(152) })
+    expect([sizes, instants[9]]).toEqual([[...BURSTS, 5, 3], 155])
   })
 
   it('a second wait spends only the calls that were saved since the first', async () => {
-    const { sizes, instants } = await move(54, FORTY, { before: purgeAt(348) })
+    const { sizes, instants } = await share(60, { before: makeRoomAt(358) })
     // A burst costs two calls, because it reads the room.
-    expect([sizes, instants[18]]).toEqual([[...BURSTS, ...BURSTS, 1, 1], 350 + 90 + (26 - 2 * 9) * 10])
+    expect([sizes, instants[18]]).toEqual([[...BURSTS, ...BURSTS, ...singles], 360 + 90 + (26 - 2 * 9) * 10])
   })
 
   it('the messages of another writer count as saved calls, each as long as a read', async () => {
     const before = (rows) => wait(100).then(() => fill(28)(rows))
-    const { instants } = await move(2, FORTY, { before, read: (send) => wait(2).then(send) })
+    const { instants } = await move(6, FORTY, { before, read: (send) => wait(2).then(send) })
     expect(instants[0]).toBe(100 + 28 * 2 + 2)
   })
 
@@ -79,7 +91,7 @@ describe('near the bound', () => {
     ['a burst', 15, 2, 20],
     ['the wait', 152, 9, 155],
   ])('a stop during %s begins no further call', async (_, stopMs, calls, endedAt) => {
-    expect(await move(30, FORTY, { stopMs })).toMatchObject({ sizes: BURSTS.slice(0, calls), endedAt })
+    expect(await share(34, { stopMs })).toMatchObject({ sizes: BURSTS.slice(0, calls), endedAt })
   })
 })
 
@@ -120,3 +132,23 @@ it('with waitForRoom, a call shrinks to a quarter after a refusal, and doubles a
   const { sizes } = await move(16, { maxLength: 10 }, { waitForRoom: true, stopMs: 75 })
   expect(sizes).toEqual([16, 4, 8, 2, 4, 6, 2, 1])
 })
+
+it.each([3, 6])('the bursts of %i workers leave room for the large rows of the others', (workers) =>
+  marbles(async (helpers) => {
+    const [store, limits] = [memoryBackend(), { maxBytes: 5_000 }]
+    const roundTrip = (send) =>
+      wait(2)
+        .then(send)
+        .finally(() => wait(2))
+    const backend = intercepted({ enqueue: roundTrip, usedBytes: roundTrip }, store)
+    const split = flatMapPayload(() => upTo(100).map((index) => 'x'.repeat(index % 20 === 19 ? 500 : 20)))
+    const importFile = async () => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      await toQueue(queue.source({ until: 'empty' }).pipe(split), new Queue('rows', { backend, limits }), quiet)
+    }
+    const rows = new Queue('rows', { backend: store, limits })
+    const saving = rows.work(() => wait(3), { concurrency: workers, signal: stopAt(1_000) })
+    await Promise.all(upTo(workers).map(importFile))
+    expect((await saving).acked).toBe(100 * workers)
+  }),
+)

@@ -2,6 +2,7 @@
 import { collect, flatMapPayload, mergeMap, pipe, Queue, toQueue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
+import { of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { listed } from '../splits/kit.js'
 import { intercepted } from '../support/intercepted.js'
@@ -59,12 +60,13 @@ describe.each([
 })
 
 it.each([
-  ['messages', 40, (queue) => queue.source(EMPTY), 150],
-  ['parts', 1, (queue) => rowsOf(queue, 40), 90],
-])('moves each of 40 %s once, in eight lanes', (_, count, flowOf, boundMs) =>
+  ['messages', 40, (queue) => queue.source(EMPTY), 150, 8],
+  ['parts', 1, (queue) => rowsOf(queue, 40), 90, 8],
+  ['parts, with an Observable of lanes,', 1, (queue) => rowsOf(queue, 40), 90, of(8)],
+])('moves each of 40 %s once, in eight lanes', (_, count, flowOf, boundMs, concurrency) =>
   marbles(async (helpers) => {
     const [{ queue }, { to }] = [await numbers(helpers, count), target((send) => wait(20).then(send))]
-    await toQueue(flowOf(queue), to, ({ payload }) => wait(10).then(() => payload), { concurrency: 8 })
+    await toQueue(flowOf(queue), to, ({ payload }) => wait(10).then(() => payload), { concurrency })
     expect(helpers.scheduler.now()).toBeLessThanOrEqual(boundMs)
     expect((await payloadsIn(to)).sort((one, other) => one - other)).toEqual(upTo(40))
   }),

@@ -4,6 +4,7 @@ import {
   broadcast,
   bulkhead,
   type CircuitBreakerOptions,
+  type ConsumeOptions,
   checkpoint,
   type Delivery,
   type Flow,
@@ -23,6 +24,7 @@ import {
   type SinkOptions,
   type StepOptions,
   through,
+  toQueue,
 } from 'millrace'
 import { expectTypeOf, it } from 'vitest'
 
@@ -84,4 +86,9 @@ it('through and a resumable broadcast infer their values', () => {
   })
   const branches = broadcast([mergeMap(({ payload }: Delivery<string>) => payload.length, 1)], { resumable: ['count'] })
   expectTypeOf(pipe(files.source(), once, branches)).toEqualTypeOf<Flow<number>>()
+})
+
+it('a program may give the shutdown options of its workers to toQueue too', () => {
+  const options: ConsumeOptions = gracefulShutdown()
+  expectTypeOf(toQueue(files.source(), files, options)).resolves.toHaveProperty('released')
 })

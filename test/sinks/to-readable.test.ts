@@ -32,6 +32,7 @@ async function* wrap(rows) {
   for await (const row of rows) yield { row }
 }
 
+const failsWhenLeft = (queue) => toReadable(queue.source(), { whenLeft: 'fail' })
 const forEach = (rows, save) => rows.forEach(save)
 const writer = (save) =>
   new Writable({ objectMode: true, write: (row, _, done) => void save(row).then(() => done(), done) })
@@ -72,16 +73,25 @@ describe.each([
   it.each([
     ['fails its message at an error', new Error('no'), 3, ['2']],
     ['fails no message that was read ahead', new Error('no'), 9, ['2']],
-    ['fails its message at a timeout', TIMED_OUT, 9, ['2']],
+    ['takes a first timeout for the deadline of the program', TIMED_OUT, 9, []],
     ['takes another AbortError for a shutdown', abortError(), 9, []],
   ])('%s', async (_, error, count, failed) => {
     expect(await failedIds(read, error, count)).toEqual(failed)
   })
 
+  it('fails a message that keeps timing out', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      let runs = 0
+      for (; runs < 20 && queue.inspect().stats.dead === 0; runs += 1) {
+        await expect(read(toReadable(queue.source()), () => Promise.reject(TIMED_OUT))).rejects.toThrow()
+        await wait(1)
+      }
+      expect(runs).toBe(11)
+    }))
+
   it("fails its message at any AbortError with whenLeft: 'fail'", async () => {
-    expect(await failedIds(read, abortError(), 9, (queue) => toReadable(queue.source(), { whenLeft: 'fail' }))).toEqual(
-      ['2'],
-    )
+    expect(await failedIds(read, abortError(), 9, failsWhenLeft)).toEqual(['2'])
   })
 })
 
@@ -107,8 +117,8 @@ it('a composed generator that throws fails its message', async () => {
 it.each([
   ['toReadable', forEach, (queue) => toReadable(queue.source(), { signal: stopAt(12), whenLeft: 'fail' })],
   ['the source', forEach, (queue) => toReadable(queue.source({ signal: stopAt(12) }), { whenLeft: 'fail' })],
-  ['forEach', (rows, save) => rows.forEach(save, { signal: stopAt(12) }), undefined],
-  ['compose', (rows, save) => rows.compose(passOn, { signal: stopAt(12) }).forEach(save), undefined],
+  ['forEach', (rows, save) => rows.forEach(save, { signal: stopAt(12) }), failsWhenLeft],
+  ['compose', (rows, save) => rows.compose(passOn, { signal: stopAt(12) }).forEach(save), failsWhenLeft],
 ])('a timeout is a shutdown if the signal of %s has aborted', async (_, read, open) => {
   expect(await failedIds(read, TIMED_OUT, 9, open)).toEqual([])
 })

@@ -10,6 +10,7 @@ import { waitAtMost } from '../../contract/clock.js'
 import { UnsettledError } from '../../contract/errors.js'
 import { cancelled, onAbort } from '../async/signals.js'
 import { type AnyDelivery, type Deliveries, deliveriesOf } from '../claims/delivery.js'
+import { hasReturnedOften } from '../claims/repeats.js'
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void
@@ -168,14 +169,15 @@ export class StreamReaders {
   }
 
   /**
-   * A callback may obey a shutdown signal that the stream has not got. So its `AbortError` is a failure only if a timeout has caused it,
-   * or with `blamesLoops`, where a program must give that signal to the stream.
+   * A callback may obey a shutdown signal that the stream has not got. That signal may be a deadline. So an `AbortError` is a failure only
+   * if a message keeps coming back and times out, or with `blamesLoops`, where a program must give its signal to the stream.
    */
   #onThrown(deliveries: Deliveries, error: unknown): void {
     if (!isAbortError(error)) return this.#onError(deliveries, error)
     const isShutdown = this.#state === 'ending' || deliveries.some(({ held }) => held.abortReason)
     const isTimeout = (error.cause as Error | undefined)?.name === 'TimeoutError'
-    if (!isShutdown && (isTimeout || this.blamesLoops)) this.blame(deliveries, error)
+    const isPoison = isTimeout && deliveries.some(({ held }) => hasReturnedOften(held))
+    if (!isShutdown && (isPoison || this.blamesLoops)) this.blame(deliveries, error)
   }
 
   async #endAfter(reading: Promise<unknown>): Promise<unknown> {

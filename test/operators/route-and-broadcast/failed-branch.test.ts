@@ -81,3 +81,11 @@ describe.each([
     }),
   )
 })
+
+it('a branch that recovers with an endless stream delays the results of the others by ten seconds at most', () =>
+  marbles(async (helpers) => {
+    const recovers = rx.catchError(() => rx.NEVER)
+    const { ends, flow } = await scene(helpers, byRoute, rx.pipe(breaks, recovers))
+    await run(flow, { killSignal: stopAt(20_000) })
+    expect(ends).toEqual(['count@10005'])
+  }))

@@ -36,6 +36,11 @@ export function chainOf(subscriber: Link): Link[] {
   return chain
 }
 
+/** Whether this subscriber ends in a plain observer that has a `complete`, as that of a user's operator has. */
+export function observesCompletion(link: Link): boolean {
+  return Boolean(Reflect.get(link['destination'] ?? {}, 'partialObserver')?.complete)
+}
+
 /** Chains two subscribers that only user code connects. */
 export function join(input: Link, output: Link): void {
   joined.set(input, output)

@@ -112,3 +112,27 @@ it('a sink neither stops nor awaits a shared source that has another subscriber'
     await wait(30)
     expect(seen.acks).toHaveLength(12)
   }))
+
+it.each([
+  ['alone', (rows) => rows],
+  ['with an RxJS operator', rx.tap(String)],
+])('a sink neither cuts nor awaits an earlier worker that its finalize ends: %s', (_, operator) =>
+  marbles(async (helpers) => {
+    const [main, side] = [await numbers(helpers, 1), await numbers(helpers, 1)]
+    const sideWorker = pipe(side.queue.source({ drainMs: 900 }), operator, mergeMap(worker(500), 1)).subscribe()
+    const endsSideWorker = rx.finalize(() => sideWorker.unsubscribe())
+    await run(main.queue.source().pipe(handler, endsSideWorker), { signal: stopAt(20), drainMs: 50, graceMs: 0 })
+    expect(helpers.scheduler.now()).toBe(20)
+    await wait(500)
+    expect(side.seen.acks).toHaveLength(1)
+  }),
+)
+
+it('does not warn if the program itself has cut the hidden source at the stop', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 12)
+    const signal = stopAt(5)
+    const hidden = later(() => passOn(queue.source({ drainMs: 50 }).pipe(handler)))
+    await run(hidden.pipe(rx.takeUntil(rx.fromEvent(signal, 'abort'))), { signal })
+    expect(seen.warnings).toEqual([])
+  }))

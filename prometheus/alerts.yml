@@ -76,7 +76,7 @@ groups:
           severity: warning
         annotations:
           summary: Queue {{ $labels.queue }} falls behind.
-          description: The dashboard and millrace status say how many lanes would keep up.
+          description: The dashboard and millrace status say how many workers or lanes would keep up.
 
       - alert: MillraceStuck
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="stuck", severity!="note"}[2m]))

@@ -72,13 +72,16 @@ function noConsumer(facts: Facts): Finding {
 function fallingBehind(facts: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
   const { stats } = facts
   const obstacle = findObstacle(facts)
-  const busy = Math.max(1, Math.round(lanes))
-  const needed = Math.max(busy + 1, Math.ceil((Math.max(1, lanes) * arrived) / finished))
+  // Without reports, a claim must stand for a lane, although a batch has many claims.
+  const workers = facts.pipelines.reduce((sum, each) => sum + each.workers, 0)
+  const [unit, atWork] = workers > 0 ? ['worker', workers] : ['lane', Math.max(1, lanes)]
+  const busy = Math.round(atWork)
+  const needed = Math.max(busy + 1, Math.ceil((atWork * arrived) / finished))
   const [arrivals, finishes] = [amount(arrived / seconds), amount(finished / seconds)]
   const outlook =
     finished > 0
-      ? `and ${finishes} ${finishes === '1' ? 'finishes' : 'finish'}. ${countIs(busy, 'lane')} at work${obstacle ? '' : `, and ${amount(needed)} would keep up`}`
-      : `and none has finished for ${duration(1_000 * seconds)}. ${countIs(busy, 'lane')} at work`
+      ? `and ${finishes} ${finishes === '1' ? 'finishes' : 'finish'}. ${countIs(busy, unit)} at work${obstacle ? '' : `, and ${amount(needed)} would keep up`}`
+      : `and none has finished for ${duration(1_000 * seconds)}. ${countIs(busy, unit)} at work`
   const moreWorkers = `Start more workers, or raise their concurrency. ${bottlenecksOf(facts)[0]?.sentence ?? UNLESS_LIMITED}`
   const waitMs = stats.oldestReadyAgeMs
   return {

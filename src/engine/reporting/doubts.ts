@@ -3,6 +3,7 @@
  */
 import {
   type Finding,
+  hasKeyBacklog,
   hasLanes,
   isSource,
   loadOf,
@@ -162,7 +163,8 @@ function runsDry(reading: Reading, { at, readings }: Proposal): string | undefin
   const sources = readings.filter(isSource).map(({ step }) => step)
   if (reading !== at || isSource(at) || sources.length === 0) return undefined
   const supply = sources.reduce((sum, { perSecond }) => sum + perSecond, 0)
-  const hasStock = loadOf(at) >= NEVER_IDLE && at.step.perSecond > (1 + NOTABLE) * supply
+  const hasStock =
+    (loadOf(at) >= NEVER_IDLE || hasKeyBacklog(at, readings)) && at.step.perSecond > (1 + NOTABLE) * supply
   const dry = Math.min(...sources.map(({ waiting, limited }) => waiting + limited))
   return hasStock || dry < RUNS_DRY ? undefined : `Its queue has no message to give ${percent(dry)} of the time.`
 }

@@ -48,6 +48,12 @@ export function hasLanes({ kind }: StepReport): boolean {
   return kind === 'stage' || kind === 'handler'
 }
 
+/** Under `isolateKeys`, a key waits for the calls of this step, and has held up a lane upstream for most of the time. */
+export function hasKeyBacklog({ step, waitingKeys, index }: Reading, readings: Readings): boolean {
+  if (!hasLanes(step) || !waitingKeys || step.working <= step.limited + step.heldUp) return false
+  return readings.slice(0, index).some(({ step: { kind, heldUp, lanes } }) => kind === 'stage' && heldUp * lanes > 0.5)
+}
+
 /** Such a limit holds messages back until others have ended. So a slow step downstream makes it look busy too. */
 export function waitsForLaterSteps({ limits }: Reading): boolean {
   return limits.includes('oneAtATime') || limits.includes('bulkhead')

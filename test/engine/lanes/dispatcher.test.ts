@@ -18,7 +18,12 @@ function oneLane(letters: string, prefetch: number, work, clock = { now: () => 0
   source.end()
   return {
     source,
-    dispatcher: new Dispatcher(1, prefetch, clock, { read: () => source, wantsResults: () => true, work }),
+    dispatcher: new Dispatcher(1, prefetch, clock, {
+      read: () => source,
+      wantsResults: () => true,
+      work,
+      onDropped() {},
+    }),
   }
 }
 

@@ -163,8 +163,8 @@ it("shows a handler's own error, and an id whatever it says", async () => {
 const LAYERS = ['broker', 'contract', 'engine', 'operators', 'queue', 'sinks', 'workflow']
 /** A name, an id or a key, which the dashboard shows anyway. */
 const IS_NAME = /^(\w+\.)*(name|id|key|run|step|queue|workflow|source|unreached)$/
-/** These files quote settings, which no payload can reach. */
-const OF_SETTINGS = /schedules|reporting.warnings|error-base/
+/** These files quote settings and names, which no payload can reach. */
+const OF_SETTINGS = /schedules|reporting.causes.(stores|workflows)|error-base/
 
 it('hides each error in the source that quotes more than a name', () => {
   const root = join(import.meta.dirname, '../../../src')

@@ -75,6 +75,19 @@ it.each([
   }),
 )
 
+inFakeTime('a long pause gives the messages of oneAtATime back, oldest first', async () => {
+  const { broker, source } = setUp([{}, {}, {}], 21, {}, { redeliversInReleaseOrder: true })
+  const lanes = new BehaviorSubject(2)
+  const work = () => pass(200)
+  const working = run(pipe(source, oneAtATime({ by: () => 'a' }), mergeMap(work, lanes)))
+  await pass(100)
+  lanes.next(0)
+  await pass(400_000)
+  const released = broker.release.mock.calls.map(([{ id }]) => id)
+  await Promise.all([source.stop(), working])
+  expect(released).toEqual(['1', '2'])
+})
+
 it.each([
   ['during a receive', 5],
   ['during an extension', 10_000],

@@ -1,26 +1,27 @@
 /**
  * Keeps the order of each key through the async functions without lanes that stand upstream of a `oneAtATime`.
  *
- * Their calls run side by side, and a quick result waits for the earlier calls that may have its key. That result counts towards the
+ * Their calls run side by side, and a quick result waits for the earlier calls of its key. That result counts towards the
  * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
  * If its claim ends meanwhile, the result still travels on, to use up that request. Otherwise more calls would run than lanes exist.
+ *
+ * If the key of a call cannot be foreseen, no result waits: see `overtaking.ts`.
  */
 import { callSync } from '../../contract/arguments.js'
 import type { Clock } from '../../contract/clock.js'
 import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { KeyOrder } from '../../engine/consumer/demand.js'
-import { cooldownKeyOf } from '../../engine/cooldowns/claim-groups.js'
 import { canAffordCrash } from '../../engine/lanes/prefetch.js'
 import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import { comparable, type KeyFinder } from './key.js'
-
-const ANY_KEY = Symbol('any key')
+import { Overtaking } from './overtaking.js'
 
 /** `undefined`: the delivery has ended. */
 type Outcome<D> = D | undefined | Promise<D | undefined>
 
 /** The results that wait upstream of one subscription of `oneAtATime`. */
 export class EarlyResults implements KeyOrder {
+  readonly overtaking = new Overtaking()
   readonly #waiting: WaitingRoom<undefined>
   #atRisk = 0
 
@@ -41,16 +42,22 @@ export class EarlyResults implements KeyOrder {
     return this.#atRisk > 0
   }
 
-  /** Without its final payload, a delivery may get any key. But a queue with `perKey` has no order between its own keys. */
-  foreseeKey(delivery: AnyDelivery, isPayloadFinal: boolean): unknown {
+  get readsPayload(): boolean {
+    return this.keys.by !== undefined
+  }
+
+  watch(): (input: AnyDelivery, index: number) => void {
+    return this.overtaking.watch()
+  }
+
+  foreseeKey(delivery: AnyDelivery): unknown {
     const { by } = this.keys
     if (!by) return delivery.key
-    if (!isPayloadFinal) return cooldownKeyOf(delivery.held) ?? ANY_KEY
     try {
       return comparable(callSync('by', by, delivery as never)) ?? undefined
     } catch {
       // A filter may be about to drop the payloads that `by` cannot read.
-      return ANY_KEY
+      return undefined
     }
   }
 
@@ -75,15 +82,12 @@ interface Turn {
 export class InputOrder {
   readonly #lastTurns = new Map<unknown, Turn>()
 
-  constructor(
-    readonly order: KeyOrder,
-    readonly isPayloadFinal: boolean,
-  ) {}
+  constructor(readonly order: KeyOrder) {}
 
   /** Call it in input order, with the outcome of each call. */
   keep<D extends AnyDelivery>(input: AnyDelivery, outcome: Outcome<D>): Outcome<D> {
     if (this.#lastTurns.size === 0 && !(outcome instanceof Promise)) return outcome
-    const key = this.order.foreseeKey(input, this.isPayloadFinal)
+    const key = this.order.foreseeKey(input)
     if (key === undefined) return outcome
     const previous = this.#lastTurns.get(key)
     const leaving = this.#leaveAfter(previous, outcome)

@@ -18,22 +18,28 @@ async function threeKeys({ testQueue }: MarbleHelpers, options = {}) {
   return queue
 }
 
+const ALWAYS_IN_ORDER = [
+  ['two functions and an RxJS operator', [check(uneven), mapPayload(uneven), rx.tap(() => {})]],
+  ['a filter', [check(uneven)]],
+  ['a filter of parts', [flatMapPayload((n: number) => [n], { concurrency: 8 }), check(uneven)]],
+]
+const CHANGE_PAYLOAD = [
+  ['a mapPayload', [mapPayload(uneven)]],
+  ['a function that is async only now and then', [mapPayload((n: number) => (n % 4 ? n : uneven(n)))]],
+  ['two functions', [check(uneven), mapPayload(uneven)]],
+  ['a filter upstream of a stage', [check(uneven), mapPayload(uneven, { concurrency: 8 })]],
+  ['a filter upstream of a split', [check(uneven), flatMapPayload((n: number) => [n], { concurrency: 8 })]],
+  [
+    'a filter whose payloads have other keys',
+    [mapPayload((n: number) => n / 2), check(uneven), mapPayload((n: number) => n * 2)],
+  ],
+]
+
 describe.each([
-  ['the key of the message', oneAtATime],
-  ['a key from the payload', byPayload],
-])('with %s, the order survives', (_, inTurn) => {
-  it.each([
-    ['a filter', [check(uneven)]],
-    ['a mapPayload', [mapPayload(uneven)]],
-    ['a function that is async only now and then', [mapPayload((n: number) => (n % 4 ? n : uneven(n)))]],
-    ['two functions and an RxJS operator', [check(uneven), mapPayload(uneven), rx.tap(() => {})]],
-    ['a filter upstream of a stage', [check(uneven), mapPayload(uneven, { concurrency: 8 })]],
-    ['a filter of parts', [flatMapPayload((n: number) => [n], { concurrency: 8 }), check(uneven)]],
-    [
-      'a filter whose payloads have other keys',
-      [mapPayload((n: number) => n / 2), check(uneven), mapPayload((n: number) => n * 2)],
-    ],
-  ])('%s', (_, steps) =>
+  ['the key of the message', oneAtATime, [...ALWAYS_IN_ORDER, ...CHANGE_PAYLOAD]],
+  ['a key from the payload', byPayload, ALWAYS_IN_ORDER],
+])('with %s, the order survives', (_, inTurn, cases) => {
+  it.each(cases)('%s', (_, steps) =>
     marbles(async (helpers) => {
       const [queue, save] = [await threeKeys(helpers), worker<number>(1)]
       await drain(pipe(queue.source(), ...steps, inTurn(), mergeMap(save, 8)))
@@ -57,7 +63,7 @@ it.each([
   ['a filter', {}, check(slowFirst), oneAtATime()],
   ['a filter, with by', {}, check(slowFirst), byPayload()],
   ['a mapPayload', {}, mapPayload(slowFirst), oneAtATime()],
-  ['a mapPayload, with by and perKey', { perKey: {} }, mapPayload(slowFirst), byPayload()],
+  ['a mapPayload, with perKey', { perKey: {} }, mapPayload(slowFirst), oneAtATime()],
 ])('a slow call of %s delays only its own key, and a stop releases that key', (_, options, step, inTurn) =>
   marbles(async (helpers) => {
     const [queue, save] = [await threeKeys(helpers, options), worker<number>(1)]
@@ -94,7 +100,7 @@ it.each([
       paid.push(second)
       return payload
     }
-    const flow = pipe(queue.source(), ...upstream, mapPayload(call), byPayload(), mergeMap(save, 16))
+    const flow = pipe(queue.source(), ...upstream, mapPayload(call), oneAtATime(), mergeMap(save, 16))
     await run(flow, { signal: stopAt(30_000) })
     expect(byKey(save.done)).toEqual(byKey(upTo(45)))
     expect(paid.length).toBeLessThanOrEqual(45 + 3 * 8)
@@ -109,7 +115,7 @@ it('results that were released while they waited leave no surplus of requests', 
       if (payload === 0 && delivery.deliveryCount === 1) throw await wait(200).then(() => new RetryAfter(50))
       return payload
     }
-    const steps = [mapPayload(call), mapPayload((n) => n), byPayload(), mergeMap(save, 4)]
+    const steps = [mapPayload(call), mapPayload((n) => n), oneAtATime(), mergeMap(save, 4)]
     await run(pipe(queue.source(), ...steps), { signal: stopAt(2_000) })
     expect([calls.most, byKey(save.done)]).toEqual([4, byKey(upTo(45))])
   }))
@@ -130,3 +136,48 @@ it('a RetryAfter releases no earlier message', () =>
     await run(pipe(queue.source(), mapPayload(call), oneAtATime(), mergeMap(save, 12)), { signal: stopAt(2_000) })
     expect([calls.filter((each) => each === 3), byKey(save.done)]).toEqual([[3], byKey(upTo(45))])
   }))
+
+describe('if by reads a mapped payload,', () => {
+  it.each([{}, { perKey: {} }])('with %o, a slow call delays no other message', (options) =>
+    marbles(async (helpers) => {
+      const [queue, save] = [await threeKeys(helpers, options), worker<number>(1)]
+      const lock = oneAtATime<number>({ by: ({ payload }) => payload })
+      await run(pipe(queue.source(), mapPayload(slowFirst), lock, mergeMap(save, 4)), { signal: stopAt(100) })
+      expect(save.done).toHaveLength(44)
+    }),
+  )
+
+  it('a slow RetryAfter repeats no other call', () =>
+    marbles(async (helpers) => {
+      const queue = await threeKeys(helpers)
+      let calls = 0
+      async function call(payload: number): Promise<number> {
+        if (++calls === 1) throw await wait(200).then(() => new RetryAfter(50))
+        return payload
+      }
+      await run(pipe(queue.source(), mapPayload(call), byPayload(), mergeMap(worker(1), 4)), { signal: stopAt(1_000) })
+      expect(calls).toBe(46)
+    }))
+
+  async function outcomeOf(helpers: MarbleHelpers, steps) {
+    const kinds: string[] = []
+    const [queue, save] = [await threeKeys(helpers, { onWarning: ({ kind }) => kinds.push(kind) }), worker<number>(1)]
+    await drain(pipe(queue.source(), ...steps, byPayload(), mergeMap(save, 8)))
+    return { kinds, isInOrder: `${byKey(save.done)}` === `${byKey(upTo(45))}` }
+  }
+
+  it.each(CHANGE_PAYLOAD)('the process warns when %s breaks the order of a key', (_, steps) =>
+    marbles(async (helpers) => {
+      expect(await outcomeOf(helpers, steps)).toEqual({ kinds: ['MILLRACE_ERROR:overtaken'], isInOrder: false })
+    }),
+  )
+
+  it.each([
+    ['only other keys overtake', mapPayload((n: number) => wait(n % 3 ? 1 : 20).then(() => n))],
+    ['mapPayload has a concurrency', mapPayload(uneven, { concurrency: 8 })],
+  ])('no warning comes if %s', (_, step) =>
+    marbles(async (helpers) => {
+      expect(await outcomeOf(helpers, [step])).toEqual({ kinds: [], isInOrder: true })
+    }),
+  )
+})

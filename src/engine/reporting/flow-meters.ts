@@ -2,11 +2,14 @@
  * The meters of all steps before one sink. Makes a report of them at intervals.
  */
 import { performance as eventLoop } from 'node:perf_hooks'
-import { type Clock, every, REAL_CLOCK, type Timer } from '../../contract/clock.js'
+import { type Clock, REAL_CLOCK, type Timer } from '../../contract/clock.js'
 import type { FlowReport } from '../../contract/report.js'
 import { callObserver } from './events.js'
 import { judge } from './judgement.js'
 import { Fork, Meter, type Subject } from './meter.js'
+
+/** A flow that rests makes so many reports in the time for which it has been idle. */
+const IDLE_REPORTS = 100
 
 export class FlowMeters {
   readonly #clock: Clock
@@ -15,20 +18,27 @@ export class FlowMeters {
   #meters: Meter[] = []
   #timer: Timer | undefined
   #reportedAt: number
+  #busyAt: number
   #loopTimes = eventLoop.eventLoopUtilization()
 
   constructor(clock: Clock, onReport: (report: FlowReport) => void) {
     this.#clock = clock
     this.#onReport = onReport
-    this.#reportedAt = clock.now()
+    this.#reportedAt = this.#busyAt = clock.now()
   }
 
   get all(): readonly Meter[] {
     return this.#meters
   }
 
-  start(everyMs: number): void {
-    this.#timer = every(this.#clock, everyMs, () => this.#report(), { unref: true })
+  /** With `mayRest`, reports become rare while the flow is idle. */
+  start(everyMs: number, mayRest: boolean): void {
+    const onTime = (): void => {
+      const restMs = mayRest ? Math.floor((this.#reportedAt - this.#busyAt) / IDLE_REPORTS) : 0
+      this.#timer = this.#clock.after(Math.max(everyMs, restMs), onTime, { unref: true })
+      this.#report()
+    }
+    this.#timer = this.#clock.after(everyMs, onTime, { unref: true })
   }
 
   /** Adds a step before `next`. Operators are read from the last to the first, and those before an RxJS operator only later. */
@@ -62,6 +72,7 @@ export class FlowMeters {
     this.#reportedAt = now
     const readings = this.#meters.map((meter) => meter.read(ms))
     const steps = readings.map(({ step }) => step)
+    if (steps.some(({ perSecond, working }) => perSecond + working > 0)) this.#busyAt = now
     const details = readings.map((each, index) => ({
       ...each.details,
       feeds: this.#indexesFedBy(this.#meters[index] as Meter),

@@ -37,6 +37,16 @@ describe('with perKey', () => {
       expect(rows).toBeLessThan(10)
     }))
 
+  it('no stage works ahead for a key whose calls keep timing out', () =>
+    marbles(async (helpers) => {
+      const { queue, call, calls, send } = await tenants(helpers, { anna: HANGS })
+      const ahead: number[] = []
+      await send('anna', 100)
+      const pay = mapPayload(() => ahead.push(ahead.length - calls.length) && wait(10), { concurrency: 8 })
+      await runFor(30_000, pipe(queue.source(), pay, mergeMap(call, 4, { timeoutMs: 500 })))
+      expect(Math.min(...ahead.slice(-20))).toBe(0)
+    }))
+
   it('a wide, slow stage keeps a narrow step of a lone key busy', () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers)

@@ -1,6 +1,7 @@
 import type { AnyDelivery } from '../../claims/delivery.js'
 import type { HeldClaim } from '../../claims/held-claim.js'
 import type { StoreClaim } from '../../claims/store-claim.js'
+import type { Extent } from '../../reporting/causes/failures.js'
 import { describeReason } from '../../reporting/describe.js'
 import type { Outcomes } from '../../reporting/outcomes.js'
 import { WARN_EVERY_MS } from '../../reporting/warnings.js'
@@ -17,10 +18,14 @@ export class Announcer {
   /** The claims that have got a line, each with its parts that wait. */
   readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
   readonly #named = new Map<string, true>()
-  #warnedAt = Number.NEGATIVE_INFINITY
+  readonly #warnedAt: Record<Extent, number> = { partial: Number.NEGATIVE_INFINITY, total: Number.NEGATIVE_INFINITY }
   #outcomes: Outcomes | undefined
 
-  constructor(readonly step: CallingStep) {}
+  constructor(
+    readonly step: CallingStep,
+    /** Stands for all services of the step. */
+    readonly all: Service,
+  ) {}
 
   onWait(delivery: AnyDelivery, service: Service, { since, until }: Record<'since' | 'until', number>): void {
     const { id, key, held } = delivery
@@ -30,9 +35,10 @@ export class Announcer {
     this.#outcomes = this.step.outcomes ?? held.reporter.outcomes
     this.#outcomes?.onOutage(service, { step, since, error, id, ...(key !== undefined && { key }) }, until)
     if (this.#logged.get(id) !== held.claim.attempt) this.#log(delivery, service, ms)
-    if (!this.#takeWarning(id, held.queue.clock.now())) return
+    const extent = since >= (this.all.failingSince ?? Number.POSITIVE_INFINITY) ? 'total' : 'partial'
+    if (!this.#takeWarning(id, extent, held.queue.clock.now())) return
     const seemsDown = service.isDown || service.symptom === 'down'
-    held.reporter.warn('outage', { id, key, step, ms, reason: error, seemsDown })
+    held.reporter.warn('outage', { id, key, step, extent, ms, reason: error, seemsDown })
   }
 
   onStay(delivery: AnyDelivery, service: Service, since: number): void {
@@ -58,13 +64,16 @@ export class Announcer {
   }
 
   get #name(): string {
-    return this.step.name ?? this.step.stage ?? 'handler'
+    return this.step.name ?? this.step.stage ?? this.step.site?.operator ?? 'handler'
   }
 
-  /** A step warns once a minute at most. A message that was named lets others go first, so that each bad one gets its turn. */
-  #takeWarning(id: string, now: number): boolean {
-    if (now - this.#warnedAt < WARN_EVERY_MS + (this.#named.has(id) ? MAX_RARE_WAIT_MS : 0)) return false
-    this.#warnedAt = now
+  /**
+   * A step warns once a minute at most for each extent, so that one key hides no outage of all keys. A message that was named lets others
+   * go first, so that each bad one gets its turn.
+   */
+  #takeWarning(id: string, extent: Extent, now: number): boolean {
+    if (now - this.#warnedAt[extent] < WARN_EVERY_MS + (this.#named.has(id) ? MAX_RARE_WAIT_MS : 0)) return false
+    this.#warnedAt[extent] = now
     remember(this.#named, id, true)
     return true
   }

@@ -2,8 +2,8 @@ import type { WarningCode } from '../../../contract/warning-codes.js'
 
 export interface Cause {
   readonly code: WarningCode
-  /** Names a fact with few values, such as an operator. The warning for one value does not hide the warning for another. */
-  readonly per?: string
+  /** Names facts with few values, such as an operator. The warning for one value does not hide the warning for another. */
+  readonly per?: string | readonly string[]
   /** Says what has happened, and what to do. */
   readonly text: (facts: never) => string
 }

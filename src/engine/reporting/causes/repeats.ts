@@ -36,7 +36,9 @@ export const REPEATS = {
   /** A message was released many times, and its resumable split has not advanced in the last delivery. */
   'no-advance': {
     code: 'MILLRACE_STALLED',
-    text: ({ id }: OfMessage) => `${released(id)} Its split has not advanced in this delivery.`,
+    text: ({ id }: OfMessage) =>
+      `${released(id)} Its split has not advanced in this delivery. ` +
+      'Look for a part that always meets a RetryAfter or a release, and let that part fail instead.',
   },
   /** A concurrency of 0 has released a message that had passed a stage. */
   'paused-step': {

@@ -1,0 +1,69 @@
+/** An outage has one warning, which no other warning contradicts or hides. */
+import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
+import { expect, it } from 'vitest'
+import { stopAt, upTo, wait } from '../support/pipelines.js'
+import { downUntil, FAILURES, inHours, MINUTE, now, paidStage, SECOND, service } from './kit.js'
+
+/** Runs a worker, while three keys take turns to send a message each second. */
+async function play({ testQueue }, ms: number, steps, options = {}) {
+  const warnings: { at: number; kind: string; message: string }[] = []
+  const onWarning = ({ kind, message }) => warnings.push({ at: now(), kind, message })
+  const queue = testQueue('', undefined, { perKey: {}, onWarning })
+  const working = runWorker(pipe(queue.source(), ...steps), { signal: stopAt(ms), handleSignals: false, ...options })
+  for (const index of upTo(ms / SECOND)) await queue.enqueue(index, { key: 'abc'[index % 3] }).then(() => wait(SECOND))
+  await working
+  return { warnings, kinds: [...new Set(warnings.map(({ kind }) => kind))] }
+}
+
+const batches = () => batch({ size: 100, withinMs: 2_500 })
+
+it.each([
+  ['a message in its store', () => []],
+  ['a message in a lane', () => [paidStage()]],
+  ['a retry in place', () => [retryInPlace({ times: 1 })]],
+  ['a batch of several keys', () => [batches()]],
+])('only the outage warns of %s, and onFailure gets the failures', (_, upstream) =>
+  inHours(async (helpers) => {
+    const [steps, failures] = [() => [...upstream(), mergeMap(downUntil(MINUTE), 8)], []]
+    expect((await play(helpers, 10 * SECOND, steps())).kinds).toEqual(['MILLRACE_OUTAGE:outage'])
+    await play(helpers, 4 * SECOND, steps(), { onFailure: (failure) => failures.push(failure) })
+    expect(failures[0]).toMatchObject({ attempt: 1, next: 'retry' })
+  }),
+)
+
+it('a batch that fails although its members succeed alone still warns', () =>
+  inHours(async (helpers) => {
+    const save = (rows) => rows.length > 1 && FAILURES['answers 500']()
+    expect((await play(helpers, 4 * SECOND, [batches(), mergeMap(save, 2)])).kinds).toEqual(['MILLRACE_FAILED:batch'])
+  }))
+
+it('a file that returns often in an outage does not count as stalled', () =>
+  inHours(async (helpers) => {
+    const { kinds } = await play(helpers, MINUTE, [
+      flatMapPayload(() => upTo(2), { resumable: true }),
+      mapPayload(() => wait(50), { concurrency: 16 }),
+      batch({ size: 100, withinMs: 500 }),
+      mergeMap(downUntil(40 * SECOND), 2),
+    ])
+    expect(kinds).toEqual(['MILLRACE_OUTAGE:outage'])
+  }))
+
+it.each(Object.entries(FAILURES))('a key whose service %s does not hide an outage of all keys', (_, how) =>
+  inHours(async (helpers) => {
+    const [ofOne, ofOthers] = [downUntil(MINUTE, how), service(() => now() >= 15 * SECOND)]
+    const call = (delivery) => (delivery.key === 'a' ? ofOne : ofOthers)(delivery)
+    const { warnings } = await play(helpers, 25 * SECOND, [mergeMap(call, 8, { timeoutMs: 2 * SECOND })])
+    expect(warnings.map(({ message }) => message)).toEqual([
+      expect.stringContaining('of key "a"'),
+      expect.stringMatching(/of key "[bc]".*No call of this step has succeeded since/),
+    ])
+  }),
+)
+
+it('the warning and the report give a handler the same name', () =>
+  inHours(async (helpers) => {
+    const reports: FlowReport[] = []
+    const onReport = (report) => reports.push(report)
+    const { warnings } = await play(helpers, 6 * SECOND, [mergeMap(downUntil(MINUTE), 8)], { onReport })
+    expect(warnings.at(-1).message).toContain(`outage in "${reports[0].steps.at(-1).name}"`)
+  }))

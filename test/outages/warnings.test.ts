@@ -40,10 +40,10 @@ it('a batch that fails although its members succeed alone still warns', () =>
 it('a file that returns often in an outage does not count as stalled', () =>
   inHours(async (helpers) => {
     const { kinds } = await play(helpers, MINUTE, [
-      flatMapPayload(() => upTo(2), { resumable: true }),
+      flatMapPayload(() => upTo(5), { resumable: true }),
       mapPayload(() => wait(50), { concurrency: 16 }),
       batch({ size: 100, withinMs: 500 }),
-      mergeMap(downUntil(40 * SECOND), 2),
+      mergeMap(downUntil(2 * MINUTE), 2),
     ])
     expect(kinds).toEqual(['MILLRACE_OUTAGE:outage'])
   }))

@@ -5,10 +5,12 @@
  * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
  * If its claim ends meanwhile, the result still travels on, to use up that request. Otherwise more calls would run than lanes exist.
  *
- * If the key of a call cannot be foreseen, no result waits: see `overtaking.ts`.
+ * Other keys must not pay for this order. So results overtake if their key cannot be foreseen, or if they overfill the look-ahead for
+ * long. `overtaking.ts` warns then.
  */
 import { callSync } from '../../contract/arguments.js'
-import type { Clock } from '../../contract/clock.js'
+import { Alarm, type Clock } from '../../contract/clock.js'
+import { deferred } from '../../engine/async/deferred.js'
 import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { KeyOrder } from '../../engine/consumer/demand.js'
 import { canAffordCrash } from '../../engine/lanes/prefetch.js'
@@ -16,13 +18,18 @@ import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import { comparable, type KeyFinder } from './key.js'
 import { Overtaking } from './overtaking.js'
 
+/** Such a function has no timeout, so a call that hangs could block all keys for ever. With less, ordinary calls would lose their order. */
+const MAX_BLOCKING_MS = 1_000
+
 /** `undefined`: the delivery has ended. */
 type Outcome<D> = D | undefined | Promise<D | undefined>
 
 /** The results that wait upstream of one subscription of `oneAtATime`. */
 export class EarlyResults implements KeyOrder {
   readonly overtaking = new Overtaking()
-  readonly #waiting: WaitingRoom<undefined>
+  /** The value of a wait ends that wait. */
+  readonly #waiting: WaitingRoom<() => void>
+  readonly #alarm: Alarm
   #atRisk = 0
 
   constructor(
@@ -31,6 +38,7 @@ export class EarlyResults implements KeyOrder {
     readonly onChange: () => void,
   ) {
     this.#waiting = new WaitingRoom(clock, { waitsFor: 'limit' })
+    this.#alarm = new Alarm(clock, () => this.#waiting.first?.value())
   }
 
   get size(): number {
@@ -61,19 +69,28 @@ export class EarlyResults implements KeyOrder {
     }
   }
 
+  /** Says whether the results keep lanes from other keys. */
+  setBlocking(isBlocking: boolean): void {
+    const { first } = this.#waiting
+    if (isBlocking && first) this.#alarm.setTo(first.since + MAX_BLOCKING_MS, 0)
+    else this.#alarm.stop()
+  }
+
   async wait({ held }: AnyDelivery, turn: Promise<void>): Promise<void> {
-    const wait = this.#waiting.add(undefined, [held])
+    const overdue = deferred()
+    const wait = this.#waiting.add(overdue.resolve, [held])
     const risk = held.parent || canAffordCrash(held) ? 0 : 1
     this.#atRisk += risk
     this.onChange()
-    await held.whileLive(turn)
+    await held.whileLive(Promise.race([turn, overdue.promise]))
     this.#atRisk -= risk
+    if (wait === this.#waiting.first) this.#alarm.stop()
     this.#waiting.remove(wait)
   }
 }
 
 interface Turn {
-  /** Fulfils when a delivery and all earlier ones of its key have left. */
+  /** Fulfils when a result has left. If the delivery has ended instead, the turn before must be over too. */
   readonly over: Promise<void>
   isOver: boolean
 }
@@ -91,7 +108,8 @@ export class InputOrder {
     if (key === undefined) return outcome
     const previous = this.#lastTurns.get(key)
     const leaving = this.#leaveAfter(previous, outcome)
-    const over = Promise.all([previous?.over, leaving]).then(() => {
+    const over = leaving.then(async (result) => {
+      await (result?.held.isHeld ? undefined : previous?.over)
       turn.isOver = true
       if (this.#lastTurns.get(key) === turn) this.#lastTurns.delete(key)
     })

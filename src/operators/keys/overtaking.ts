@@ -1,7 +1,7 @@
 /**
- * Warns if an async function without lanes has changed the order of a key that `oneAtATime` could not foresee.
+ * Warns if an async function without lanes has changed the order of a key upstream of `oneAtATime`.
  *
- * To keep that order, each result would have to wait for all earlier calls. A program that needs only a lock must not pay for that.
+ * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
  */
 import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'

@@ -85,6 +85,25 @@ it.each([
 )
 
 it.each([
+  [{}, 5, 44, ['MILLRACE_ERROR:overtaken']],
+  [{ maxDeliveries: 1 }, 100, 44, ['MILLRACE_ERROR:overtaken']],
+  [{}, 100, 30, []],
+])(
+  'with %o and a look-ahead of %i, a slow call blocks other keys for a second at most',
+  (options, lookAhead, count, expected) =>
+    marbles(async (helpers) => {
+      const kinds: string[] = []
+      const queue = await threeKeys(helpers, { ...options, onWarning: ({ kind }) => kinds.push(kind) })
+      const save = worker<number>(1)
+      const draining = drain(pipe(queue.source(), check(slowFirst), oneAtATime({ lookAhead }), mergeMap(save, 4)))
+      const done = await wait(1_200).then(() => save.done.length)
+      await draining
+      expect([done, kinds]).toEqual([count, expected])
+      expect(byKey(save.done.filter(Boolean))).toEqual(byKey(upTo(45).slice(1)))
+    }),
+)
+
+it.each([
   ['without perKey', {}, []],
   ['with perKey', { perKey: {} }, []],
   ['downstream of a stage', {}, [mapPayload((n) => n, { concurrency: 4 })]],

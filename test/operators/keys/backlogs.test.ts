@@ -120,3 +120,13 @@ it.each([
     expect({ calls, ms: now() }).toEqual(expected)
   }),
 )
+
+it('drain fills the batches of a paced key also if a stage stands upstream', () =>
+  marbles(async (helpers) => {
+    const { queue } = await backlog(helpers, 100)
+    const sizes: number[] = []
+    const stage = mapPayload(() => wait(5), { concurrency: 4 })
+    const save = mergeMap(({ length }) => sizes.push(length), 1)
+    await drain(pipe(queue.source(), stage, paced(100), batch({ size: 20, withinMs: 500 }), save))
+    expect(sizes).toEqual([20, 20, 20, 20, 19, 1])
+  }))

@@ -234,6 +234,16 @@ it.each([
   }),
 )
 
+it('a key that stays down does not make all probes for a key that is back', () =>
+  inHours(async (helpers) => {
+    const { queue, send } = await orders(helpers, 1, { perKey: {} }, String)
+    const call = service(({ key, payload }) => (key === '0' ? payload === '0b' : now() < MINUTE))
+    const split = flatMapPayload((file) => [`${file}a`, `${file}b`], { concurrency: 2 })
+    void wait(10 * SECOND).then(() => send(1))
+    await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), split, mergeMap(call, 2)))
+    expect(call.doneAt.get('1b')).toBeLessThan(2 * MINUTE)
+  }))
+
 it('a key with a concurrency of 1 keeps its order', () =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, 9, { perKey: { concurrency: 1 } }, () => 'anna')

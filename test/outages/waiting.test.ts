@@ -240,7 +240,9 @@ it('a key that stays down does not make all probes for a key that is back', () =
     const call = service(({ key, payload }) => (key === '0' ? payload === '0b' : now() < MINUTE))
     const split = flatMapPayload((file) => [`${file}a`, `${file}b`], { concurrency: 2 })
     void wait(10 * SECOND).then(() => send(1))
-    await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), split, mergeMap(call, 2)))
+    // A failure by hand sends the message back to its queue, while the other key keeps its lane.
+    const save = (row) => call(row).catch((error) => (row.key === '1' ? row.fail(error) : Promise.reject(error)))
+    await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), split, mergeMap(save, 4)))
     expect(call.doneAt.get('1b')).toBeLessThan(2 * MINUTE)
   }))
 

@@ -130,4 +130,25 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test expects a wait in the lane, which blocks the other keys of the limit.',
     line: 'whose retry in place always meets a `RetryAfter`',
   },
+  {
+    tests: {
+      b358e522: [
+        'a key is named > if its calls hang',
+        'a key is named > if its batches hang',
+        'a key is named > on a broker',
+      ],
+    },
+    reason: 'The tests expect the warning to advise a bulkhead.',
+    line: 'Some texts have changed',
+  },
+  {
+    tests: { b358e522: ['a key is named > if it fills a bulkhead'] },
+    reason: 'The claims now skip that key, so it blocks no other.',
+    line: 'workers share a backlog',
+  },
+  {
+    tests: { b358e522: ['near the bound > '] },
+    reason: 'The tests expect parts to wait although they fit into the queue.',
+    line: 'stores the parts that fit',
+  },
 ]

@@ -136,6 +136,7 @@ export const DIFFERENCES: readonly Difference[] = [
         'a key is named > if its calls hang',
         'a key is named > if its batches hang',
         'a key is named > on a broker',
+        'a key is named > if its parts wait after a 429',
       ],
     },
     reason: 'The tests expect the warning to advise a bulkhead.',

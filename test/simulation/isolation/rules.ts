@@ -82,7 +82,7 @@ export const FLAW_RULES: Rules = {
     // A broker cannot list its messages, so a worker knows only of those that have reached a step.
     const hasArrived = journal.all('began').some(({ items }) => items.some(({ payload }) => payload === id))
     if (scenario.isBroker && !hasArrived) return
-    if (!journal.all('warned').some(({ message }) => message.includes(TROUBLED_KEY) && message.includes('bulkhead')))
+    if (!journal.all('warned').some(({ message }) => message.includes(TROUBLED_KEY) && message.includes('isolateKeys')))
       yield `${id} has ended ${ms} ms later, in silence`
   },
 }

@@ -43,6 +43,6 @@ export function givesBackInPause(connection: Connection): void {
     lanes.next(50)
     await until('all have run', () => payloads.length === count)
     await Promise.all([source.stop(), working])
-    expect(payloads).toEqual(numbers(count))
+    expect(payloads.map(String)).toEqual(numbers(count))
   })
 }

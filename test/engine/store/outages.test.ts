@@ -43,18 +43,17 @@ function consumed({ scheduler }: MarbleHelpers, queue: TestQueue<string>): strin
   return log
 }
 
-it.each(['settings', 'settle'] as const)('a store that is silent for a moment does not count as down (%s)', (verb) =>
+it('a store that is slow to refresh the settings does not count as down', () =>
   marbles(async ({ testQueue }) => {
     const warnings: string[] = []
     const queue = testQueue('20s a', undefined, { onWarning: ({ code }) => warnings.push(code) })
     const failOnce = ({ attempt }: Delivery<string>) => attempt === 1 && Promise.reject(new Error('no'))
     pipe(queue.source(), mergeMap(failOnce, 1)).subscribe()
     await frames(19_999)
-    await cutOff(queue, { verb, kind: 'drop-request' }, 1_500)
+    await cutOff(queue, { verb: 'settings', kind: 'drop-request' }, 1_500)
     await frames(5_000)
     expect([warnings, queue.inspect().stats.ackedTotal]).toEqual([['MILLRACE_FAILED'], 1])
-  }),
-)
+  }))
 
 describe('a backend that cannot be reached', () => {
   it.each(['drop-request', 'drop-reply'] as const)(

@@ -13,7 +13,7 @@ const NEARLY_FULL = 2 * WRITERS
 export class BurstRoom {
   #used = 0
   #free = 0
-  /** Of the parts that wait. */
+  /** The size of each part that waits. */
   #sizes: readonly number[] = []
   #sentParts = 0
   #sent = 0

@@ -164,7 +164,9 @@ const LAYERS = ['broker', 'contract', 'engine', 'operators', 'queue', 'sinks', '
 /** A name, an id or a key, which the dashboard shows anyway. */
 const IS_NAME = /^(\w+\.)*(name|id|key|run|step|queue|workflow|source|unreached)$/
 /** These files quote settings and names, which no payload can reach. */
-const OF_SETTINGS = /schedules|reporting.causes.(stores|workflows)|error-base/
+const OF_SETTINGS = /schedules|error-base/
+/** These warnings quote a setting, or the id of a run. */
+const IN_WARNINGS = /causes.(stores\.ts (from|to)|workflows\.ts (other|cron))$/
 
 it('hides each error in the source that quotes more than a name', () => {
   const root = join(import.meta.dirname, '../../../src')
@@ -182,7 +184,9 @@ it('hides each error in the source that quotes more than a name', () => {
         return { file, value, error: nearest?.[1] }
       })
     })
-  const shown = quotes.filter(({ error }) => withoutQuotes(`${error}: ${SECRET}`).includes(SECRET))
+  const shown = quotes
+    .filter(({ file, value }) => !IN_WARNINGS.test(`${file} ${value}`))
+    .filter(({ error }) => withoutQuotes(`${error}: ${SECRET}`).includes(SECRET))
   expect(quotes).toContainEqual({ file: join('operators', 'route.ts'), value: 'name', error: 'PipelineError' })
   expect(shown.filter(({ value, error }) => !IS_NAME.test(value) && error !== 'SettingsConflictError')).toEqual([])
 })

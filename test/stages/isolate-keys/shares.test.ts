@@ -1,4 +1,14 @@
-import { batch, concatMap, type FlowReport, filter, flatMapPayload, mapPayload, mergeMap, pipe } from 'millrace'
+import {
+  batch,
+  broadcast,
+  concatMap,
+  type FlowReport,
+  filter,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -106,6 +116,28 @@ describe('a key that hangs does not delay another', () => {
     await play(false)
     await play(true)
   })
+})
+
+describe('a key passes the backlog of another that waits upstream of a step without a free lane', () => {
+  const done = () => {}
+  const batches = batch({ size: 10, withinMs: 10 })
+  it.each(
+    Object.entries({
+      'the results of a wide stage': (call) => [mapPayload(done, { concurrency: 64 }), mergeMap(call, 2)],
+      'the copies for a slow branch': (call) => [
+        broadcast([mergeMap(call, 2), (all) => pipe(all, batches, mergeMap(done, 8))]),
+      ],
+    }).flatMap(([name, stepsOf]) => [0, 1].map((hanging) => [name, hanging, stepsOf])),
+  )('%s, while %i calls hang', (_, hanging, stepsOf) =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(helpers, { cleo: HANGS })
+      await send('cleo', hanging)
+      await send('anna', 200)
+      void send('ben', 1, 1_500)
+      await runFor(9_000, pipe(queue.source(), ...stepsOf(call)))
+      expect(callsOf('ben')[0]?.at).toBeLessThan(2_000)
+    }),
+  )
 })
 
 describe('order', () => {

@@ -20,6 +20,9 @@ export class BurstRoom {
   #largest = 0
   /** The amount that this writer has sent since the queue was empty. `undefined` if another writer or a worker has changed the queue. */
   #own: number | undefined
+  /** Without another writer, the next read finds at most this amount. */
+  #expected = Number.POSITIVE_INFINITY
+  #hasMetWriter = false
 
   get usedPlaces(): number {
     return this.#used / this.#placeSize
@@ -41,6 +44,8 @@ export class BurstRoom {
 
   onRead(used: number, max: number, sizes: readonly number[]): void {
     this.#own = used === 0 || used === this.#own ? used : undefined
+    this.#hasMetWriter ||= used > this.#expected
+    this.#expected = Number.POSITIVE_INFINITY
     this.#used = used
     this.#free = max - used
     this.#sizes = sizes
@@ -51,6 +56,7 @@ export class BurstRoom {
     const amount = sumOf(this.#sizes.slice(0, count))
     this.#sentParts += count
     this.#sent += amount
+    this.#expected = this.#used + amount
     if (this.#own !== undefined) this.#own += amount
   }
 
@@ -59,9 +65,10 @@ export class BurstRoom {
     return Math.max(1, (this.#sent + sumOf(this.#sizes)) / (this.#sentParts + this.#sizes.length))
   }
 
-  /** Each other writer may be sending its largest part. Half the bound stays usable, however large that part is. */
+  /** Each other writer may be sending its largest part. While no such writer has shown, half the bound stays usable. */
   get #roomOfOthers(): number {
     if (this.#own !== undefined) return 0
+    if (this.#hasMetWriter) return (WRITERS - 1) * Math.max(...this.#sizes)
     return Math.min((WRITERS - 1) * this.#largest, (this.#used + this.#free) / 2)
   }
 

@@ -133,9 +133,13 @@ it('with waitForRoom, a call shrinks to a quarter after a refusal, and doubles a
   expect(sizes).toEqual([16, 4, 8, 2, 4, 6, 2, 1])
 })
 
-it.each([3, 6])('the bursts of %i workers leave room for the large rows of the others', (workers) =>
+it.each([
+  [3, 5_000],
+  [6, 5_000],
+  [6, 4_000],
+])('the bursts of %i workers leave room in %i bytes for the large rows of the others', (workers, maxBytes) =>
   marbles(async (helpers) => {
-    const [store, limits] = [memoryBackend(), { maxBytes: 5_000 }]
+    const [store, limits] = [memoryBackend(), { maxBytes }]
     const roundTrip = (send) =>
       wait(2)
         .then(send)

@@ -4,7 +4,10 @@ const inProgram = { family: 'workers', file: 'test/simulation/workers/program.ts
 export const WORKER_FAULTS = {
   'plain-run': {
     ...inProgram,
-    changes: { "ofFlow: 'runWorker', ofQueue: 'runWorker'": "ofFlow: 'run', ofQueue: 'work'" },
+    changes: {
+      "ofFlow: 'runWorker', ofQueue: 'runWorker'": "ofFlow: 'run', ofQueue: 'work'",
+      'handleSignals: false': '',
+    },
     rule: 'no good message dies',
   },
   'no-isolate-keys': {

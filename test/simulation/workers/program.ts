@@ -14,7 +14,8 @@ import {
 } from './scenario.js'
 import { callsOf } from './services.js'
 
-const SINKS = { ofFlow: 'runWorker', ofQueue: 'runWorker' }
+/** A real signal must end the search. It would otherwise stop the workers of one play, which then breaks a rule. */
+const SINKS = { ofFlow: 'runWorker', ofQueue: 'runWorker', options: { handleSignals: false } }
 
 export function work(
   scenario: WorkerScenario,
@@ -28,7 +29,7 @@ export function work(
     more: queues[1],
     rowsOf,
     branchOf,
-    options,
+    options: { ...options, ...SINKS.options },
   }
   return new Function(...Object.keys(names), `return ${sourceOf(scenario)}`)(...Object.values(names))
 }

@@ -24,6 +24,9 @@ export class FullKeys implements ClaimThrottle {
   readonly #listeners = new Set<RoomListener>()
   readonly #branches: FullKeys[] = []
 
+  /** A key that `waitsForLane` gets room when a call ends. Any other key may wait for the ack of a downstream batch. */
+  constructor(readonly waitsForLane = true) {}
+
   static among(throttles: readonly ClaimThrottle[]): FullKeys[] {
     return throttles.filter((throttle) => throttle instanceof FullKeys)
   }
@@ -40,6 +43,10 @@ export class FullKeys implements ClaimThrottle {
 
   has(key: string): boolean {
     return this.#keys.has(key) || this.#branches.some((branch) => branch.has(key))
+  }
+
+  lacksLane(key: string): boolean {
+    return (this.waitsForLane && this.#keys.has(key)) || this.#branches.some((branch) => branch.lacksLane(key))
   }
 
   add(key: string): void {

@@ -26,6 +26,11 @@ export class SkipList implements RoomListener {
     return [...keys]
   }
 
+  /** The end of a call will resume the claim loop, so a flush would only shrink the batches. */
+  get awaitsLane(): boolean {
+    return this.#awaited.some((key) => this.steps.some((step) => step.lacksLane(key)))
+  }
+
   isFull(key: string): boolean {
     return this.steps.some((step) => step.has(key))
   }

@@ -62,6 +62,21 @@ describe('with perKey', () => {
       expect(callsOf('anna', 3_000).length).toBeGreaterThanOrEqual(145)
     }))
 
+  it.each([
+    ['a stage', () => mapPayload(() => wait(60), {})],
+    ['a mapPayload without options', () => mapPayload(() => wait(60))],
+  ])('drain lets a batch fill while %s leaves the backlog of a key in the store', (_, stepOf) =>
+    marbles(async (helpers) => {
+      const { queue, send } = await tenants(helpers)
+      const sizes: number[] = []
+      await send('anna', 45)
+      const save = mergeMap(({ length }) => sizes.push(length), 1)
+      await drain(pipe(queue.source(), stepOf(), batch({ size: 10, withinMs: 20_000 }), save), { isolateKeys: true })
+      expect(sizes.slice(0, 3)).toEqual([10, 10, 10])
+      expect(rx.asyncScheduler.now()).toBeLessThan(3_000)
+    }),
+  )
+
   it('a batch goes on filling while its key has no lane', () =>
     marbles(async (helpers) => {
       const { queue, send } = await tenants(helpers)

@@ -15,13 +15,13 @@ const bounded =
 const paced = (source) => pipe(source, rateLimit({ limit: 1, perMs: 2_000, by: () => 'host' }), slow)
 
 /** The workers start one after another. Returns the finding, and the acks of the last worker. */
-async function play({ steps, perKey = undefined, key = 'anna', workers = 2, handsOn = false }) {
+async function play({ steps, perKey = undefined, key = 'anna', workers = 2, handsOn = false, isolateKeys = false }) {
   let outcome: unknown
   await marbles(async () => {
     const backend = memoryBackend()
     const [queue, orders] = ['jobs', 'orders'].map((name) => new Queue(name, { backend, perKey }))
     await queue.enqueueAll(upTo(40).map((payload) => ({ payload, key })))
-    const options = { signal: stopAt(20_000), publishReports: true }
+    const options = { signal: stopAt(20_000), publishReports: true, isolateKeys }
     const handing =
       handsOn &&
       run(pipe(queue.source(), routed(mergeMap(({ forward, payload }) => forward(orders, payload), 8))), options)
@@ -37,7 +37,12 @@ async function play({ steps, perKey = undefined, key = 'anna', workers = 2, hand
 
 it.each([
   ['no perKey', { steps: bounded }, /2 workers holds 3\d messages.*in bulkhead.*perKey: \{\}/, { perKey: {} }],
-  ['another key', { steps: () => paced, perKey: {} }, /in rateLimit.*key that by returns/, { key: 'host' }],
+  [
+    'another key',
+    { steps: () => paced, perKey: {} },
+    /in rateLimit.*key that by returns.*isolateKeys/,
+    { key: 'host', isolateKeys: true },
+  ],
   ['an idle branch', { steps: () => routed(slow) }, /in a branch.*forward/, { steps: () => slow, handsOn: true }],
   [
     'a bulkhead in a branch',

@@ -18,6 +18,8 @@ import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const now = () => rx.asyncScheduler.now()
+/** An operator with `by` skips keys only under this option. */
+const ISOLATED = { isolateKeys: true }
 const paced = (limit: number, burst = 1) => rateLimit({ limit, perMs: 1_000, burst, by: ({ key }) => key })
 
 async function backlog(helpers: MarbleHelpers, count: number, options = {}) {
@@ -28,15 +30,15 @@ async function backlog(helpers: MarbleHelpers, count: number, options = {}) {
 
 it.each([
   ['bulkhead', () => [bulkhead({ concurrency: 2 })]],
-  ['a by that returns the key of the message', () => [bulkhead({ concurrency: 2, by: () => 7 })]],
+  ['a by that returns the key of the message', () => [bulkhead({ concurrency: 2, by: () => 7 })], ISOLATED],
   ['oneAtATime', () => [oneAtATime()]],
-  ['rateLimit', () => [paced(2)]],
-  ['rateLimit with a burst', () => [paced(2, 2)]],
+  ['rateLimit', () => [paced(2)], ISOLATED],
+  ['rateLimit with a burst', () => [paced(2, 2)], ISOLATED],
   ['a bulkhead of parts', () => [flatMapPayload((n: number) => [n, n]), bulkhead({ concurrency: 2 })]],
-])('a later worker gets its share of a backlog, with %s', (_, stepsOf) =>
+])('a later worker gets its share of a backlog, with %s', (_, stepsOf, options = {}) =>
   marbles(async (helpers) => {
     const { queue } = await backlog(helpers, 40)
-    const start = () => drain(pipe(queue.source(), ...stepsOf(), mergeMap(worker(1_000), 4)))
+    const start = () => drain(pipe(queue.source(), ...stepsOf(), mergeMap(worker(1_000), 4)), options)
     const [first, later] = await Promise.all([start(), wait(900).then(start)])
     expect(first.acked + later.acked).toBe(40)
     expect(later.acked).toBeGreaterThanOrEqual(16)
@@ -69,6 +71,7 @@ it.each([
       const work = (value) => calls.push([now(), [value].flat().map(({ payload }) => payload)]) && wait(10)
       await run(pipe(queue.source(), ...stepsOf(), mergeMap(work, name.startsWith('batches') ? 1 : 16)), {
         signal: stopAt(3_000),
+        isolateKeys: name !== 'a slow stage upstream',
       })
     })
     return calls
@@ -86,12 +89,28 @@ describe('a message passes the backlog of its own key', () => {
       'on its way to another branch',
       route((each) => (isQuick(each) ? 'quick' : 'slow'), { quick: work, slow: bounded() }),
     ],
-    ['if by gives it another key', bounded((each) => (isQuick(each) ? 'quick' : '7'))],
-    ['if by gives it no key', bounded((each) => (isQuick(each) ? null : '7'))],
-  ])('%s', (_, steps) =>
+    ['if by gives it another key', bounded((each) => (isQuick(each) ? 'quick' : '7')), ISOLATED],
+    ['if by gives it no key', bounded((each) => (isQuick(each) ? null : '7')), ISOLATED],
+  ])('%s', (_, steps, options = {}) =>
     marbles(async (helpers) => {
       const { queue } = await backlog(helpers, 42)
-      expect(await run(pipe(queue.source(), steps), { signal: stopAt(500), graceMs: 1 })).toMatchObject({ acked: 3 })
+      expect(await run(pipe(queue.source(), steps), { ...options, signal: stopAt(500), graceMs: 1 })).toMatchObject({
+        acked: 3,
+      })
+    }),
+  )
+
+  it.each([
+    ['bulkhead', (by) => bulkhead({ concurrency: 1, by })],
+    ['oneAtATime', (by) => oneAtATime({ by })],
+    ['rateLimit', (by) => rateLimit({ limit: 1, perMs: 2_000, by })],
+  ])('if it is the first that the by of %s exempts, deep in that backlog', (_, limitOf) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await backlog(helpers, 30)
+      await queue.enqueue(41, { key: '7', id: 'urgent' })
+      const limit = limitOf(({ id, key }) => (id === 'urgent' ? null : key))
+      await run(pipe(queue.source(), limit, work), { signal: stopAt(500), graceMs: 1 })
+      expect(seen.acks).toEqual(['urgent'])
     }),
   )
 
@@ -110,13 +129,13 @@ describe('a message passes the backlog of its own key', () => {
 
 it.each([
   ['flushes at once for a key that waits for its batch', bulkhead({ concurrency: 4 }), { calls: 15, ms: 1_630 }],
-  ['lets a batch fill while a key waits for its rate', paced(50), { calls: 7, ms: 1_400 }],
-])('drain %s', (_, limit, expected) =>
+  ['lets a batch fill while a key waits for its rate', paced(50), { calls: 7, ms: 1_400 }, ISOLATED],
+])('drain %s', (_, limit, expected, options = {}) =>
   marbles(async (helpers) => {
     const { queue } = await backlog(helpers, 60)
     let calls = 0
     const save = mergeMap(() => ++calls && wait(100), 1)
-    await drain(pipe(queue.source(), limit, batch({ size: 10, withinMs: 20_000 }), save))
+    await drain(pipe(queue.source(), limit, batch({ size: 10, withinMs: 20_000 }), save), options)
     expect({ calls, ms: now() }).toEqual(expected)
   }),
 )
@@ -127,6 +146,6 @@ it('drain fills the batches of a paced key also if a stage stands upstream', () 
     const sizes: number[] = []
     const stage = mapPayload(() => wait(5), { concurrency: 4 })
     const save = mergeMap(({ length }) => sizes.push(length), 1)
-    await drain(pipe(queue.source(), stage, paced(100), batch({ size: 20, withinMs: 500 }), save))
+    await drain(pipe(queue.source(), stage, paced(100), batch({ size: 20, withinMs: 500 }), save), ISOLATED)
     expect(sizes).toEqual([20, 20, 20, 20, 19, 1])
   }))

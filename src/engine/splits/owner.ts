@@ -1,3 +1,13 @@
+/**
+ * Finds the entry of a cursor that belongs to a split. A deploy may have added, dropped or moved splits since that entry was stored.
+ *
+ * A `name` settles the question. But one message can pass several `mapParts` with the same name, as when none has the option. So such
+ * an entry also lists the hashes of the code of all its namesakes, and its own position in that list:
+ *
+ *     { "name": "mapParts", "among": [81, 52], "at": 0 }
+ *
+ * Code changes with each correction, so a new hash alone casts no doubt. A list of another length does, and so does a hash that has moved.
+ */
 import type { OpenSplit } from '../claims/cursor.js'
 import type { AnyDelivery } from '../claims/delivery.js'
 import type { SplitCode } from '../consumer/scope.js'

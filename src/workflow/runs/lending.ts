@@ -1,3 +1,14 @@
+/**
+ * Decides whether a run that only waits steps aside. With `whenWaiting: 'keep'` it does so only for a run that it waits for, and
+ * that its own place holds back. No new run may get the place meanwhile, so the tickets pass it on:
+ *
+ *   1. One ack puts the ticket of the child before all others, and gives up the ticket of the parent.
+ *   2. The child ends. It frees its place by a message to the parent, which stands behind its report (`leavePlace`).
+ *   3. So the parent has put the ticket of its next child first, or a new ticket of its own, before the place is free.
+ *
+ * Such a child is an *heir*: its place keeps the same runs out as that of its parent. A parent that steps aside for any other run
+ * queues again at once, and then its ticket keeps the new runs of its key out.
+ */
 import type { Activation } from '../activation/activation.js'
 import { unreported } from '../steps/checks.js'
 import type { RunRecord } from '../stored/record.js'

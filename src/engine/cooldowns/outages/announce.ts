@@ -1,3 +1,9 @@
+/**
+ * Says which step waits, since when and for what: to the process by a warning, to the report, and to other processes by the message's log.
+ *
+ * A log keeps few lines. So a worker writes one when it first meets a message, one for each claim that waits in a lane, and one when such a
+ * claim goes on.
+ */
 import type { AnyDelivery } from '../../claims/delivery.js'
 import type { HeldClaim } from '../../claims/held-claim.js'
 import type { StoreClaim } from '../../claims/store-claim.js'

@@ -1,1 +1,0 @@
-export { type Bounds, LookAhead } from '../../engine/lanes/look-ahead.js'

@@ -41,7 +41,7 @@ export interface ReceiveTerms {
   readonly onWaiting?: () => void
   /** Call it if the broker has taken back its messages, because one was unsettled for too long. The source warns. */
   readonly onTimeout?: (reason: string) => void
-  /** Ask it before you give back a message that no `receive` has passed on, except at a stop. False near a limit of deliveries. */
+  /** Ask it before you give back a message that no `receive` has passed on, except at a stop. True only at a concurrency of 0, far from a limit of deliveries. */
   readonly canSpareDelivery?: ((deliveryCount: number) => boolean) | undefined
   /** With `redeliversInReleaseOrder`: await it at a stop, before you release the messages that no `receive` has passed on. */
   readonly whenReleased?: (() => Promise<void>) | undefined

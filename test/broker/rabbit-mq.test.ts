@@ -254,6 +254,20 @@ it.each([
   }),
 )
 
+it('a loop that only rests for a minute keeps its pushed messages', () =>
+  onFakeClock(async () => {
+    const channel = channelOf()
+    const source = brokerSource('q', rabbitMq({ createChannel: async () => channel }, 'q'), { onWarning() {} })
+    const loop = source[Symbol.asyncIterator]()
+    const first = loop.next()
+    await pass(100)
+    for (const body of '1234') channel.consume.mock.lastCall[1](messageOf(body))
+    await (await first).value.ack()
+    await pass(80_000)
+    expect(channel.nack).not.toHaveBeenCalled()
+    await loop.return()
+  }))
+
 describe('a source on a server that is silent', () => {
   const LEASE_MS = 10_000
   const never = () => new Promise<never>(() => {})

@@ -4,6 +4,7 @@
 import type { Clock } from '../../contract/clock.js'
 import { isThenable } from '../async/deferred.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import type { SplitTurns } from '../consumer/split-turns.js'
 import type { LaneTimer } from '../reporting/meter.js'
 import type { TimeLimit } from '../work/time-limit.js'
 import type { ItemReader } from './items.js'
@@ -14,6 +15,7 @@ const MAX_BUSY_MS = 5
 
 interface Outlet {
   readonly timer: LaneTimer | undefined
+  readonly splitTurns: SplitTurns
   /** Returns a promise if the splitter must wait for room. */
   put(item: unknown): Promise<void> | undefined
 }
@@ -82,7 +84,7 @@ export class Splitter {
       const waiting = this.outlet.put(item)
       if (waiting !== undefined) await this.#idle(waiting)
       if (this.#clock.now() - this.#yieldedAt <= MAX_BUSY_MS || !this.#isWanted) continue
-      await this.#clock.yieldToEventLoop()
+      await this.outlet.splitTurns.yieldToEventLoop(this.#clock)
       this.#yieldedAt = this.#clock.now()
     }
     return false

@@ -8,10 +8,13 @@ import {
   mapPayload,
   mergeMap,
   pipe,
+  Queue,
 } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { HANGS, runFor, tenants } from './kit.js'
 
@@ -139,6 +142,35 @@ describe('a key passes the backlog of another that waits upstream of a step with
     }),
   )
 })
+
+// Not under `marbles`, where all splits come back from the event loop at once anyway.
+it.each([
+  ['an array', upTo],
+  [
+    'an async generator',
+    async function* (rows: number) {
+      yield* upTo(rows)
+    },
+  ],
+])('a small file gets half of each batch beside a large one, from %s', (_, rowsOf) =>
+  onFakeClock(async () => {
+    const queue = new Queue<number>('files', { backend: memoryBackend(), perKey: {}, onWarning() {} })
+    const counts: number[] = []
+    const save = (rows) => {
+      counts.push(rows.filter(({ key }) => key === 'ben').length)
+      return pass(100)
+    }
+    await queue.enqueue(1_000, { key: 'anna' })
+    void pass(150).then(() => queue.enqueue(32, { key: 'ben' }))
+    const batches = pipe(
+      queue.source(),
+      flatMapPayload((rows) => rowsOf(rows)),
+      batch({ size: 16, withinMs: 50 }),
+    )
+    await runFor(1_000, pipe(batches, mergeMap(save, 1)))
+    expect(counts.filter((count) => count > 0)).toEqual([8, 8, 8, 8])
+  }),
+)
 
 describe('order', () => {
   it.each([

@@ -1,4 +1,4 @@
-/** `adaptive` on a healthy service: its options, the steps that take it, and its report. */
+/** `adaptive` in short scenes: its options, the steps that take it, when lanes open, and its report. */
 import {
   adaptive,
   batch,
@@ -16,7 +16,7 @@ import { BehaviorSubject, map, of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { readPipelines } from '../../../../src/diagnosis/pipelines.js'
 import { pass } from '../../../support/fake-clock.js'
-import { scene } from './scene.js'
+import { scene, UNAVAILABLE } from './scene.js'
 
 describe('the options', () => {
   it.each([
@@ -115,6 +115,65 @@ it('a dip releases no message, which would cost a delivery on a broker', () =>
     await rateFor(15)
     expect([...ends]).toEqual(['acked'])
   }))
+
+describe('a lane opens', () => {
+  const hang = () => new Promise(() => {})
+
+  it('at the end of a dip, although no call ends', () =>
+    scene({}, async ({ queue, send, work, service }) => {
+      await send(5)
+      work(() => (service.done < 5 ? service.call() : hang()), { concurrency: adaptive({ max: 5, initial: 5 }) })
+      // The first dip lasts from 32,768 to 34,816 ms.
+      await pass(33_000)
+      await send(1)
+      await pass(100)
+      await send(9)
+      await pass(1_700)
+      expect(await queue.stats()).toMatchObject({ claimed: 3 })
+      await pass(100)
+      expect(await queue.stats()).toMatchObject({ claimed: 5 })
+    }))
+
+  it('as soon as a call is overdue, if other calls succeed', () =>
+    scene({}, async ({ send, work, service }) => {
+      await send(1)
+      work(({ key }) => (key ? hang() : service.call()), { concurrency: adaptive({ max: 8, min: 2, initial: 2 }) })
+      await pass(500)
+      await send(1, 'hangs')
+      await send(20)
+      // A call is overdue after eight usual calls.
+      await pass(7_900)
+      expect(service.inside).toBe(1)
+      await pass(200)
+      expect(service.inside).toBe(2)
+    }))
+
+  it('soon after a short outage has closed most lanes', () =>
+    scene({}, async ({ send, work, service, rateFor }) => {
+      let calls = 0
+      await send(150)
+      const call = () => (++calls > 16 && calls <= 28 ? Promise.reject(UNAVAILABLE) : service.call())
+      work(call, { concurrency: adaptive({ max: 8, initial: 8 }) })
+      await rateFor(4)
+      expect(await rateFor(4)).toBeLessThan(3)
+      await rateFor(5)
+      expect(await rateFor(4)).toBeGreaterThan(3)
+    }))
+
+  it('for a new key, while the calls of a key that has failed hold all others', () =>
+    scene({ perKey: {} }, async ({ send, work, service }) => {
+      await send(2, 'anna')
+      const fail = (payload) => (payload === 0 ? Promise.reject(UNAVAILABLE) : hang())
+      work(({ key, payload }) => (key === 'anna' ? fail(payload) : service.call()), {
+        concurrency: adaptive({ max: 8, initial: 1 }),
+        isolateKeys: true,
+      })
+      await pass(500)
+      await send(1, 'ben')
+      await pass(100)
+      expect(service.inside).toBe(1)
+    }))
+})
 
 describe('the report', () => {
   it('advises more lanes only when the step has reached its max', () =>

@@ -166,6 +166,16 @@ describe('a split', () => {
     }),
   )
 
+  it('does not blame its last row for an outage that begins there', () =>
+    inHours(async (helpers) => {
+      const [{ queue }, aside] = [await orders(helpers, 1), helpers.testQueue('')]
+      const call = service(() => now() > 95 && now() < MINUTE, FAILURES['answers 500'])
+      const flow = queue
+        .source()
+        .pipe(outlastOutages(), rows(10, { resumable: true, setAside: { to: aside } }), mergeMap(call, 1))
+      expect([(await runFor(2 * MINUTE, flow)).acked, call.doneAt.size]).toEqual([1, 10])
+    }))
+
   it('sets no row aside', () =>
     inHours(async (helpers) => {
       const [{ queue }, aside] = [await orders(helpers, 2), helpers.testQueue('')]
@@ -284,3 +294,20 @@ it.each([{ maxMs: 0 }, { when: async () => true }, { by: 'key' }, { limit: 3 }])
     )
   },
 )
+
+it('a step gives way to untried keys ever more rarely while all keys fail', () =>
+  inHours(async (helpers) => {
+    const [{ queue }, paid] = [await orders(helpers, 40, { perKey: {} }, String), paidStage(1)]
+    await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), paid, mergeMap(downUntil(HOUR), 1)))
+    expect(paid.calls).toBeLessThan(8)
+  }))
+
+it('a new message for a service that is down does not delay one for another service', () =>
+  inHours(async (helpers) => {
+    const [{ queue, send }, call] = [await orders(helpers, 9), service(({ payload }) => payload < 100)]
+    const policy = outlastOutages({ by: ({ payload }) => (payload < 100 ? 'mail' : 'chat') })
+    void wait(30 * SECOND).then(() => send(9))
+    void wait(30 * SECOND + 100).then(() => send(100))
+    await runFor(MINUTE, queue.source().pipe(policy, mergeMap(call, 4)))
+    expect(lastOf(call)).toBe(30 * SECOND + 110)
+  }))

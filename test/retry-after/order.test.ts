@@ -132,6 +132,17 @@ describe('a RetryAfter in an ordered stage repeats no call', () => {
       expect(calls).toEqual([0, 1, 0])
     }))
 
+  it('of a key whose later messages are in their calls, here and upstream', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 0, { perKey: {} })
+      await queue.enqueueAll(upTo(3).map((payload) => ({ payload, key: 'a' })))
+      const [{ calls, call }, save] = [refusingFirst(), worker(1)]
+      const load = mapPayload((n: number) => wait(n === 2 ? 500 : 1).then(() => n), ORDERED)
+      const send = mapPayload((n: number) => wait(n === 1 ? 200 : 1).then(() => call(n)), ORDERED)
+      await drain(pipe(queue.source(), load, send, concatMap(save)))
+      expect([calls.join(''), save.done.join('')]).toEqual(['0012', '012'])
+    }))
+
   it('with inPlace', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 4)
@@ -268,4 +279,56 @@ it('a message is released three times at most, if the later calls always have th
     const stage = mapPayload(call, { concurrency: 6, ordered: true })
     await run(pipe(queue.source(), stage, concatMap(worker(1))), { signal: stopAt(25_000) })
     expect(calls).toEqual([5, 4, 4, 4, 4, 4])
+  }))
+
+it('a handler releases a refused message, although an ordered stage upstream has wasted a result', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const call = async (n: number, { deliveryCount }) => {
+      await wait(n === 0 ? 5 : 1)
+      if (n === 0 && deliveryCount === 1) throw new RetryAfter(10)
+    }
+    const refuse = concatMap(() => Promise.reject(new RetryAfter(5_000)))
+    const stats = wait(100).then(() => queue.stats())
+    await run(pipe(queue.source(), mapPayload(call, ORDERED), refuse), { signal: stopAt(200) })
+    expect(await stats).toMatchObject({ claimed: 0, ready: 2 })
+  }))
+
+it('other keys flow although a claim that was on its way brings a message of the key that cools down', () =>
+  marbles(async (helpers) => {
+    const latencies = { claim: { request: 1, reply: 20 }, settle: { request: 1, reply: 20 } }
+    const { queue, seen } = await numbers(helpers, 0, { perKey: {}, latencies })
+    await queue.enqueueAll(upTo(2).map((payload) => ({ payload, key: 'slow' })))
+    // The first call is refused at 121 ms, and the second one outlasts the test.
+    const call = (n: number) =>
+      wait(n === 0 ? 100 : 1_000).then(() => Promise.reject(new RetryAfter(5_000, { inPlace: false })))
+    const branches = {
+      slow: (source) => pipe(source, mapPayload(call, ORDERED), concatMap(worker(1))),
+      quick: concatMap(worker(1)),
+    }
+    void wait(110).then(() => queue.enqueue(2, { key: 'slow' }))
+    void wait(300).then(() => queue.enqueue(3, { key: 'quick', id: 'quick' }))
+    await run(
+      pipe(
+        queue.source(),
+        route(({ key }) => key, branches),
+      ),
+      { signal: stopAt(400), graceMs: 1 },
+    )
+    expect(seen.acks).toEqual(['quick'])
+  }))
+
+it('two short waits during a slow call repeat no other call, in a mapPayload without lanes', () =>
+  marbles(async (helpers) => {
+    const [{ queue }, save] = [await numbers(helpers, 0), worker(1)]
+    await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'a' })))
+    const [calls, refused] = [[], new Set([0, 2])]
+    const call = async (n: number) => {
+      calls.push(n)
+      await wait([5, 30, 10, 1][n])
+      if (refused.delete(n)) throw new RetryAfter(8)
+      return n
+    }
+    await drain(pipe(queue.source(), mapPayload(call), oneAtATime(), mergeMap(save, 4)))
+    expect([calls.join(''), save.done.join('')]).toEqual(['012302', '0123'])
   }))

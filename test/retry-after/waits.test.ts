@@ -286,3 +286,36 @@ it('a cooldown that ends while an empty claim is on its way leaves no message wa
     await run(pipe(queue.source(), mergeMap(call, 2)), { signal: stopAt(1_000) })
     expect(seen.acks).toEqual(['0', '1'])
   }))
+
+it('on a broker, a message comes again within 1 ms after each of ten waits of 0, and then ever later', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1, { broker: true })
+    const instants: number[] = []
+    const call = () => instants.push(helpers.scheduler.now()) > 12 || Promise.reject(new RetryAfter(0))
+    await run(pipe(queue.source(), mergeMap(call, 1)), { signal: stopAt(1_000) })
+    expect(instants.slice(10)).toEqual([10, 10 + 10, 20 + 15])
+  }))
+
+it('a message that leaves a stage just as a cooldown ends is not released', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const stage = mapPayload((n: number) => wait(n === 0 ? 10 : 60), { concurrency: 2 })
+    const call = ({ id, deliveryCount }) => id === '0' && deliveryCount === 1 && Promise.reject(new RetryAfter(50))
+    const summary = await run(pipe(queue.source(), stage, mergeMap(call, 2)), { signal: stopAt(500) })
+    expect(summary).toMatchObject({ acked: 2, released: 1 })
+  }))
+
+it('a filter that is refused after it has acked its message makes no other message wait in place', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const check = ({ payload, ack }) => {
+      if (payload > 0) return true
+      void ack()
+      throw new RetryAfter(5_000, { inPlace: true })
+    }
+    await run(pipe(queue.source(), filter(check, { otherwise: 'ack' }), mergeMap(worker(1), 1)), {
+      signal: stopAt(100),
+      ...quiet,
+    })
+    expect(seen.acks).toEqual(['0', '1'])
+  }))

@@ -149,3 +149,17 @@ it('drain fills the batches of a paced key also if a stage stands upstream', () 
     await drain(pipe(queue.source(), stage, paced(100), batch({ size: 20, withinMs: 500 }), save), ISOLATED)
     expect(sizes).toEqual([20, 20, 20, 20, 19, 1])
   }))
+
+it('a worker holds few messages of a key, although several parts of each wait', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await backlog(helpers, 6)
+    await drain(
+      pipe(
+        queue.source(),
+        flatMapPayload(() => upTo(5)),
+        bulkhead({ concurrency: 1 }),
+        mergeMap(worker(500), 2),
+      ),
+    )
+    expect([seen.mostClaims, seen.acks.length]).toEqual([2, 6])
+  }))

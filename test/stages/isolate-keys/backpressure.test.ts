@@ -146,6 +146,16 @@ describe('without perKey', () => {
       expect(callsOf('ben')[0]?.at).toBe(1_000)
     }))
 
+  it('the step reads on when a cancel makes room in a full look-ahead', () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
+      await queue.enqueueAll(upTo(104).map((payload) => ({ payload, id: `${payload}`, key: 'anna' })))
+      await send('ben', 1)
+      void wait(2_500).then(() => queue.cancel('50'))
+      await runFor(20_000, pipe(queue.source(), mergeMap(call, 4)))
+      expect(callsOf('ben')[0]?.at).toBe(2_500)
+    }))
+
   it('the worker warns when that key fills the look-ahead', () =>
     marbles(async (helpers) => {
       const { queue, seen, call, send } = await tenants(helpers, { anna: HANGS }, {})

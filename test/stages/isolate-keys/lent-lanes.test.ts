@@ -96,3 +96,20 @@ it('an outage for all keys does not draw the backlog into the worker', () =>
     // The lanes of both steps, and ten loans.
     expect(seen.mostClaims).toBeLessThanOrEqual(4 + 2 + 10)
   }))
+
+it('a stage without a concurrency lends its lanes too, if more keys wait than it runs at once', () =>
+  marbles(async (helpers) => {
+    const { queue, send } = await tenants(helpers)
+    const { call, seen } = service(() => new RetryAfter(3_000, { inPlace: true }), Infinity)
+    for (const key of upTo(10)) await send(`key${key}`, 1)
+    void send('well', 1, 300)
+    await runFor(
+      500,
+      pipe(
+        queue.source(),
+        mapPayload((_, delivery) => call(delivery), {}),
+        done,
+      ),
+    )
+    expect(seen.ends).toEqual([{ key: 'well', at: 400 }])
+  }))

@@ -13,7 +13,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { HANGS, runFor, tenants } from './kit.js'
@@ -39,6 +39,16 @@ describe('the share of a key', () => {
       await send(undefined, 50)
       await runFor(50, pipe(queue.source(), mergeMap(call, 16)))
       expect([lanesOf(undefined), seen.mostClaims]).toEqual([16, 16])
+    }))
+
+  it('a very slow call leaves its key a quarter of the lanes, if another key was the last to come', () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, lanesOf } = await tenants(helpers, { anna: 65_000 })
+      await send('anna', 1)
+      void send('ben', 1, 10)
+      void send('anna', 8, 66_000)
+      await runFor(66_500, pipe(queue.source(), mergeMap(call, 8)))
+      expect(lanesOf('anna')).toBe(2)
     }))
 
   it('one of two lanes stays free for a minute after another key was seen', () =>
@@ -224,4 +234,17 @@ it('the report counts a step as busy although lanes stay free on purpose, and ha
     })
     expect(reports[1]?.steps).toMatchObject([{ kind: 'source' }, { lanes: 4, working: 1 }])
     expect(reports[1]?.bottleneck.kind).toBe('step')
+  }))
+
+it('a stop leaves no timer, although messages have waited for their key', () =>
+  onFakeClock(async () => {
+    const [queue, stop] = [new Queue<number>('jobs', { backend: memoryBackend() }), new AbortController()]
+    await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'anna' })))
+    const working = queue.work(() => pass(100), { concurrency: 4, isolateKeys: true, signal: stop.signal })
+    await pass(50)
+    stop.abort()
+    await working
+    await queue.close()
+    await pass(100)
+    expect(vi.getTimerCount()).toBe(0)
   }))

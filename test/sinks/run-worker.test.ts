@@ -117,6 +117,7 @@ describe('a missing setting', () => {
       const warnings: string[] = []
       const queue = testQueue('', undefined, { ...settings, onWarning: ({ message }) => warnings.push(message) })
       await queue.enqueue('a', { key: 'anna' })
+      void wait(70_000).then(() => queue.enqueue('b', { key: 'ben' }))
       await queue.runWorker(() => wait(150_000), { ...options, signal: stopAt(151_000) })
       expect(warnings).toEqual(expected.map((pattern) => expect.stringMatching(pattern)))
     }, MINUTES),

@@ -210,7 +210,10 @@ describe('a split that returns other items than before', () => {
     }),
   )
 
-  it('warns of rows that show no difference', () =>
+  it.each([
+    ['rows', (row) => row],
+    ['arrays of rows', (row) => [row]],
+  ])('warns of %s that show no difference', (_, itemOf) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 0)
       class Model {
@@ -218,9 +221,10 @@ describe('a split that returns other items than before', () => {
         #id = Symbol()
         idOf = () => this.#id
       }
-      await work([flatMapPayload(() => [new Model(), new Model()], { resumable }), mergeMap(worker(1), 1)])
+      await work([flatMapPayload(() => [new Model(), new Model()].map(itemOf), { resumable }), mergeMap(worker(1), 1)])
       expect(warnings).toEqual([expect.stringContaining('look equal')])
-    }))
+    }),
+  )
 
   it('reads a large object that its items share only a few times', () =>
     marbles(async (helpers) => {

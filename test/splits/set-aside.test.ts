@@ -237,6 +237,7 @@ describe('a bad row that the codec refuses is converted', () => {
     [[new Date(Number.NaN), Number.NaN], ['Invalid Date', 'NaN'], 'payload[0]: Date, payload[1]: NaN'],
     [{ photo: Buffer.from('ab'), id: 7n }, { photo: 'YWI=', id: '7' }, 'payload.photo: Buffer, payload.id: bigint'],
     [new Map([['a', new Set([1])]]), [['a', [1]]], 'payload: Map, payload[0][1]: Set'],
+    [{ isPaid: false, id: 7n }, { isPaid: false, id: '7' }, 'payload.id: bigint'],
     [new Price(), { cents: 5 }, 'payload: Price'],
     [
       [undefined, () => {}, /a/],

@@ -2,6 +2,7 @@
 import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { Original } from '../../src/engine/work/originals.js'
 import { fileOf, listed, sorted } from '../splits/kit.js'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
@@ -69,6 +70,16 @@ describe('the search for a bad row', () => {
       const split = flatMapPayload(() => [{ due: new Date(0) }, { due: new Date(1) }])
       await work([split, batch({ size: 2, withinMs: 5 }), mergeMap(addTerm, 1)])
       expect(saved).toEqual([30, 31])
+    }))
+
+  it('leaves a shared object alone also if a part is an array of tuples', () =>
+    marbles(async (helpers) => {
+      const { work } = await fileOf(helpers, 2, { maxDeliveries: 1 })
+      const totals = { calls: 0 }
+      const split = flatMapPayload(() => upTo(2).map((id) => [[id, totals]]))
+      const count = ([{ payload }]) => ++payload[0][1].calls === 1 && Promise.reject('bad')
+      await work([split, batch({ size: 2, withinMs: 5 }), mergeMap(count, 1)])
+      expect(totals.calls).toBe(3)
     }))
 
   it('leaves an object inside the rows alone, because they may share it, and warns', () =>
@@ -195,3 +206,8 @@ it('a split may yield the same object twice', () =>
     ])
     expect([seen, warnings]).toEqual([[true, true], []])
   }))
+
+it('the record of a row covers only the start of a long chain of objects that rows may share', () => {
+  const chain = upTo(500).reduce((next) => ({ next }), {})
+  expect(new Original({ chain }, false).size).toBeLessThan(110)
+})

@@ -253,8 +253,9 @@ export class Tuner {
     this.#dipAt = Math.ceil((now + this.#storeLeadMs + this.#dipMs / 4) / periodMs) * periodMs - this.#storeLeadMs
   }
 
+  /** A limit that has just reached `max` may have overshot, so its first round is a usual one. */
   #roundLengthAt(now: number): number {
-    const cannotRise = this.limit === this.#max || now < this.#holdsUntil
+    const cannotRise = Math.min(this.limit, Math.round(this.#calmLimit)) === this.#max || now < this.#holdsUntil
     return cannotRise && !this.#wasDipTooShort ? ROUND.rare : ROUND.usual
   }
 

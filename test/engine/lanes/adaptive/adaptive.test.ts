@@ -116,6 +116,16 @@ it('a dip releases no message, which would cost a delivery on a broker', () =>
     expect([...ends]).toEqual(['acked'])
   }))
 
+it('a limit that has overshot to its max falls after one usual round', () =>
+  scene({ capacity: 4 }, async ({ send, work, service, limit }) => {
+    await send(200)
+    work(service.call, { concurrency: adaptive({ max: 8 }), reportEveryMs: 1_000 })
+    await pass(13_000)
+    expect(limit()).toBe(8)
+    await pass(12_000)
+    expect(limit()).toBeLessThan(8)
+  }))
+
 describe('a lane opens', () => {
   const hang = () => new Promise(() => {})
 

@@ -9,6 +9,7 @@ import {
   mergeMap,
   pipe,
   Queue,
+  run,
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -236,15 +237,27 @@ it('the report counts a step as busy although lanes stay free on purpose, and ha
     expect(reports[1]?.bottleneck.kind).toBe('step')
   }))
 
-it('a stop leaves no timer, although messages have waited for their key', () =>
+it.each([
+  ['claimed', () => {}],
+  ['requeued upstream', (delivery) => void (delivery.payload > 1 && delivery.requeue({ delayMs: 60_000 }))],
+])('a stop leaves no timer, although messages that are %s wait for their key', (_, look) =>
   onFakeClock(async () => {
     const [queue, stop] = [new Queue<number>('jobs', { backend: memoryBackend() }), new AbortController()]
     await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'anna' })))
-    const working = queue.work(() => pass(100), { concurrency: 4, isolateKeys: true, signal: stop.signal })
+    const working = run(
+      pipe(
+        queue.source(),
+        rx.tap(look),
+        mergeMap(() => pass(100), 4),
+        rx.takeUntil(rx.fromEvent(stop.signal, 'abort')),
+      ),
+      { isolateKeys: true },
+    )
     await pass(50)
     stop.abort()
     await working
     await queue.close()
     await pass(100)
     expect(vi.getTimerCount()).toBe(0)
-  }))
+  }),
+)

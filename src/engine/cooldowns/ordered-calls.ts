@@ -25,6 +25,8 @@ export class OrderedCalls {
   /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */
   readonly #waiting = new Set<HeldClaim>()
   readonly #quotas = new Map<string, Quota>()
+  /** The ids of refused messages, until the service refuses one of them again. */
+  #refusedOnce: Set<string> | undefined = new Set()
   #nextChange: Deferred<void> | undefined
 
   add(call: Deliveries): void {
@@ -90,14 +92,18 @@ export class OrderedCalls {
     return false
   }
 
-  /** How many calls the service seems to allow between two cooldowns of this claim's key. Infinite before the second cooldown. */
+  /**
+   * How many calls the service seems to allow between two cooldowns of this claim's key. Infinite before the second cooldown, and while no
+   * message was refused twice. The service may then be preparing single messages, and fewer calls at once would only add up their waits.
+   */
   quotaOf(held: HeldClaim): number {
     const quota = this.#find(held)
-    return quota ? Math.max(quota.last, quota.current) : Number.POSITIVE_INFINITY
+    return quota && !this.#refusedOnce ? Math.max(quota.last, quota.current) : Number.POSITIVE_INFINITY
   }
 
   onCooldown(held: HeldClaim, ms: number): void {
     const [quota, now] = [this.#find(held), held.queue.clock.now()]
+    this.#onRefused(held.claim.id)
     if (quota && now < quota.coolsUntil) return
     if (this.#quotas.size >= MAX_KEYS) this.#quotas.clear()
     const last = quota?.current ?? Number.POSITIVE_INFINITY
@@ -106,6 +112,12 @@ export class OrderedCalls {
 
   forgetQuota(held: HeldClaim): void {
     this.#quotas.delete(groupOf(held))
+  }
+
+  #onRefused(id: string): void {
+    if (this.#refusedOnce?.has(id)) this.#refusedOnce = undefined
+    if (this.#refusedOnce?.size === MAX_KEYS) this.#refusedOnce.clear()
+    this.#refusedOnce?.add(id)
   }
 
   #isWaiting(held: HeldClaim): boolean {

@@ -1,9 +1,24 @@
 /** Programs that were right on 0.8.0, and that the fix of a nearby fault could break. */
-import { type Delivery, drain, flatMapPayload, mapParts, mergeMap, pipe, Queue, retryInPlace, toQueue } from 'millrace'
+import {
+  type Delivery,
+  drain,
+  flatMapPayload,
+  mapParts,
+  mapPayload,
+  mergeMap,
+  oneAtATime,
+  pipe,
+  Queue,
+  RetryAfter,
+  rateLimit,
+  retryInPlace,
+  run,
+  toQueue,
+} from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, upTo } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 it('a handler keeps state in the payload of a part, across a retry in place', () =>
   marbles(async (helpers) => {
@@ -59,3 +74,30 @@ it('toQueue stores no key, so the limits of the target for that key do not apply
   for await (const { key } of jobs.peek()) keys.push(key)
   expect(keys).toEqual([undefined, undefined])
 })
+
+it('an ordered stage keeps all its lanes for a service that prepares some messages after their first call', () =>
+  marbles(async (helpers) => {
+    const [{ queue }, save, asked] = [await numbers(helpers, 0, { perKey: {} }), worker(1), new Set()]
+    await queue.enqueueAll(upTo(64).map((payload) => ({ payload, key: 'a' })))
+    const render = async (n: number) => {
+      await wait(5)
+      if (n % 3 === 1 && !asked.has(n) && asked.add(n)) throw new RetryAfter(6_000)
+      return n
+    }
+    const flow = pipe(queue.source(), mapPayload(render, { concurrency: 16, ordered: true }), mergeMap(save, 1))
+    await run(flow, { signal: stopAt(50_000) })
+    expect(save.done).toEqual(upTo(64))
+  }))
+
+it.each([{}, { by: () => 'a' }])('a RetryAfter keeps the order between a limit with by and oneAtATime(%o)', (options) =>
+  marbles(async (helpers) => {
+    const [{ queue }, save, refused] = [await numbers(helpers, 0), worker(1), new Set([1])]
+    await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'a' })))
+    const call = async (n: number) => (refused.delete(n) ? Promise.reject(new RetryAfter(3_000)) : n)
+    const limit = rateLimit({ limit: 10, perMs: 1_000, by: () => 'host' })
+    await run(pipe(queue.source(), limit, mapPayload(call), oneAtATime(options), mergeMap(save, 4)), {
+      signal: stopAt(9_000),
+    })
+    expect(save.done).toEqual(upTo(4))
+  }),
+)

@@ -18,6 +18,26 @@ const ACCEPTED: Readonly<Record<string, readonly Accepts[]>> = {
         (rule === 'no key waits longer' && tenant === 0)
       return isBroken && blockedOthers && isOwnCost
     },
+    // The later messages of a key overtook a slow call upstream of `oneAtATime`. They now wait for that call.
+    ({ steps }, { rule, tenant }) => {
+      const path = pathOf(steps, 0)
+      const upstream = path.slice(0, path.findLastIndex(({ kind }) => kind === 'oneAtATime') + 1)
+      const wasOvertaken = upstream.some(
+        (step) => step.kind === 'function' && step.call.troubles.some(({ kind }) => kind === 'slow'),
+      )
+      return wasOvertaken && rule === 'no key waits longer' && tenant === 0
+    },
+    // A 429 under a limit with `by` paused all tenants, which kept an order by chance. `mapParts` passes no wish for an order upstream.
+    ({ steps }, { rule, tenant = 0 }) => {
+      const kinds = pathOf(steps, tenant).map((step) => (step.kind === 'rateLimit' ? step.scope : step.kind))
+      return /tenant function .*mapParts/.test(kinds.join(' ')) && rule === 'each key keeps its order'
+    },
+    // One worker hoarded the backlog of a key, which kept its order by chance. These operators keep no order across processes.
+    ({ steps, workers, perKey }, { rule }) => {
+      const sharesKeys = workers > 1 && perKey !== undefined && perKey.concurrency !== 1
+      const hasHoarded = steps.some(({ kind }) => kind === 'bulkhead' || kind === 'oneAtATime')
+      return sharesKeys && hasHoarded && rule === 'each key keeps its order'
+    },
   ],
 }
 

@@ -5,8 +5,8 @@
  * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
  * If its claim ends meanwhile, the result still travels on, to use up that request. Otherwise more calls would run than lanes exist.
  *
- * Other keys must not pay for this order. So results overtake if their key cannot be foreseen, or if they overfill the look-ahead for
- * long. `overtaking.ts` warns then.
+ * Other keys must not pay for this order. So results overtake if their key cannot be foreseen, or if they overfill the look-ahead or
+ * keep a lane of a stage for long. `overtaking.ts` warns then.
  */
 import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
@@ -31,6 +31,7 @@ export class EarlyResults implements KeyOrder {
   readonly #waiting: WaitingRoom<() => void>
   readonly #alarm: Alarm
   #atRisk = 0
+  #keptLanes = 0
 
   constructor(
     readonly keys: KeyFinder,
@@ -69,21 +70,23 @@ export class EarlyResults implements KeyOrder {
     }
   }
 
-  /** Says whether the results keep lanes from other keys. */
+  /** Says whether the results keep the lanes downstream of `oneAtATime` from other keys. */
   setBlocking(isBlocking: boolean): void {
     const { first } = this.#waiting
-    if (isBlocking && first) this.#alarm.setTo(first.since + MAX_BLOCKING_MS, 0)
+    if (first && (isBlocking || this.#keptLanes > 0)) this.#alarm.setTo(first.since + MAX_BLOCKING_MS, 0)
     else this.#alarm.stop()
   }
 
-  async wait({ held }: AnyDelivery, turn: Promise<void>): Promise<void> {
+  async wait({ held }: AnyDelivery, turn: Promise<void>, keepsLane: boolean): Promise<void> {
     const overdue = deferred()
     const wait = this.#waiting.add(overdue.resolve, [held])
     const risk = held.parent || canAffordCrash(held) ? 0 : 1
     this.#atRisk += risk
+    this.#keptLanes += Number(keepsLane)
     this.onChange()
     await held.whileLive(Promise.race([turn, overdue.promise]))
     this.#atRisk -= risk
+    this.#keptLanes -= Number(keepsLane)
     if (wait === this.#waiting.first) this.#alarm.stop()
     this.#waiting.remove(wait)
   }
@@ -99,7 +102,11 @@ interface Turn {
 export class InputOrder {
   readonly #lastTurns = new Map<unknown, Turn>()
 
-  constructor(readonly order: KeyOrder) {}
+  /** If the function `feedsStage`, a waiting result cannot give up the request of that stage's lane. */
+  constructor(
+    readonly order: KeyOrder,
+    readonly feedsStage: boolean,
+  ) {}
 
   /** Call it in input order, with the outcome of each call. */
   keep<D extends AnyDelivery>(input: AnyDelivery, outcome: Outcome<D>): Outcome<D> {
@@ -120,7 +127,7 @@ export class InputOrder {
 
   async #leaveAfter<D extends AnyDelivery>(previous: Turn | undefined, outcome: Outcome<D>): Promise<D | undefined> {
     const result = await outcome
-    if (result && previous && !previous.isOver) await this.order.wait(result, previous.over)
+    if (result && previous && !previous.isOver) await this.order.wait(result, previous.over, this.feedsStage)
     return result
   }
 }

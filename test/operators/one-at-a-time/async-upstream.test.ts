@@ -104,6 +104,20 @@ it.each([
 )
 
 it.each([
+  ['a stage', mapPayload((n) => n, { concurrency: 4 })],
+  ['a split', flatMapPayload((n) => [n], { concurrency: 4 })],
+])('upstream of %s, a slow call blocks other keys for a second at most', (_, step) =>
+  marbles(async (helpers) => {
+    const kinds: string[] = []
+    const [queue, save] = [await threeKeys(helpers, { onWarning: ({ kind }) => kinds.push(kind) }), worker<number>(1)]
+    const draining = drain(pipe(queue.source(), check(slowFirst), step, oneAtATime(), mergeMap(save, 4)))
+    const done = await wait(1_200).then(() => save.done.length)
+    await draining
+    expect([done, kinds]).toEqual([44, ['MILLRACE_ERROR:overtaken']])
+  }),
+)
+
+it.each([
   ['without perKey', {}, []],
   ['with perKey', { perKey: {} }, []],
   ['downstream of a stage', {}, [mapPayload((n) => n, { concurrency: 4 })]],

@@ -165,3 +165,7 @@ function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payl
   claim.isSentBack ||= type === 'sent back'
   if (type === 'over quota') claim.overQuota.add(step)
 }
+
+export function warnsOfOrder({ message }: { readonly message: string }): boolean {
+  return message.includes('has reached oneAtATime() after a later delivery')
+}

@@ -1,4 +1,5 @@
 /** The promises of `mapParts`, `rateLimit`, `oneAtATime`, `bulkhead` and the priorities of `merge`. */
+
 import type { Seen } from '../../workload/pipelines/app.js'
 import { costOf, idOf, keyOf, missing } from '../../workload/pipelines/model.js'
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../workload/pipelines/pipeline.js'
 import { capacityOf } from './capacity.js'
 import type { Claim, Life, Rule } from './facts.js'
+import { warnsOfOrder } from './facts.js'
 import { mostAtOnce } from './flow-rules.js'
 import type { Entry } from './journal.js'
 
@@ -81,8 +83,12 @@ export const OPERATOR_RULES: Readonly<Record<string, Rule>> = {
     const { inputs, steps } = scenario.pipeline
     // A stage before it keeps the order by itself, until a message goes back and the later ones are still in that stage.
     const noneWentBack = !scenario.isBroker && claims.every(({ settled }) => settled?.isLast)
+    // A `mapPayload` without lanes must keep the order, or warn.
+    const hasWarned = journal.all('warned').some(warnsOfOrder)
     const keepsOrder = (step: Step): boolean =>
-      step.kind === 'map' ? noneWentBack && !step.batch : ['policy', 'rate'].includes(step.kind)
+      step.kind === 'map'
+        ? noneWentBack && !step.batch && (step.options !== undefined || !hasWarned)
+        : ['policy', 'rate'].includes(step.kind)
     const first = steps.find((step) => !keepsOrder(step))
     // The keys of the queue and a second process would change the order.
     if (

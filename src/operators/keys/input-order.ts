@@ -62,6 +62,7 @@ export class EarlyResults implements KeyOrder {
   foreseeKey(delivery: AnyDelivery): unknown {
     const { by } = this.keys
     if (!by) return delivery.key
+    if (delivery.passage.failure) return undefined
     try {
       return comparable(callSync('by', by, delivery as never)) ?? undefined
     } catch {

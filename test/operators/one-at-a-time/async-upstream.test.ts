@@ -153,6 +153,15 @@ it('results that were released while they waited leave no surplus of requests', 
     expect([calls.most, byKey(save.done)]).toEqual([4, byKey(upTo(45))])
   }))
 
+it('by never gets a delivery that has failed upstream, and so has no payload', () =>
+  marbles(async (helpers) => {
+    const [queue, payloads] = [await threeKeys(helpers, { maxDeliveries: 1 }), new Set()]
+    const failing = check(async (n) => n === 9 && Promise.reject(new Error('bad')))
+    const inTurn = oneAtATime<number>({ by: ({ payload }) => payloads.add(payload) && payload % 3 })
+    await drain(pipe(queue.source(), failing, check(uneven), inTurn, mergeMap(worker(1), 4)), quiet)
+    expect(payloads).toEqual(new Set(upTo(45)))
+  }))
+
 it('a RetryAfter releases no earlier message', () =>
   marbles(async (helpers) => {
     const [queue, save] = [

@@ -10,13 +10,13 @@ import { cooldownsOf } from './consumer-cooldowns.js'
 import { limitsToCool, type Refusal, wayBack, withoutLimits } from './rules.js'
 
 /** Tells the limits and the report. Returns `undefined` if the error is a failure. */
-export function meetRefusal(members: Deliveries, error: unknown): Refusal | undefined {
+export function meetRefusal(members: Deliveries, error: unknown, { isFromLane = false } = {}): Refusal | undefined {
   const ms = cooldownMsOf(error)
   const [first] = members
   if (ms === undefined || !first) return undefined
   const { held } = first
   // The outage of a codec says nothing about the service of a limit.
-  const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace) : withoutLimits(ms)
+  const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace, isFromLane) : withoutLimits(ms)
   for (const limit of refusal.limits) limit.coolDown(refusal.limitMs)
   if (!refusal.isForLimitOnly) for (const { root } of members) cooldownsOf(root).resumes.expect(root, refusal.limits)
   held.step?.outcomes?.onRefused(members.length, held.queue.clock.now() + ms)

@@ -101,3 +101,20 @@ it.each([{}, { by: () => 'a' }])('a RetryAfter keeps the order between a limit w
     expect(save.done).toEqual(upTo(4))
   }),
 )
+
+it.each([
+  [
+    'a function without lanes',
+    [mapPayload(async (_, { key }) => key === 'a' && Promise.reject(new RetryAfter(60_000))), mergeMap(() => {}, 2)],
+  ],
+  ['delivery.fail', [mergeMap((delivery) => delivery.key === 'a' && delivery.fail(new RetryAfter(60_000)), 2)]],
+])('through %s, the RetryAfter of one key does not pause a limit that all keys share', (_, steps) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 0, { perKey: {} })
+    await queue.enqueue(0, { key: 'a' })
+    void wait(500).then(() => queue.enqueue(1, { key: 'b', id: 'b' }))
+    const limit = rateLimit({ name: 'api', backend: memoryBackend(), limit: 50, perMs: 1_000 })
+    await run(pipe(queue.source(), limit, ...steps), { ...quiet, signal: stopAt(1_000) })
+    expect(seen.acks).toEqual(['b'])
+  }),
+)

@@ -32,7 +32,9 @@ export function maxClaimsOf(scenario: PipelineScenario): number {
   if (!pipeline.isWorker || !keys) return capacityOf(pipeline)
   // An async function gets as many lanes as the steps downstream request.
   const ofFunctions = allStepsOf(pipeline).filter((step) => ['filter', 'map'].includes(step.kind) && !lanesOf(step))
-  const ofOneKey = (1 + ofFunctions.length) * capacityOf(pipeline) + pipeline.inputs.length
+  // Downstream of a stage, a key keeps enough values waiting to fill its lanes while the stages fill again.
+  const reserves = allStepsOf(pipeline).some((step) => step.kind !== 'handler' && lanesOf(step)) ? 1 : 0
+  const ofOneKey = (1 + reserves + ofFunctions.length) * capacityOf(pipeline) + pipeline.inputs.length
   return keys * ofOneKey + (settings?.perKey ? 0 : LOOK_AHEAD)
 }
 

@@ -18,19 +18,30 @@ const ACCEPTED: Readonly<Record<string, readonly Accepts[]>> = {
         (rule === 'no key waits longer' && tenant === 0)
       return isBroken && blockedOthers && isOwnCost
     },
-    // The later messages of a key overtook a slow call upstream of `oneAtATime`. They now wait for that call.
+    // The later messages of a key overtook a slow call upstream of `oneAtATime`. They now wait for that call, and a 429 repeats them.
     ({ steps }, { rule, tenant }) => {
       const path = pathOf(steps, 0)
       const upstream = path.slice(0, path.findLastIndex(({ kind }) => kind === 'oneAtATime') + 1)
       const wasOvertaken = upstream.some(
         (step) => step.kind === 'function' && step.call.troubles.some(({ kind }) => kind === 'slow'),
       )
-      return wasOvertaken && rule === 'no key waits longer' && tenant === 0
+      return wasOvertaken && (rule === 'no more paid calls' || (rule === 'no key waits longer' && tenant === 0))
     },
     // A 429 under a limit with `by` paused all tenants, which kept an order by chance. `mapParts` passes no wish for an order upstream.
     ({ steps }, { rule, tenant = 0 }) => {
       const kinds = pathOf(steps, tenant).map((step) => (step.kind === 'rateLimit' ? step.scope : step.kind))
       return /tenant function .*mapParts/.test(kinds.join(' ')) && rule === 'each key keeps its order'
+    },
+    // A worker hoarded the backlog, which so passed a step before the drawn outage of that step began.
+    ({ steps, perKey, everyMs }) => {
+      const upstream = steps.slice(
+        0,
+        steps.findLastIndex(({ kind }) => kind === 'bulkhead' || kind === 'oneAtATime') + 1,
+      )
+      const hasOutage = upstream.some(
+        (step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'outage'),
+      )
+      return hasOutage && perKey !== undefined && everyMs === 0
     },
     // One worker hoarded the backlog of a key, which kept its order by chance. These operators keep no order across processes.
     ({ steps, workers, perKey }, { rule }) => {

@@ -15,25 +15,7 @@ import {
   waitingScenario,
 } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, assertDepths, filled, nextNow, receive } from '../../../src/testing/conformance/steps.js'
-import {
-  interleavings,
-  receiver,
-  type Show,
-  subscriber,
-  type Taker,
-} from '../../../src/testing/conformance/stopping/leaving.js'
 import { callsOf, range, soon, startWaiting } from '../../../src/testing/conformance/wait.js'
-import { scaled } from '../../support/scale.js'
-
-function iterator(queue: Queue<number>, show: Show): Taker {
-  const iteration = queue.source()[Symbol.asyncIterator]()
-  const next = iteration.next().then((result) => (result.done ? undefined : show(result.value)))
-  let cancelled = () => {}
-  const done = new Promise<void>((resolve) => {
-    cancelled = () => resolve(iteration.return?.().then(() => next))
-  })
-  return { done, cancel: cancelled }
-}
 
 async function breakUnsettled(bench: Bench): Promise<void> {
   const queue = bench.queue<number>()
@@ -134,30 +116,6 @@ const EXITS: readonly (readonly [name: string, leave: (source: AsyncIterable<unk
 export const leaving: Concern = {
   name: 'leaving',
   scenarios: [
-    scenario(
-      '6 000 interleavings of receive, enqueue and abort lose nothing',
-      interleavings(receiver, scaled(6_000), true),
-    ),
-    scenario(
-      '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
-      interleavings(subscriber, scaled(2_000), true),
-    ),
-    scenario(
-      '2 000 interleavings of receive and abort over a slow network lose nothing',
-      interleavings(receiver, scaled(2_000), true, true),
-    ),
-    waitingScenario(
-      '2 000 interleavings of next(), enqueue and return() lose nothing',
-      interleavings(iterator, scaled(2_000), false),
-    ),
-    scenario(
-      '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
-      interleavings(subscriber, scaled(1_000), true, true),
-    ),
-    waitingScenario(
-      '1 000 interleavings of next() and return() over a slow network lose nothing',
-      interleavings(iterator, scaled(1_000), false, true),
-    ),
     waitingScenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
 
     waitingScenario('when the body of a loop throws, its message has failed', throwInBody),

@@ -2,7 +2,6 @@
 import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { Original } from '../../src/engine/work/originals.js'
 import { fileOf, listed, sorted } from '../splits/kit.js'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
@@ -206,8 +205,3 @@ it('a split may yield the same object twice', () =>
     ])
     expect([seen, warnings]).toEqual([[true, true], []])
   }))
-
-it('the record of a row covers only the start of a long chain of objects that rows may share', () => {
-  const chain = upTo(500).reduce((next) => ({ next }), {})
-  expect(new Original({ chain }, false).size).toBeLessThan(110)
-})

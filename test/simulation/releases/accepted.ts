@@ -33,7 +33,7 @@ const ACCEPTED: Readonly<Record<string, readonly Accepts[]>> = {
       return /tenant function .*mapParts/.test(kinds.join(' ')) && rule === 'each key keeps its order'
     },
     // A worker hoarded the backlog, which so passed a step before the drawn outage of that step began.
-    ({ steps, perKey, everyMs }) => {
+    ({ steps, perKey, everyMs }, { rule }) => {
       const upstream = steps.slice(
         0,
         steps.findLastIndex(({ kind }) => kind === 'bulkhead' || kind === 'oneAtATime') + 1,
@@ -41,7 +41,8 @@ const ACCEPTED: Readonly<Record<string, readonly Accepts[]>> = {
       const hasOutage = upstream.some(
         (step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'outage'),
       )
-      return hasOutage && perKey !== undefined && everyMs === 0
+      const isCostOfOutage = rule === 'no more dead letters' || rule === 'no key waits longer'
+      return hasOutage && isCostOfOutage && perKey !== undefined && everyMs === 0
     },
     // One worker hoarded the backlog of a key, which kept its order by chance. These operators keep no order across processes.
     ({ steps, workers, perKey }, { rule }) => {

@@ -21,6 +21,7 @@ export async function declareQueue(
   const [cancels, fetches, pushes] = [vi.fn(), vi.fn(), vi.fn()]
   /** Returns how many subscriptions are open. */
   const subscribes = vi.fn((): number => subscribes.mock.calls.length - cancels.mock.calls.length)
+  const confirmedCancels = vi.fn()
   const warnings: string[] = []
   async function createChannel() {
     const opened = await connection.createChannel()
@@ -30,10 +31,11 @@ export async function declareQueue(
         count()
         return call.apply(opened, all)
       }
+    const { cancel } = opened
     opened.on('delivery', pushes)
     return Object.assign(opened, {
       consume: counted(subscribes, opened.consume),
-      cancel: counted(cancels, opened.cancel),
+      cancel: counted(cancels, (tag) => cancel.call(opened, tag).finally(confirmedCancels)),
       get: counted(fetches, opened.get),
     })
   }
@@ -44,5 +46,5 @@ export async function declareQueue(
     return source
   }
   const ready = async () => (await channel.checkQueue(name)).messageCount
-  return { name, channel, subscribes, fetches, pushes, warnings, sourceOf, ready }
+  return { name, channel, subscribes, confirmedCancels, fetches, pushes, warnings, sourceOf, ready }
 }

@@ -209,22 +209,21 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
     })
 
     it('shrinks when pushed messages have waited for a minute, and costs none of them a delivery', async () => {
-      const { sourceOf, pushes } = await declare(numbers(100), QUORUM)
+      const { sourceOf, pushes, confirmedCancels } = await declare(numbers(100), QUORUM)
       const { now } = REAL_CLOCK
       onTestFinished(() => void Object.assign(REAL_CLOCK, { now }))
       const lanes = new BehaviorSubject(10)
       const attempts: number[] = []
       const source = sourceOf({ leaseMs: 600_000 })
-      const hasPushed = (count: number) => until(`${count} messages have come`, () => pushes.mock.calls.length >= count)
       async function work({ payload, attempt }: Delivery<number>): Promise<void> {
         lanes.next(1)
         attempts.push(attempt)
         if (payload === 20) {
-          await hasPushed(30)
+          await until('30 messages have come', () => pushes.mock.calls.length >= 30)
           REAL_CLOCK.now = () => now() + 61_000
         }
-        // The new subscription has pushed one message, and the old one is full, so it ends.
-        if (payload === 21) await hasPushed(32)
+        // Until RabbitMQ confirms the cancel, the adapter holds its acks back, and would fetch instead of getting a push.
+        if (payload === 21) await until('the old subscription has ended', () => confirmedCancels.mock.calls.length > 0)
         if (payload === 50) void source.stop({ drainMs: BUSY_MS })
       }
       await run(pipe(source, mergeMap(work, lanes)))

@@ -1,5 +1,5 @@
 /** A `RetryAfter` does the same however it arrives. One table crosses the ways in with the kinds of limit, and with a stop. */
-import { filter, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
+import { batch, filter, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { bookKeyOf } from '../../src/contract/bookings.js'
@@ -125,6 +125,57 @@ describe.each(LIMITS)('with %s', (_, options, limitOf, blocksOthers, isShared) =
           expect([(await working).acked, seconds.a.length]).toEqual([1, 2])
         }))
   })
+})
+
+describe('with perKey and a shared limit for all keys', () => {
+  const sharedLimit = ({ backend }) => rateLimit({ ...RATE, name: 'api', backend })
+
+  async function play(helpers, stepsOf, upstream, isolateKeys) {
+    const { queue, send } = await hostQueue(helpers, { perKey: {} })
+    const { seconds, call } = hosts(helpers)
+    void wait(2_000).then(() => send('b'))
+    const flow = queue.source().pipe(...upstream, sharedLimit(queue), ...stepsOf(call))
+    await run(flow, { signal: stopAt(WAIT_MS + 5_000), isolateKeys })
+    return seconds
+  }
+
+  describe.each([
+    ['a message', () => []],
+    ['a part', asPart],
+  ])('the refusal of %s', (_, upstream) => {
+    it.each(WAYS)('pauses only its key under isolateKeys, if %s', (_, stepsOf) =>
+      marbles(
+        async (helpers) => expect(await play(helpers, stepsOf, upstream(), true)).toEqual({ a: [0, 60], b: [2] }),
+        {
+          maxFrames: 2 * WAIT_MS,
+        },
+      ),
+    )
+
+    it('blocks the limit without isolateKeys, if a handler throws it', () =>
+      marbles(async (helpers) => expect((await play(helpers, WAYS[0][1], upstream(), false)).b).toEqual([60]), {
+        maxFrames: 2 * WAIT_MS,
+      }))
+  })
+
+  it.each([
+    ['one key pauses only that key', 'a', 2],
+    ['several keys blocks the limit', 'c', 60],
+  ])('under isolateKeys, the refusal of a batch of %s', (_, secondHost, secondOfB) =>
+    marbles(
+      async (helpers) => {
+        const { queue, send } = await hostQueue(helpers, { perKey: {} })
+        const { seconds, call } = hosts(helpers)
+        await send(secondHost)
+        void wait(2_000).then(() => send('b'))
+        const save = (members) => Promise.all(members.filter(({ key }) => key !== 'c').map(call))
+        const flow = queue.source().pipe(batch({ size: 2, withinMs: 100 }), sharedLimit(queue), mergeMap(save, 4))
+        await run(flow, { signal: stopAt(WAIT_MS + 5_000), isolateKeys: true })
+        expect(seconds.b).toEqual([secondOfB])
+      },
+      { maxFrames: 2 * WAIT_MS },
+    ),
+  )
 })
 
 it('after an operator has ended the cooldown of a shared limit, a stop drains the messages that wait for their turn', () =>

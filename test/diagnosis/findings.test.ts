@@ -241,6 +241,23 @@ describe('a queue that is held back', () => {
     }))
 
   it.each([
+    [30, 2],
+    [3, 1],
+    [1, 30],
+  ])('tells the %i messages of a paused key from the %i of another one', (ofAda, ofBen) =>
+    scene({ perKey: {} }, async ({ queue, send, work }) => {
+      for (const key of ['ada', 'ben']) await queue.pause({ key })
+      await send(ofAda, { key: 'ada' })
+      await send(ofBen, { key: 'ben' })
+      work(1, () => {})
+      const sentence = `Key "ada" is paused until you resume it. ${ofAda + ofBen} messages are held back. Some of them have other keys.`
+      expect(await queue.diagnose()).toMatchObject([{ code: 'paused', sentence }])
+      await queue.resume({ key: 'ada' })
+      expect(await queue.diagnose()).toMatchObject([{ code: 'paused', remedy: { action: { key: 'ben' } } }])
+    }),
+  )
+
+  it.each([
     [{ limits: { maxClaimed: 1 } }, 'limits.maxClaimed is 1'],
     [{ perKey: { concurrency: 1 } }, 'perKey.concurrency is 1, and key "ada" is busy'],
   ])('names the limit %j', (options, cause) =>

@@ -152,6 +152,17 @@ it.each([
   }),
 )
 
+it('does not take a paused key for a cooldown', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 0, { perKey: {} })
+    await queue.pause({ key: 'ada' })
+    await queue.enqueue(0, { key: 'ada' })
+    const sentences: string[] = []
+    const onReport = ({ bottleneck }: FlowReport) => sentences.push(bottleneck.sentence)
+    await run(pipe(queue.source(), save(taking(50), 8)), { signal: stopAt(6_000), onReport })
+    expect(sentences[0]).toContain('because of a cooldown or a paused key.')
+  }))
+
 it.each([
   ['oneAtATime', oneAtATime],
   ['bulkhead', (options) => bulkhead({ concurrency: 1, ...options })],

@@ -1,66 +1,37 @@
 /**
- * Tells the meter of a step how one call has ended. Exists only while a sink has `onReport`.
+ * Tells the meter of a step how one call has ended. A step has a meter while its sink makes reports.
  */
 
-import { isMap } from 'node:util/types'
-import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { indexesOf } from '../claims/place.js'
 import type { LaneTimer, Meter } from '../reporting/meter.js'
-import { MemberErrors } from './recovery.js'
+import type { CallEnd } from './call-end.js'
 import type { TimeLimit } from './time-limit.js'
 
 /** A step recognises the repeats of at least so many of its latest messages. */
 const REMEMBERED = 10_000
 
-export class CountedCall {
-  readonly #meter: Meter
-  #hasFailed = false
-
-  constructor(
-    readonly timer: LaneTimer,
-    readonly deliveries: Deliveries,
-    readonly limit: TimeLimit | undefined,
-    { isRetry }: { readonly isRetry: boolean },
-  ) {
-    const { meter } = timer
-    const visits = Visits.of(meter)
-    const repeated = deliveries.filter(({ held }) => visits.isRepeat(held) || isRetry)
-    this.#meter = meter
-    meter.outcomes.timeoutMs = limit?.timeoutMs
-    meter.outcomes.onCall(deliveries.length || 1, repeated.length)
-    timer.beginCall()
-  }
-
-  /** The function may have settled messages itself. A requeue is neither a success nor a failure, because polling uses it too. */
-  onReturned(): void {
-    if (this.#hasFailed) return
-    const { outcomes } = this.#meter
-    const ends = this.deliveries.map(({ held }) => held.endedAs ?? (held.abortReason ? 'released' : 'acked'))
-    const succeeded = ends.length === 0 ? 1 : ends.filter((as) => as === 'acked').length
-    const dead = ends.filter((as) => as === 'dead-lettered').length
-    if (dead > 0) outcomes.onFailed(dead, undefined)
-    outcomes.onSucceeded(succeeded)
-    if (succeeded > 0) outcomes.onTimed(succeeded, this.timer.callMs)
-  }
-
-  onThrown(thrown: unknown): void {
-    this.#hasFailed = true
-    const members = this.deliveries.length || 1
-    if (isMap(thrown) && thrown instanceof MemberErrors) {
-      for (const error of thrown.values()) this.#onError(error, 1)
-      this.#meter.outcomes.onSucceeded(members - thrown.size)
-    } else if (isBatchError(thrown)) this.#onError(thrown.cause, thrown.failed?.length ?? members)
-    // A client may throw anything at an abort.
-    else if (!this.deliveries.some(({ held }) => held.abortReason)) this.#onError(thrown, 1)
-  }
-
-  /** `../cooldowns/refusal.ts` counts a `RetryAfter`. */
-  #onError(error: unknown, blamed: number): void {
-    if (cooldownMsOf(error) !== undefined) return
-    this.#meter.outcomes.onFailed(blamed, error, { isTimeout: this.limit?.error !== undefined })
+/** Returns the function to run at the end of the call. `isRepeat`: the lane has called these members before. */
+export function countCall(
+  timer: LaneTimer,
+  members: Deliveries,
+  limit: TimeLimit | undefined,
+  isRepeat: boolean,
+): (end: CallEnd) => void {
+  const { outcomes } = timer.meter
+  const visits = Visits.of(timer.meter)
+  outcomes.timeoutMs = limit?.timeoutMs
+  outcomes.onCall(members.length || 1, members.filter(({ held }) => visits.isRepeat(held) || isRepeat).length)
+  timer.beginCall()
+  return ({ as, succeeded, errors }) => {
+    // `../cooldowns/refusal.ts` counts a `RetryAfter`.
+    for (const error of errors)
+      if (cooldownMsOf(error) === undefined) outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined })
+    const count = members.length > 0 ? succeeded.length : Number(as === 'succeeded')
+    outcomes.onSucceeded(count)
+    if (count > 0) outcomes.onTimed(count, timer.callMs)
   }
 }
 

@@ -67,15 +67,23 @@ export function checkSupport(
       readonly limits?: { readonly maxClaimed?: number | null }
     },
 ): void {
-  if (settings.perKey || settings.rate || settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits')
-  if (settings.perKey?.maxLength) requireFeature(backend, 'keyLengths')
+  if (settings.perKey) requireFeature(backend, 'claimLimits', 'perKey')
+  if (settings.rate) requireFeature(backend, 'claimLimits', 'rate')
+  if (settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits', 'limits.maxClaimed')
+  if (settings.perKey?.maxLength) requireFeature(backend, 'keyLengths', 'perKey.maxLength')
   if (settings.history) requireFeature(backend, 'history')
-  if (hasStorageLimits(settings)) requireFeature(backend, 'storageLimits')
+  if (hasStorageLimits(settings))
+    requireFeature(backend, 'storageLimits', 'retention.deadMs, retention.maxDead or history.maxBytes')
   checkSettings(settings)
 }
 
-export function requireFeature({ name, features }: NamedBackend, feature: keyof DriverFeatures): void {
-  if (!features[feature]) throw new UnsupportedError(name, feature)
+/** `option` is what the user has written, if the feature has another name. */
+export function requireFeature(
+  { name, features }: NamedBackend,
+  feature: keyof DriverFeatures,
+  option: string = feature,
+): void {
+  if (!features[feature]) throw new UnsupportedError(name, feature, `the ${name} backend does not support ${option}`)
 }
 
 /** Whether the store may delete a queue that a process still has open: an ephemeral one, or a group. */

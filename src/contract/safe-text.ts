@@ -121,3 +121,8 @@ export function describeName(name: string): string {
   const text = withoutSecrets(String(name))
   return /["$`\\!]/.test(text) || escaped(text) !== text ? shellWord(text) : `"${text}"`
 }
+
+/** The name of a step in a text. A user of `queue.runWorker` has written no `mergeMap`. Reports and metrics keep that name. */
+export function stepTitle(name: string): string {
+  return name === 'mergeMap' ? 'handler' : name
+}

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
 import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
 import { outageOf, waitEndOf } from '../engine/store/stored-wait.js'
-import { firstLine, groupOf, looksLikeOutage } from './errors.js'
+import { groupOf, headlineOf, looksLikeOutage } from './errors.js'
 import { type OutageWait, outageWaitOf } from './outage.js'
 import type { Pipeline } from './pipelines.js'
 
@@ -187,7 +187,7 @@ function summarize(failed: readonly Failed[]): Failures | undefined {
     at: first.at,
     maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),
     group,
-    error: firstLine(example.error),
+    error: headlineOf(example.error),
     id: example.id,
     couldOutlast: looksLikeOutage(example.error) && !failed.some(hasWaited),
     key: failed[ofKey.index]?.key,

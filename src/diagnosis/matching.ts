@@ -3,7 +3,7 @@
  */
 import { MASK, printable } from '../contract/safe-text.js'
 import { contains } from '../queue/mentions.js'
-import { groupOf } from './errors.js'
+import { formerGroupOf, groupOf, headlineOf } from './errors.js'
 
 export interface ErrorFilter {
   /** The text of a group, or the whole first line of an error. */
@@ -18,15 +18,18 @@ export function fitsError(given: string | undefined, { error, text }: ErrorFilte
   return text === undefined || contains(given, text) || (mayBePrinted(text) && contains(printable(given), text))
 }
 
+/** The headline of an error, uncut. */
 export function lineOf(error: string): string {
-  return /[^\r\n]+/.exec(error)?.[0] ?? ''
+  return headlineOf(error, Number.POSITIVE_INFINITY)
 }
 
 /** The text may come from a table, from JSON or from a finding. A copy from a table loses the blanks at its ends. */
 function isOfGroup(error: string, text: string): boolean {
-  const [line, group] = [lineOf(error), groupOf(error)]
-  const printed = mayBePrinted(text) ? [printable(line), printable(group), groupOf(printable(line))] : []
-  return [line, group, ...printed].some((form) => form.trim() === text.trim())
+  const hasForm = (line: string, group: (line: string) => string): boolean => {
+    const printed = mayBePrinted(text) ? [printable(line), printable(group(line)), group(printable(line))] : []
+    return [line, group(line), ...printed].some((form) => form.trim() === text.trim())
+  }
+  return hasForm(lineOf(error), groupOf) || hasForm(/[^\r\n]+/.exec(error)?.[0] ?? '', formerGroupOf)
 }
 
 /** Only a text with an escape or a mask may come from a terminal. Otherwise `001` would match each ESC. */

@@ -3,7 +3,7 @@
  */
 import type { Explanation, InspectedMessage, QueueStats, StoredMessage } from '../contract/driver.js'
 import type { Advice } from '../contract/finding.js'
-import { describeName } from '../contract/safe-text.js'
+import { describeName, stepTitle } from '../contract/safe-text.js'
 import type { WholeDriver } from '../contract/whole-driver.js'
 import { readWaiting } from './evidence.js'
 import {
@@ -57,7 +57,10 @@ function adviseOnWait({ queue, message, explanation }: Subject, leading: OutageW
 function adviseOnCall(wait: OutageWait, { claimedAt = 0 }: StoredMessage): Advice {
   return {
     reason: `${describePlace(wait)}, for ${age(claimedAt)} so far.`,
-    notes: [`Before this call, it has waited out an outage in step ${describeName(wait.step)}.`, describeCause(wait)],
+    notes: [
+      `Before this call, it has waited out an outage in step ${describeName(stepTitle(wait.step))}.`,
+      describeCause(wait),
+    ],
     remedy: { text: 'Wait. If the service is still down, the message loses no attempt. To give it up, cancel it.' },
   }
 }

@@ -5,9 +5,9 @@
  */
 import type { StoredMessage } from '../contract/driver.js'
 import type { Remedy } from '../contract/finding.js'
-import { describeName } from '../contract/safe-text.js'
+import { describeName, stepTitle } from '../contract/safe-text.js'
 import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
-import { firstLine, groupOf } from './errors.js'
+import { groupOf, headlineOf } from './errors.js'
 import { age } from './words.js'
 
 /** The first place has the surest remedy: a delayed message can make no probe while its queue cools down, or while all lanes wait. */
@@ -26,7 +26,7 @@ export function outageWaitOf(message: StoredMessage): OutageWait[] {
   const outage = outageOf(message)
   if (!outage) return []
   const { id, key, consumer } = message
-  return [{ ...outage, error: firstLine(outage.error), place: placeOf(message), id, key, consumer }]
+  return [{ ...outage, error: headlineOf(outage.error), place: placeOf(message), id, key, consumer }]
 }
 
 function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): OutageWait['place'] {
@@ -46,7 +46,7 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
 }
 
 export function describeOutage({ step, since }: StoredOutage, now: number): string {
-  return `Step ${describeName(step)} has waited out an outage for ${age(since, now)}, and its messages lose no attempt.`
+  return `Step ${describeName(stepTitle(step))} has waited out an outage for ${age(since, now)}, and its messages lose no attempt.`
 }
 
 /** Put it last, because `hidePayloads` cuts a text where an error begins to quote. */

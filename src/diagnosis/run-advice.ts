@@ -8,7 +8,7 @@ import type { End, Queued, RunStatus, StepStatus } from '../workflow/index.js'
 import { readRecord } from '../workflow/reading/read-record.js'
 import { retryable } from '../workflow/runs/retry.js'
 import { type AdviceOptions, adviceOf, adviseOnMessage, quoted, type Words } from './advice.js'
-import { firstLine } from './errors.js'
+import { headlineOf } from './errors.js'
 import { onRecords, onWorkflow } from './open.js'
 import { hasLostResult, valueActionOf } from './steps.js'
 import { ago, amount, when } from './words.js'
@@ -184,7 +184,7 @@ async function followStep(search: Search, workflow: string, run: string, status:
 }
 
 function adviseOnClosure({ attempts = 0, dueAt, errors }: StepStatus): Advice {
-  const notes = errors.slice(-1).map(({ attempt, reason }) => `Attempt ${attempt} failed: ${firstLine(reason)}`)
+  const notes = errors.slice(-1).map(({ attempt, reason }) => `Attempt ${attempt} failed: ${headlineOf(reason)}`)
   if (dueAt === undefined)
     return adviceOf(
       [`is in attempt ${attempts}.`, 'Wait. If its worker has died, the attempt ends with its lease.'],

@@ -5,6 +5,7 @@
  */
 import { storedJson, stringify } from '../contract/codec.js'
 import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver.js'
+import { withoutQuotes } from '../contract/hidden-quotes.js'
 import { DEFAULT_SETTINGS } from '../contract/settings.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
@@ -12,7 +13,6 @@ import { decodeResult } from '../engine/store/stored-result.js'
 import { outcomeOf } from '../queue/outcome.js'
 import { OutcomeWatch } from '../queue/outcome-watch.js'
 import { pages } from '../queue/paging.js'
-import { withoutQuotes } from './hidden-quotes.js'
 import type { Context } from './http-call.js'
 import { showMessage } from './wire.js'
 

@@ -5,11 +5,11 @@
  */
 import { stringify } from '../contract/codec.js'
 import { describeValue } from '../contract/errors.js'
+import { withoutQuotes } from '../contract/hidden-quotes.js'
 import { checkOptions, has } from '../contract/options.js'
 import type { RunEvent, Workflow } from '../workflow/index.js'
 import { Refusal } from './errors.js'
 import { Gateway, LIMIT_RULES } from './gateway.js'
-import { withoutQuotes } from './hidden-quotes.js'
 import type { HttpCall } from './http-call.js'
 import { FetchTransport } from './transport/fetch.js'
 

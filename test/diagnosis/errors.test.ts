@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { firstLine, groupOf } from '../../src/diagnosis/errors.js'
+import { withoutQuotes } from '../../src/contract/hidden-quotes.js'
+import { groupOf, headlineOf } from '../../src/diagnosis/errors.js'
+import { fitsError } from '../../src/diagnosis/matching.js'
+import { describeReason } from '../../src/engine/reporting/causes/describe.js'
+import { cutReason } from '../../src/sources/lifecycle/message.js'
 
 it.each([
   ['Error: order-17 timed out after 250 ms', 'Error: order-123456789 timed out after 30000 ms'],
@@ -53,6 +57,33 @@ it('keeps the words of an error, and leaves the text of a group as it is', () =>
 })
 
 it('cuts a long line between two characters', () => {
-  const line = firstLine('😀'.repeat(1_000))
+  const line = headlineOf('😀'.repeat(1_000))
   expect(line).toBe(`${'😀'.repeat(149)}…`)
+})
+
+/** The stored reason of an error as Drizzle throws it. */
+function failedQuery(rows: number, cause: string, separator = '\n'): string {
+  const query = `insert into "orders" ("id", "name", "price", "tax", "day", "note") values ${'($1, $2), '.repeat(rows)}`
+  const message = `Failed query: ${query}${separator}params: ${'7,tea,'.repeat(rows)}`
+  return cutReason(describeReason(new Error(message, { cause: new Error(cause) })))
+}
+
+it.each([
+  [1, '\n'],
+  [500, '\n'],
+  [20, ' '],
+])('shows and groups a query of %i rows by its innermost cause', (rows, separator) => {
+  const [down, bad] = ['connect ECONNREFUSED', 'duplicate key 7'].map((cause) => failedQuery(rows, cause, separator))
+  expect(headlineOf(bad)).toMatch(/^Error: Failed query: insert into "orders".*, because of Error: duplicate key 7$/)
+  expect(groupOf(bad)).toBe(groupOf(failedQuery(2, 'duplicate key 1234')))
+  expect([down, bad].map((each) => fitsError(each, { error: groupOf(bad) }))).toEqual([false, true])
+})
+
+it('still filters by the group of the first line', () => {
+  expect(fitsError('Error: query 7\nparams: 1, because of Error: no', { error: 'Error: query #' })).toBe(true)
+})
+
+it('shows no cause that hidePayloads must hide', () => {
+  const reason = 'Error: query\nparams: 1, because of SyntaxError: "a, because of secret" is no JSON'
+  expect(withoutQuotes(headlineOf(reason))).not.toContain('secret')
 })

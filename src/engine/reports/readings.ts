@@ -2,7 +2,7 @@
  * The figures of a step, and the measures that the judgement derives from them.
  */
 import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/report.js'
-import { describeName } from '../../contract/safe-text.js'
+import { describeName, stepTitle } from '../../contract/safe-text.js'
 
 /** With this load, a step cannot go much faster. */
 export const SATURATED = 0.9
@@ -72,7 +72,7 @@ export function highest(readings: Readings, scoreOf: (reading: Reading) => numbe
 
 export function nameOf({ step, namesakes }: Reading): string {
   const number = namesakes.length > 1 ? ` (number ${namesakes.indexOf(step) + 1} of ${namesakes.length})` : ''
-  return describeName(step.name) + number
+  return describeName(stepTitle(step.name)) + number
 }
 
 export function percent(share: number): string {

@@ -2,7 +2,7 @@
  * Finds the failures, refusals and keys that limit a pipeline. Its times alone would mislead: a step whose calls fail at once looks idle,
  * and one whose calls time out or repeat looks short of lanes.
  */
-import { describeName } from '../../contract/safe-text.js'
+import { describeName, stepTitle } from '../../contract/safe-text.js'
 import {
   type Finding,
   highest,
@@ -31,7 +31,7 @@ function findOutage(readings: Readings): Finding | undefined {
   const at = readings.findLast(({ outage, succeeded }) => outage && succeeded === 0)
   if (!at?.outage) return undefined
   const { step, id, error } = at.outage
-  const sentence = `Messages wait out an outage in ${describeName(step)}, and lose no attempt: ${error}.`
+  const sentence = `Messages wait out an outage in ${describeName(stepTitle(step))}, and lose no attempt: ${error}.`
   return {
     kind: 'limit',
     at,

@@ -19,7 +19,7 @@ import {
 } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { withoutQuotes } from '../../../src/http/hidden-quotes.js'
+import { withoutQuotes } from '../../../src/contract/hidden-quotes.js'
 import { workOn } from '../../diagnosis/shop.js'
 import { queueOn } from '../../support/queues.js'
 import { bury, operatorOf, storeOf } from './operator.js'

@@ -3,7 +3,7 @@
  */
 import { asBuffer, type Encoded } from '../../../contract/codec.js'
 import { parseExactly } from '../../../contract/exact-json.js'
-import { firstLine } from '../../../diagnosis/errors.js'
+import { headlineOf } from '../../../diagnosis/errors.js'
 import { onWorkflow } from '../../../diagnosis/open.js'
 import { adviseOnRun } from '../../../diagnosis/run-advice.js'
 import { pageOfSteps } from '../../../diagnosis/steps.js'
@@ -47,7 +47,7 @@ export function describeRun(
 
 function endOf({ name: step, end }: StepStatus, show: (result: unknown) => Content | undefined): StepEnd | undefined {
   if (end?.state === 'done') return { step, state: end.state, result: show(end.result) }
-  return end && { step, state: end.state, reason: firstLine(end.reason) }
+  return end && { step, state: end.state, reason: headlineOf(end.reason) }
 }
 
 export async function streamRun(

@@ -10,10 +10,10 @@ import type {
   StoredFinished,
   StoredMessage,
 } from '../../../contract/driver.js'
+import { withoutQuotes } from '../../../contract/hidden-quotes.js'
 import type { WholeDriver } from '../../../contract/whole-driver.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
 import { PAGE_SIZE } from '../../../queue/paging.js'
-import { withoutQuotes } from '../../hidden-quotes.js'
 import { PAGE_BYTES, safePageSize } from '../../reads.js'
 import type { MessageState } from '../answers.js'
 

@@ -3,7 +3,7 @@
  */
 import { describeValue, InvalidOptionError } from '../../../contract/errors.js'
 import type { Enqueued } from '../../../contract/queue.js'
-import { firstLine } from '../../../diagnosis/errors.js'
+import { headlineOf } from '../../../diagnosis/errors.js'
 import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
 import { Refusal } from '../../errors.js'
 import type { ScheduleList } from '../answers.js'
@@ -38,7 +38,7 @@ function shortened({
   ...schedule
 }: ListedSchedule): Omit<Row, 'owner'> {
   const nextAt = Number.isFinite(schedule.nextAt) ? schedule.nextAt : null
-  return { ...schedule, options, nextAt, lastError: lastError && firstLine(lastError) }
+  return { ...schedule, options, nextAt, lastError: lastError && headlineOf(lastError) }
 }
 
 export function runNow(context: RouteContext, { name }: { name: string }): Promise<Enqueued> {

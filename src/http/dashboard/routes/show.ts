@@ -4,7 +4,7 @@
 import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
 import { asBuffer, storedJson } from '../../../contract/codec.js'
-import { firstLine } from '../../../diagnosis/errors.js'
+import { headlineOf } from '../../../diagnosis/errors.js'
 import type { SeenClaim } from '../../../diagnosis/evidence.js'
 import { describeParts } from '../../../diagnosis/parts.js'
 import { advancedIn } from '../../../engine/store/stored-cursor.js'
@@ -26,7 +26,7 @@ export interface View {
 /** A row of a listing. It has no headers, and only the beginnings of its payload and of its last error. */
 export function showListed(stored: Stored, view: View): Message {
   const error = lastErrorOf(stored)
-  const errors = error === undefined ? [] : [firstLine(error)]
+  const errors = error === undefined ? [] : [headlineOf(error)]
   return { ...factsOf(stored), errors, ...contentsOf(stored, view, MAX_LISTED_BYTES) }
 }
 

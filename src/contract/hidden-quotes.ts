@@ -5,7 +5,7 @@
  * into another. So this goes by words: those of `DecodeError` and `SchemaError`, and the names of all other errors that
  * are not known to be harmless. A new class is thus hidden until it is listed here.
  */
-import * as errors from '../contract/errors.js'
+import * as errors from './errors.js'
 
 /** These errors name only queues, ids, keys, settings and limits, or say what the store has answered. */
 const HARMLESS: ReadonlySet<string> = new Set([
@@ -41,6 +41,11 @@ const QUOTE = new RegExp(`(${Object.values(BY_WORDS).join('|')}|(?:${BY_NAME.joi
 
 /** Users choose the names inside these fields. So a name such as `key` says nothing about its value there. */
 const NAMED_BY_USERS = new Set(['undoReasons', 'headers'])
+
+/** Code that shortens an error must keep such a text whole. Otherwise the causes behind it would show. */
+export function beginsQuote(text: string): boolean {
+  return QUOTE.test(text)
+}
 
 /** Copies a text, or an answer that holds no `Encoded`. Each text ends where a quote may begin. Ids and keys stay whole. */
 export function withoutQuotes<T>(value: T): T {

@@ -13,6 +13,16 @@ export function canSkipKeys({ backend, settings }: Pick<AnyQueue, 'backend' | 's
   return backend.features.skipsKeys === true && settings !== undefined && hasKeyQueues(settings)
 }
 
+/** Says what a queue lacks, so that its claims can skip a busy key. Empty if it lacks nothing. */
+export function skipAdvice(queue: Pick<AnyQueue, 'backend' | 'settings'>): string {
+  const { name, features } = queue.backend
+  const goal = 'so that the backlog of a busy key stays in the store.'
+  if (canSkipKeys(queue)) return ''
+  if (features.skipsKeys) return `Give the queue perKey: {}, ${goal}`
+  if (name === 'postgres') return `Run the SQL of postgresSchema() in your migrations, ${goal}`
+  return `Move the messages to a queue with perKey: {} on SQLite, PostgreSQL or Redis, ${goal}`
+}
+
 export interface RoomListener {
   onRoom(key: string): void
 }

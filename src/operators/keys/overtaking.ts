@@ -1,5 +1,5 @@
 /**
- * Warns if an async function without lanes has changed the order of a key upstream of `oneAtATime`.
+ * Warns if a key of `oneAtATime` has lost its order: in an async function without lanes upstream, or while a message was requeued.
  *
  * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
  */
@@ -15,7 +15,15 @@ interface Position {
   readonly latest: Map<unknown, number>
 }
 
+interface Requeued {
+  readonly id: string
+  readonly attempt: number
+  isOvertaken: boolean
+}
+
 export class Overtaking {
+  /** The first requeued message of each key. Only its return proves that no other worker has finished it in time. */
+  readonly #requeued = new Map<unknown, Requeued>()
   readonly #positions = new WeakMap<HeldClaim, Position>()
   #hasWarned = false
 
@@ -26,7 +34,15 @@ export class Overtaking {
     }
   }
 
+  onDone(key: unknown, { claim: { id, attempt }, endedAs }: HeldClaim): void {
+    const first = this.#requeued.get(key)
+    if (first) first.isOvertaken ||= endedAs === 'acked' && id !== first.id
+    else if (endedAs === 'requeued') this.#requeued.set(key, { id, attempt, isOvertaken: false })
+    if (this.#requeued.size > MAX_KEYS) this.#requeued.clear()
+  }
+
   onArrival(key: unknown, { id, held }: AnyDelivery): void {
+    this.#checkReturn(key, held)
     for (let claim: HeldClaim | undefined = held; claim && !this.#hasWarned; claim = claim.parent) {
       const position = this.#positions.get(claim)
       if (!position) continue
@@ -36,5 +52,15 @@ export class Overtaking {
       if (latest.size >= MAX_KEYS) latest.clear()
       latest.set(key, index)
     }
+  }
+
+  /** A failure that costs an attempt has a warning of its own. */
+  #checkReturn(key: unknown, { claim: { id, attempt }, reporter }: HeldClaim): void {
+    const first = this.#requeued.get(key)
+    if (first?.id !== id) return
+    this.#requeued.delete(key)
+    if (this.#hasWarned || !first.isOvertaken || first.attempt !== attempt) return
+    this.#hasWarned = true
+    reporter.warn('overtaken-in-store', { id })
   }
 }

@@ -14,6 +14,13 @@ export const REPEATS = {
         ? 'give the split the option resumable, and store no results of its parts.'
         : 'move the message with toQueue to a store that keeps cursors, and give the split there the option resumable.'),
   },
+  /** A stop has aborted a long job that has no cursor, and that was released before. */
+  'long-job': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id, ms, count }: OfMessage & Record<'ms' | 'count', number>) =>
+      `${released(id)} A stop has aborted its delivery number ${count} after ${Math.round(ms / 1_000)} s, and its work will begin anew. ` +
+      'If the job lasts longer than the time between two deploys, store its progress with delivery.advance(), or raise drainMs.',
+  },
   /** A `RetryAfter` has released a message that had passed a stage. */
   'lost-stages': {
     code: 'MILLRACE_STALLED',

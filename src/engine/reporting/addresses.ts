@@ -1,0 +1,35 @@
+/** Tells a dead address that a message has chosen, such as the URL of a webhook, from that of a service which all messages need. */
+import { errorsIn, type Fields, textsIn } from './contents.js'
+
+const ORIGIN = /\b[a-z]{2,12}:\/\/[^\s/?#,;"'<>]+/gi
+/** Without a dot, a host could be any word. */
+const BARE_HOST = /^[\w-]+\.[\w.:-]+$/
+const IP_ADDRESS = /^[\d.]+$|:/
+const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443', 'ws:': '80', 'wss:': '443' }
+
+/**
+ * Whether the payload names the unknown host or the unreachable port of this error. In doubt the answer is no, because a wrong yes can
+ * cost a good message its attempts. Throws if a getter of the error does.
+ */
+export function namesAddress(error: unknown, payload: unknown): boolean {
+  const errors = errorsIn(error, payload).filter(({ hostname, port }) => hostname ?? port)
+  if (errors.length === 0) return false
+  const texts = textsIn(payload)
+  return texts.flatMap(urlsIn).some((url) => errors.some((each) => isUnknown(url, each) || isClosed(url, each, texts)))
+}
+
+function urlsIn(text: string): URL[] {
+  const origins = BARE_HOST.test(text) ? [`tcp://${text.toLowerCase()}`] : (text.match(ORIGIN) ?? [])
+  return origins.filter((origin) => URL.canParse(origin)).map((origin) => new URL(origin))
+}
+
+function isUnknown(url: URL, { code, hostname }: Fields): boolean {
+  return code === 'ENOTFOUND' && url.hostname === String(hostname).toLowerCase()
+}
+
+function isClosed(url: URL, { address, port }: Fields, texts: readonly string[]): boolean {
+  // The error has only the IP address of a name. So a name needs a port of its own: any link in the payload would fit port 443.
+  if (!IP_ADDRESS.test(url.hostname)) return url.port === String(port)
+  const ownPort = url.port || DEFAULT_PORTS[url.protocol]
+  return [address, `[${address}]`].includes(url.hostname) && (ownPort ? [ownPort] : texts).includes(String(port))
+}

@@ -1,0 +1,136 @@
+/**
+ * What the errors of each protocol mean. `symptoms.ts` applies this table.
+ *
+ * To add a client, record its errors in `test/outages/corpus`, and add the rows that the failing test asks for. Prefer a code to a text.
+ */
+
+/**
+ * An error fits if each of these fields matches. Two names are special: `code` stands for any name, code or status of the error, and
+ * `class` for the name of its class.
+ */
+export type Pattern = Readonly<Record<string, RegExp>>
+
+/** The columns of the table, from the strongest evidence to the weakest. */
+export interface Protocol {
+  /** The service took no call. */
+  readonly down?: readonly Pattern[]
+  /** The service or the message is at fault. */
+  readonly unclear?: readonly Pattern[]
+  /** A server has rejected this very call. Its text may quote the payload, so that text does not count. */
+  readonly rejected?: readonly Pattern[]
+  /** For clients that give an error no code, and for wrappers that keep only its text. */
+  readonly downTexts?: readonly RegExp[]
+  readonly unclearTexts?: readonly RegExp[]
+}
+
+export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
+  Millrace: { down: [{ code: /^ERR_MILLRACE_OUTAGE$/ }] },
+  sockets: {
+    down: [{ syscall: /^connect$/ }, { code: /^(ECONNREFUSED|E(HOST|NET)UNREACH|UND_ERR_CONNECT_TIMEOUT)$/ }],
+    unclear: [{ code: /^(ECONN(RESET|ABORTED)|EPIPE|UND_ERR_SOCKET)$/ }],
+    downTexts: [/\bconnect E(CONNREFUSED|(HOST|NET)UNREACH|TIMEDOUT)\b/],
+    unclearTexts: [
+      /\b(ECONNRESET|UND_ERR_SOCKET)\b|socket (hang up|closed)/i,
+      /connection (terminated|is closed|error)|stream has been aborted/i,
+    ],
+  },
+  timeouts: {
+    // Much code times its calls out with an `AbortController`.
+    unclear: [
+      { code: /^(ETIMEDOUT|\w*Timeout(Error)?|AbortError|ERR_CANCELED)$/ },
+      { class: /^(APIConnection)?TimeoutError$/ },
+    ],
+    unclearTexts: [/timed out|(read|socket|due to) timeout|timeout (exceeded|expired)/i],
+  },
+  DNS: {
+    down: [{ code: /^(ENOTFOUND|EAI_AGAIN)$/ }],
+    downTexts: [/\bgetaddrinfo (ENOTFOUND|EAI_AGAIN)\b/],
+  },
+  TLS: {
+    // These errors name no host, so they cannot show whether the payload has chosen the server.
+    unclear: [{ code: /^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/ }],
+    unclearTexts: [/certificate has expired/],
+  },
+  HTTP: {
+    down: [{ code: /^503$/ }],
+    unclear: [
+      { code: /^(408|429|5\d\d)$/ },
+      // AWS throttles with the status 400, and GitHub with 403.
+      { code: /Throttl(ed|ing)|ThroughputExceeded/ },
+      { code: /^403$/, message: /rate limit/ },
+    ],
+    rejected: [{ code: /^4\d\d$/ }],
+    downTexts: [/^curl: \([67]\) /m],
+    unclearTexts: [
+      /service unavailable|bad gateway|gateway time-?out|internal server error|too many requests/i,
+      // The error page of a proxy.
+      /<title>5\d\d /,
+      // Users of `fetch` put the status into a text.
+      /\b(HTTP|status)[^\d/]{0,10}(408|429|5\d\d)\b/i,
+      /^curl: \((52\)|56\)|22\) \D+(408|429|5\d\d))/m,
+    ],
+  },
+  gRPC: {
+    // UNAVAILABLE also ends a call whose connection has dropped, and the payload may have crashed that server.
+    down: [{ message: /^14 UNAVAILABLE: (No connection established|Name resolution failed|no healthy upstream)/ }],
+    unclear: [{ message: /^(4 DEADLINE_EXCEEDED|8 RESOURCE_EXHAUSTED|13 INTERNAL|14 UNAVAILABLE):/ }],
+    rejected: [
+      { message: /^(3 INVALID_ARGUMENT|5 NOT_FOUND|6 ALREADY_EXISTS|9 FAILED_PRECONDITION|11 OUT_OF_RANGE):/ },
+    ],
+  },
+  SMTP: {
+    // Unlike in HTTP, a 4xx means "try later", and a 5xx is final.
+    down: [{ responseCode: /^421$/ }],
+    unclear: [{ responseCode: /^45\d$/ }, { code: /^ECONNECTION$/ }],
+    rejected: [{ responseCode: /^5\d\d$/, command: /./ }],
+  },
+  PostgreSQL: {
+    // The server stops, starts or has too many clients. PostgREST cannot reach the server.
+    down: [{ code: /^(57P0[13]|53300|PGRST00[012])$/ }],
+    unclear: [
+      // The server has crashed, has timed out, is read-only, or lacks disk space or memory.
+      { code: /^(57P02|57014|55P03|25006|53[12]00)$/ },
+      // PgBouncer gives all its errors the code 08P01. So does PostgreSQL for a query with too many values, but it names a `routine`.
+      { code: /^08\w{3}$/, routine: /^$/ },
+    ],
+    // Wrappers drop the `routine`, but keep the code of a bad value or a broken constraint.
+    rejected: [{ routine: /./ }, { code: /^2[23][\dP]\d\w$/ }],
+  },
+  MySQL: {
+    down: [{ code: /^ER_(CON_COUNT_ERROR|TOO_MANY_USER_CONNECTIONS|SERVER_SHUTDOWN)$/ }],
+    // The first code is the answer of a read-only server.
+    unclear: [{ code: /^(ER_OPTION_PREVENTS_STATEMENT|ER_LOCK_WAIT_TIMEOUT|PROTOCOL_CONNECTION_LOST)$/ }],
+    rejected: [{ sqlState: /^(2[23]|42)/ }],
+  },
+  MongoDB: {
+    unclear: [
+      { code: /^Mongo(Network|ServerSelection)Error$/ },
+      { code: /^(RetryableWriteError|NotWritablePrimary|InterruptedAtShutdown|MaxTimeMSExpired)$/ },
+    ],
+    // A duplicate key, or a document that fails its validator.
+    rejected: [{ name: /^Mongo/, code: /^(11000|121)$/ }],
+  },
+  Redis: {
+    // The first word of a reply is its code.
+    down: [{ message: /^(LOADING|CLUSTERDOWN|MASTERDOWN) / }, { code: /^MaxRetriesPerRequestError$/ }],
+    unclear: [{ message: /^(OOM|READONLY|BUSY|MISCONF|NOREPLICAS|TRYAGAIN|ERR max number of clients) / }],
+    rejected: [{ code: /^ReplyError$/ }, { class: /^SimpleError$/ }],
+    downTexts: [
+      /^(Stream isn't writeable|The client is offline)/,
+      /^(Cluster isn't ready|All sentinels are unreachable|None of startup nodes)/,
+    ],
+    unclearTexts: [/^The client is closed/],
+  },
+  AMQP: {
+    // A bad message closes its channel too, so only a channel that has lost its socket counts.
+    unclear: [{ stackAtStateChange: /^Stack capture: Socket error/ }],
+    unclearTexts: [/^message nacked$/],
+  },
+  Prisma: {
+    // Prisma cannot reach its database, or that database has too many clients.
+    down: [{ code: /^(P1001|P2037)$/ }],
+    // A connection, a query or the pool has timed out, or the server has closed the connection.
+    unclear: [{ code: /^(P100[28]|P2024|P1017)$/ }],
+    rejected: [{ code: /^PrismaClientValidationError$/ }],
+  },
+}

@@ -1,7 +1,16 @@
 /** The commits of the releases, by what they can store. The table of the changelog gives their versions. */
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad', '137cf761', 'a25fca29', '45f73e93', 'b358e522']
+export const SAME_FORMAT = [
+  '57a0385',
+  '3bc13bf',
+  '55cebfad',
+  '137cf761',
+  'a25fca29',
+  '45f73e93',
+  'b358e522',
+  'd6b27d38',
+]
 /** The releases that have closures, a history of messages, and PostgreSQL. */
 export const WITH_CLOSURES = SAME_FORMAT.slice(2)
 /** The releases that have turns of runs, cursors, bounds, and one wake-up for each message. */
@@ -13,6 +22,8 @@ export const WITH_GENERATIONS = SAME_FORMAT.slice(4)
 export const WITH_PREVIOUS_TAG = SAME_FORMAT.slice(5)
 /** The releases that have resumable splits, rows set aside, shared limits and published reports. */
 export const WITH_SPLITS = SAME_FORMAT.slice(6)
+/** The releases that note an outage in the log of a message, and keep counts and owners in a cursor. */
+export const WITH_OUTAGES = SAME_FORMAT.slice(7)
 export const NEWEST = SAME_FORMAT.at(-1) as string
 export const TODAY = 'today'
 
@@ -29,11 +40,11 @@ export function endsSince(first: string) {
 }
 
 /**
- * The backends and the releases for a test of stored runs. 45f73e93 has the tables and keys of the release before it, and the records of the
- * release after it. So one backend is enough for it.
+ * The backends and the releases for a test of stored runs. The records have not changed since 45f73e93, so of those releases only the
+ * newest needs each backend.
  */
 export function runStoresOf(releases: readonly string[]) {
   return releases
     .flatMap((release) => (['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, release] as const))
-    .filter(([kind, release]) => kind === 'sqlite' || release !== '45f73e93')
+    .filter(([kind, release]) => kind === 'sqlite' || release === NEWEST || !WITH_PREVIOUS_TAG.includes(release))
 }

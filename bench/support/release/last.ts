@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { buildRelease } from '../../../test/releases/live/build-release.js'
 
-/** 0.8.0 */
-export const LAST_RELEASE = 'b358e522'
+/** 0.9.0 */
+export const LAST_RELEASE = 'd6b27d38'
 
 /** Builds a commit, and returns a function that imports a folder of its `dist`. */
 export function importRelease(commit: string): <Module>(entry: string) => Promise<Module> {

@@ -1,8 +1,8 @@
 /** A release with resumable splits and today's code take turns on one file, as in a rolling deploy or a rollback. */
 import { expect, it } from 'vitest'
 import { startStores } from '../stores/stores.js'
-import { endsSince, TODAY, WITH_SPLITS } from '../versions.js'
-import { BAD_ROWS, ROWS, range } from './children/imports.js'
+import { endsSince, TODAY, WITH_OUTAGES, WITH_SPLITS } from '../versions.js'
+import { BAD_ROWS, ROWS, range, UNNAMED_TWINS } from './children/imports.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })
@@ -33,7 +33,8 @@ it.each(endsSince(WITH_SPLITS[0]))('on %s, %s and today take turns, and no row r
     for (const turn of range(0, Math.ceil(all.length / ROWS_IN_A_TURN))) {
       const [from, to] = [turn * ROWS_IN_A_TURN, (turn + 1) * ROWS_IN_A_TURN]
       const { effects, warnings } = await workers[turn % 2].ask('importFile', name, { stopsAt: all[to] })
-      expect({ effects, warnings }, `${name}, turn ${turn}`).toEqual({ effects: all.slice(from, to), warnings: [] })
+      expect(effects, `${name}, turn ${turn}`).toEqual(all.slice(from, to))
+      if (!(WITH_OUTAGES.includes(release) && UNNAMED_TWINS.includes(name))) expect(warnings, name).toEqual([])
     }
     expect(await today.ask('call', name, 'stats'), name).toMatchObject({ ackedTotal: 1, ready: 0 })
   }

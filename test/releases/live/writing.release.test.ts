@@ -3,7 +3,16 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
 import { maskFolders } from '../stores/folders.js'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
-import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_GENERATIONS, WITH_SPLITS, WITH_TURNS } from '../versions.js'
+import {
+  NEWEST,
+  OLDEST,
+  SAME_FORMAT,
+  WITH_CLOSURES,
+  WITH_GENERATIONS,
+  WITH_OUTAGES,
+  WITH_SPLITS,
+  WITH_TURNS,
+} from '../versions.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'
 
@@ -74,6 +83,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_SPLITS.map((release) => [`${release}-imports`, (store) => write(release, store, ['fillImports'])]),
   ),
+  ...Object.fromEntries(
+    WITH_OUTAGES.map((release) => [`${release}-outages`, (store) => write(release, store, ['fillOutages'])]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -94,7 +106,7 @@ const NAMES = Object.keys(WRITERS)
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
-  etcd: NAMES.filter((name) => !/-(runs|turns|again|imports)$/.test(name)),
+  etcd: NAMES.filter((name) => !/-(runs|turns|again|imports|outages)$/.test(name)),
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 

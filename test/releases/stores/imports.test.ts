@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { millrace } from '../../cli/in-process.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { limitedCalls } from '../live/children/fill-imports.js'
-import { importFile, ROWS, range, rowOf } from '../live/children/imports.js'
-import { WITH_SPLITS } from '../versions.js'
+import { importFile, ROWS, range, rowOf, UNNAMED_TWINS } from '../live/children/imports.js'
+import { WITH_OUTAGES, WITH_SPLITS } from '../versions.js'
 import { all } from './expectations.js'
 import { startStores, WORKFLOW_KINDS } from './stores.js'
 
@@ -41,10 +41,11 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     return { url: store.url, backend, queue: (name: string) => new library.Queue(name, { backend }) }
   }
 
-  it('each half-done file gets its other rows once, without a warning', async () => {
+  it('each half-done file gets its other rows once, and only twin splits without names may warn', async () => {
     const { backend, queue } = await open()
     for (const [name, rest] of Object.entries(REST)) {
-      expect(await importFile(library, backend, name), name).toEqual({ fetched: [], warnings: [], ...rest })
+      const warnings = WITH_OUTAGES.includes(release) && UNNAMED_TWINS.includes(name) ? ['MILLRACE_STALLED'] : []
+      expect(await importFile(library, backend, name), name).toEqual({ fetched: [], warnings, ...rest })
       expect(await queue(name).stats(), name).toMatchObject({ ackedTotal: 1, ready: 0, dead: 0 })
     }
   })

@@ -9,6 +9,8 @@ import { once } from 'node:events'
 export const ROWS = 12
 export const PAGE = 4
 export const BAD_ROWS = [1, 9]
+/** These pipelines have two splits with the same code and no name. A worker warns of that if the cursor lists its owners. */
+export const UNNAMED_TWINS = ['first-of-two', 'second-of-two', 'after-two']
 
 export const range = (from, to) => Array.from({ length: to - from }, (_, index) => from + index)
 /** A cursor has a checksum of the finished rows. So they hold each kind of value that the checksum tells apart. */

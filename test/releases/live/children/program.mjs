@@ -9,6 +9,7 @@ import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillImports } from './fill-imports.js'
+import { fillOutages } from './fill-outages.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
 import { importFile } from './imports.js'
@@ -192,6 +193,8 @@ const tasks = {
   fillAgain: async () => fillAgain(await load('workflow/index.js'), backend),
 
   fillImports: () => fillImports(millrace, backend),
+
+  fillOutages: () => fillOutages(millrace, backend),
 
   importFile: (name, options) => importFile(millrace, backend, name, options),
 

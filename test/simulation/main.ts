@@ -7,6 +7,9 @@ import { KIND_COUNT } from './adaptive/scenario.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
 import { printProgram, printSearch } from './releases/print.js'
+import { drawLoad } from './scale/draw-load.js'
+import { printLoads } from './scale/judge.js'
+import { LOAD_NAMES, loadsNamed } from './scale/named-loads.js'
 import { replay, search } from './simulator.js'
 
 const FAMILIES = {
@@ -23,6 +26,9 @@ const FAMILIES = {
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
   workers: 'play a pipeline that has only runWorker through two troubles at once, and compare the other keys',
 }
+
+/** These searches are slow, so they play fewer seeds by default. */
+const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20 }
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
@@ -53,13 +59,24 @@ command.addOption(
     'judge an adaptive concurrency on drawn services (default: one seed of each kind)',
   ).conflicts([...families, 'plant', 'compare']),
 )
+command.addOption(
+  new Option(
+    '--scale [loads...]',
+    `play a large service with tenants that stay down: these loads, or ${USUAL_SEEDS.scale} drawn ones`,
+  )
+    .choices(LOAD_NAMES)
+    .conflicts([...families, 'plant', 'compare', 'adaptive']),
+)
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
-const length = flags.adaptive && command.getOptionValueSource('seeds') === 'default' ? KIND_COUNT : seeds
+const usual = Object.entries(USUAL_SEEDS).find(([name]) => flags[name])?.[1]
+const length = usual && command.getOptionValueSource('seeds') === 'default' ? usual : seeds
 const drawn = seed === undefined ? Array.from({ length }, (_, at) => (from ?? 1) + at) : [seed]
 
 if (flags.adaptive) end(await printVerdicts(drawn))
+else if (flags.scale === true) end(await printLoads(drawn.map((each) => [`--seed ${each}`, drawLoad(each)])))
+else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
 else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)

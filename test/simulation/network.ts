@@ -43,7 +43,7 @@ export class Link implements Backend {
   readonly name = 'simulated'
   readonly features: Backend['features']
   /** The subscriptions to hints. */
-  readonly listeners = new Set<{ drop(): void }>()
+  readonly listeners = new Set<{ drop(): void; close(): void }>()
   readonly #owners = new Set<BackendOwner>()
   /** Rejects each call that waits for its reply. */
   readonly #openCalls = new Set<(error: Error) => void>()
@@ -182,6 +182,7 @@ export class Link implements Backend {
         )
       }
       const listener = {
+        close: () => subscriber.unsubscribe(),
         drop: () => {
           subscription?.unsubscribe()
           if (!this.#isSilent) send({ kind: 'down', error: unavailable() })

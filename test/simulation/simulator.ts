@@ -15,6 +15,7 @@
  *   shrinking.ts       makes the scenarios of these six smaller
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   adaptive/          judges an adaptive concurrency against the best fixed one
+ *   scale/             plays a large service for hours or days, with tenants that stay down
  *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time

@@ -1,0 +1,81 @@
+/** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, so all plays cost about the same. */
+import { Random } from '../../workload/random.js'
+import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
+import { capacityOf, DAY, HOUR, type Load, MINUTE, SECOND, type Trouble } from './load.js'
+
+const MESSAGES = { webhooks: 4_000, import: 1_200 }
+/** Even an idle worker takes processor time, because it publishes reports. */
+const MAX_WORKER_MS = 25 * HOUR
+const DOWN_SHARE = 0.02
+/** The first calls of new hanging messages take at most this share of the lanes. No worker can avoid these calls. */
+const MAX_HANGING_SHARE = 0.05
+
+type Base = Pick<Load, 'seed' | 'program'> & { readonly tenants: number }
+
+export function drawLoad(seed: number): Load {
+  const random = new Random(seed)
+  const base = { seed, program: random.pick(PROGRAMS), tenants: random.pick([100, 1_000, 10_000, 100_000]) }
+  return random.chance(0.7) ? drawService(base, random) : random.pick([drawDeepBacklog, drawBrokenWorker])(base, random)
+}
+
+function drawService(base: Base, random: Random): Load {
+  const { program } = base
+  const ms = random.pick([HOUR / 2, HOUR / 2, HOUR, 3 * HOUR, 8 * HOUR, DAY, DAY, 2 * DAY])
+  const workers = Math.min(random.pick([1, 2, 3, 10, 50]), Math.round(MAX_WORKER_MS / ms))
+  const perSecond = (MESSAGES[program] * SECOND) / ms
+  const drawTime = () => SECOND * random.below((0.9 * ms) / SECOND)
+  const symptoms = random.shuffled(['refuses', 'hangs', 'hangs', 500, 429] as const).slice(0, 1 + random.below(2))
+  // A busier service would take too long to play. So some plays raise only the traffic of the tenants that are down.
+  const downPerSecond = Math.min(
+    DOWN_SHARE * perSecond * random.pick([1, 1, 5]),
+    (MAX_HANGING_SHARE * workers * LANES[program] * SECOND) / (ROWS[program] * TIMEOUT_MS),
+  )
+  const troubles = symptoms.map((how): Trouble => {
+    const [fromMs, untilMs] = [drawTime(), drawTime()].sort((one, other) => one - other)
+    const traffic = {
+      tenants: (DOWN_SHARE * base.tenants) / symptoms.length,
+      perSecond: rounded(downPerSecond / symptoms.length),
+    }
+    return { of: 'tenants', how, ...traffic, ...random.maybe(0.3, { fromMs, untilMs }) }
+  })
+  if (random.chance(0.3)) troubles.push({ of: 'messages', how: 400, perSecond: rounded(perSecond / 100) })
+  if (random.chance(0.3)) {
+    const fromMs = drawTime() / 2
+    const untilMs = fromMs + MINUTE + SECOND * random.below(ms / 8 / SECOND)
+    troubles.unshift({ of: 'all', how: random.pick(['refuses', 'hangs', 502, 503] as const), fromMs, untilMs })
+  }
+  const [deploys, kills] = [random.below(5), random.pick([0, 0, 1, 3])].map((length) =>
+    Array.from({ length }, drawTime),
+  )
+  return { ...base, ms, workers, perSecond: rounded(perSecond), troubles, deploys, kills }
+}
+
+function drawDeepBacklog(base: Base, random: Random): Load {
+  const tenants = 1 + random.below(3)
+  const how = random.pick(['refuses', 'hangs', 500, 503, 429] as const)
+  return {
+    ...base,
+    ms: 2 * HOUR,
+    workers: 1 + random.below(3),
+    perSecond: 0.05,
+    troubles: [{ of: 'tenants', how, tenants, backlog: tenants * (20 + random.below(40)) }],
+    deploys: [MINUTE * (10 + random.below(100))],
+    warmUpMs: 2 * MINUTE,
+    isTenfoldToo: true,
+  }
+}
+
+/** The backlog outlasts the play, so the fleet works at its full rate. */
+function drawBrokenWorker(base: Base, random: Random): Load {
+  const fleet = { ...base, ms: 2 * MINUTE, workers: 2 + random.below(5), callMs: 4 * SECOND }
+  const how = random.pick(['unknown host', 'refuses', 'hangs'] as const)
+  return {
+    ...fleet,
+    backlog: Math.ceil((capacityOf(fleet) * fleet.ms) / SECOND),
+    troubles: [{ of: 'worker', how, fromMs: random.pick([0, 20 * SECOND]) }],
+  }
+}
+
+function rounded(rate: number): number {
+  return Number(rate.toPrecision(2))
+}

@@ -1,0 +1,94 @@
+/** Records what happens to each message of a play, and sums it up for each period. */
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import type { QueueStats } from 'millrace'
+import { quantile } from '../../workload/quantile.js'
+import { LANES, ROWS, type Row } from '../../workload/readme-programs.js'
+import { world } from '../world.js'
+import { type Figures, type Load, SECOND, type Trouble } from './load.js'
+
+setFlagsFromString('--expose-gc')
+const collectGarbage: () => void = runInNewContext('gc')
+
+export interface Message {
+  /** The index in the ledger. It is also the payload. */
+  readonly id: number
+  readonly key: string
+  /** Absent for a healthy message. */
+  readonly trouble: Trouble | undefined
+  readonly sentMs: number
+  /** For each row: the failed calls that may have had an effect. */
+  readonly effects: number[]
+  rowsLeft: readonly number[]
+  failedCalls: number
+  writes: number
+  lastCallMs?: number
+  doneMs?: number
+  /** When it became a dead letter, or a row was set aside. Known at the end of the play, as is `isQueued`. */
+  deadMs?: number
+  isQueued?: boolean
+}
+
+const NO_COSTS = { failed: 0, failingMs: 0, writes: 0, warnings: 0 }
+
+export class Ledger {
+  readonly messages: Message[] = []
+  readonly periods: (Figures & { readonly endMs: number })[] = []
+  readonly crashes: string[] = []
+  /** Of the current period. */
+  costs = { ...NO_COSTS }
+
+  constructor(readonly load: Load) {}
+
+  get healthy(): Message[] {
+    return this.messages.filter(({ trouble }) => !trouble)
+  }
+
+  /** The end of the latest period. */
+  get endMs(): number {
+    return this.periods.at(-1)?.endMs ?? 0
+  }
+
+  add(key: string, trouble: Trouble | undefined): Message {
+    const effects = new Array<number>(ROWS[this.load.program]).fill(0)
+    const counts = { effects, rowsLeft: [...effects.keys()], failedCalls: 0, writes: 0 }
+    const message = { id: this.messages.length, key, trouble, sentMs: world.elapsedMs, ...counts }
+    this.messages.push(message)
+    return message
+  }
+
+  finish({ of, index }: Row<number>): void {
+    const message = this.messages[of]
+    message.rowsLeft = message.rowsLeft.filter((each) => each !== index)
+    if (message.rowsLeft.length === 0) message.doneMs ??= world.elapsedMs
+  }
+
+  countWrites(written: readonly { readonly id: string }[]): void {
+    this.costs.writes += written.length
+    for (const { id } of written) this.messages[Number(id)].writes += 1
+  }
+
+  endPeriod({ ready, delayed, claimed, dead }: QueueStats): void {
+    const { healthy, endMs: startMs, load } = this
+    const { failed, failingMs, writes, warnings } = this.costs
+    const endMs = world.elapsedMs
+    const waits = healthy.flatMap(({ sentMs, doneMs = 0 }) => (doneMs > startMs ? [(doneMs - sentMs) / SECOND] : []))
+    const open = healthy.filter(({ doneMs }) => doneMs === undefined).length
+    collectGarbage()
+    this.periods.push({
+      endMs,
+      done: waits.length,
+      p50: quantile(waits, 0.5),
+      p99: quantile(waits, 0.99),
+      open,
+      failed,
+      lanes: (100 * failingMs) / (endMs - startMs) / (load.workers * LANES[load.program]),
+      writes,
+      warnings,
+      queued: ready + delayed + claimed,
+      dead,
+      heapMb: process.memoryUsage().heapUsed / 2 ** 20,
+    })
+    this.costs = { ...NO_COSTS }
+  }
+}

@@ -1,0 +1,141 @@
+/** Plays one load in virtual time. */
+import type { Queue } from 'millrace'
+import { sleep } from '../../workload/actor.js'
+import { Random } from '../../workload/random.js'
+import { world } from '../world.js'
+import { Endpoints } from './endpoints.js'
+import { Fleet, workerName } from './fleet.js'
+import { Ledger, type Message } from './ledger.js'
+import { HOUR, isActive, type Load, SECOND, type Trouble } from './load.js'
+
+/** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. */
+const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1 }
+
+/** What is really wrong at one moment. */
+export interface Truth {
+  readonly atMs: number
+  readonly troubles: readonly Trouble[]
+  /** The tenants that are down, and have had a failed call. */
+  readonly failingKeys: ReadonlySet<string>
+  /** The `consumer` of the worker whose calls all fail. */
+  readonly brokenWorker: string | undefined
+  readonly isDownForAll: boolean
+  /** The unfinished healthy messages, oldest first. */
+  readonly backlog: readonly Message[]
+}
+
+/** Looks at the queue from another process, while the play goes on. */
+export interface Watcher {
+  readonly everyMs: number
+  look(queue: Queue<number>, truth: Truth): Promise<void>
+}
+
+export class Play {
+  readonly #ledger: Ledger
+  readonly #fleet: Fleet
+  readonly #client: ReturnType<Fleet['connect']>
+  readonly #epoch: number
+  #isEnding = false
+
+  constructor(
+    readonly load: Load,
+    readonly watcher?: Watcher,
+  ) {
+    world.reset()
+    const random = new Random(load.seed)
+    this.#epoch = world.now
+    this.#ledger = new Ledger(load)
+    this.#fleet = new Fleet(this.#ledger, new Endpoints(this.#ledger, random.split()), random.split())
+    this.#client = this.#fleet.connect(world.outside)
+  }
+
+  async run(): Promise<Ledger> {
+    let isOver = false
+    const onCrash = (error: unknown) => void this.#ledger.crashes.push(String(error))
+    const direct = async () => {
+      await this.#direct().catch(onCrash)
+      isOver = true
+    }
+    world.after(0, world.outside, () => void direct())
+    process.on('unhandledRejection', onCrash)
+    await world.play(() => isOver)
+    process.off('unhandledRejection', onCrash)
+    return this.#ledger
+  }
+
+  async #direct(): Promise<void> {
+    const { seed, troubles, deploys = [], kills = [], ms } = this.load
+    const random = new Random(-seed)
+    for (const trouble of [...troubles, undefined]) await this.#startTraffic(trouble, random.split())
+    this.#fleet.start()
+    for (const atMs of deploys) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('stop'), atMs)
+    for (const atMs of kills) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('kill'), atMs)
+    if (this.watcher) void this.#watch(this.watcher)
+    const edgeMs = Math.min(HOUR, ms / 3)
+    for (const endMs of [edgeMs, ms - edgeMs, ms]) {
+      while (world.elapsedMs < endMs && !this.#isChurning()) await sleep(Math.min(endMs - world.elapsedMs, ms / 500))
+      this.#ledger.endPeriod(await this.#client.queue.stats())
+      if (world.elapsedMs < endMs) break
+    }
+    this.#isEnding = true
+    this.#fleet.endAll('kill')
+    await this.#readStore()
+  }
+
+  /** Each traffic has its own chance, so two plays of one seed get the same messages. */
+  async #startTraffic(trouble: Trouble | undefined, random: Random): Promise<void> {
+    const { load } = this
+    const { tenants = load.tenants ?? 1, backlog = 0, perSecond = 0 } = trouble ?? load
+    const prefix = trouble?.of === 'tenants' ? `down${load.troubles.indexOf(trouble)}` : 'tenant'
+    const entryOf = (tenant: number) => {
+      const { id, key } = this.#ledger.add(`${prefix}-${tenant}`, trouble)
+      return { id: String(id), payload: id, ...(!load.isKeyless && { key }) }
+    }
+    const sendLater = () => setTimeout(send, Math.ceil((-Math.log(1 - random.next()) * SECOND) / perSecond))
+    const send = () => {
+      if (this.#isEnding) return
+      void this.#client.queue.enqueueAll([entryOf(random.span(tenants - 1))])
+      sendLater()
+    }
+    await this.#client.queue.enqueueAll(Array.from({ length: backlog }, (_, n) => entryOf(n % tenants)))
+    if (perSecond > 0) sendLater()
+  }
+
+  #isChurning(): boolean {
+    const { costs, messages } = this.#ledger
+    const { base, perMessage, perSecond } = MAX_WRITES
+    return costs.writes > base + perMessage * messages.length + (perSecond * world.elapsedMs) / SECOND
+  }
+
+  async #watch(watcher: Watcher): Promise<void> {
+    await sleep(watcher.everyMs)
+    while (!this.#isEnding) await Promise.all([watcher.look(this.#client.queue, this.#truth()), sleep(watcher.everyMs)])
+  }
+
+  #truth(): Truth {
+    const atMs = world.elapsedMs
+    const { messages, healthy } = this.#ledger
+    const troubles = this.load.troubles.filter((trouble) => isActive(trouble, atMs))
+    const down = messages.filter(({ trouble }) => trouble?.of === 'tenants' && troubles.includes(trouble))
+    return {
+      atMs,
+      troubles,
+      failingKeys: new Set(down.filter(({ failedCalls }) => failedCalls > 0).map(({ key }) => key)),
+      brokenWorker: troubles.some(({ of }) => of === 'worker') ? workerName(0) : undefined,
+      isDownForAll: troubles.some(({ of }) => of === 'all') || this.#fleet.endpoints.hasFallen,
+      backlog: healthy.filter(({ doneMs }) => doneMs === undefined),
+    }
+  }
+
+  async #readStore(): Promise<void> {
+    const { queue, badRows } = this.#client
+    const { messages } = this.#ledger
+    // The last requests of the workers arrive. After that, messages move only from earlier to later states of this list.
+    await sleep(10)
+    for (const state of ['claimed', 'delayed', 'ready'] as const)
+      for await (const { id } of queue.peek({ state })) messages[Number(id)].isQueued = true
+    for await (const { id, deadAt } of queue.deadLetters) messages[Number(id)].deadMs = deadAt - this.#epoch
+    for await (const { payload, enqueuedAt } of badRows?.peek() ?? [])
+      messages[Number(payload?.of)].deadMs = enqueuedAt - this.#epoch
+  }
+}

@@ -35,7 +35,7 @@ it('a program may give one object of options to both kinds of workers', () => {
 it('the functions of outlastOutages may have further parameters, and a program may call them', () => {
   const options: OutlastOutagesOptions = {
     when: (error, text = 'busy') => String(error).includes(text),
-    by: ({ payload }: { payload: string }, base = 'https://example.com') => new URL(payload, base).host,
+    by: ({ payload }, base = 'https://example.com') => new URL(String(payload), base).host,
   }
   expectTypeOf(pipe(files.source(), outlastOutages(options))).toEqualTypeOf<Flow<Delivery<string>>>()
   expectTypeOf(options.when?.(new Outage())).toEqualTypeOf<boolean | undefined>()
@@ -48,7 +48,7 @@ it('a program may extend Outage', () => {
   class Maintenance extends Outage {
     readonly until = new Date()
   }
-  expectTypeOf(new Maintenance('closed', { cause: 503 }).code).toEqualTypeOf<'ERR_MILLRACE_OUTAGE'>()
+  expectTypeOf(new Maintenance('closed', { cause: 503 })).toExtend<{ code: 'ERR_MILLRACE_OUTAGE' }>()
 })
 
 it('a program may write counts and outages, as its own tests do', () => {

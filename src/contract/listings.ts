@@ -106,6 +106,8 @@ export interface StoredMessage {
   readonly enqueuedAt: number
   /** Why the last attempt failed. */
   readonly lastError?: string
+  /** Since when the message has waited for the end of an outage. */
+  readonly outageSince?: number
   /** When a delayed message becomes ready. */
   readonly dueAt?: number
   readonly claimedAt?: number
@@ -223,6 +225,8 @@ export type Explanation<Progress = unknown> =
       readonly hasMoreAhead?: true
       readonly limit: ClaimLimit
       readonly until?: number
+      /** An outage of the key holds the message back, until the next probe. `limit` is `'retryAfter'` then. */
+      readonly isKeyFailing?: true
     })
   | (Tried<Progress> & { readonly state: 'delayed'; readonly dueAt: number })
   | (Tried<Progress> & {

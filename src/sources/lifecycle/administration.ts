@@ -9,6 +9,7 @@ import { isTransient, keyWithoutKeyQueue } from '../../contract/checks.js'
 import type {
   CancelReply,
   Explanation,
+  FailingKeys,
   FoundHeads,
   HeadSearch,
   InspectedMessage,
@@ -27,9 +28,10 @@ import { isGroup, isRequest, topicOf } from '../../contract/names.js'
 import { TOTALS } from './counters.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue } from './gate.js'
-import { changeKeyQueue, holdOnKeyQueue, largestKeysOf, roleOf } from './key-queues.js'
+import { changeKeyQueue, holdOnKeyQueue, largestKeysOf, openForProbe, roleOf } from './key-queues.js'
 import { type ClaimRecord, type Ending, type Message, NEVER, PAGE_BYTES, sizeOfLog } from './message.js'
 import { type Listed, positionIn } from './order.js'
+import { markOf, NO_FAILING_KEYS, showFailingKeys } from './outages.js'
 import type { QueueStore } from './queue-store.js'
 import { planRoom } from './room.js'
 
@@ -75,7 +77,7 @@ function remove(queue: QueueStore): void {
   queue.changes.isReady = true
 }
 
-/** Pauses or resumes the queue, or one key. To resume also ends a cooldown. */
+/** Pauses or resumes the queue, or one key. To resume also ends a cooldown, and the wait for a probe. */
 export function setPaused(queue: QueueStore, isPaused: boolean, key?: string): void {
   if (key === undefined) {
     queue.isPaused = isPaused
@@ -87,7 +89,9 @@ export function setPaused(queue: QueueStore, isPaused: boolean, key?: string): v
   if (!queue.keyQueues) throw keyWithoutKeyQueue(key)
   changeKeyQueue(queue, key, (keyQueue) => {
     keyQueue.isPaused = isPaused
-    if (!isPaused) keyQueue.restsUntil = 0
+    if (isPaused) return
+    keyQueue.restsUntil = 0
+    openForProbe(keyQueue)
   })
 }
 
@@ -97,6 +101,10 @@ export function findPauses({ isPaused, gate, keyQueues, now }: QueueStore, keys:
     return keyQueue !== undefined && (keyQueue.isPaused || keyQueue.restsUntil > now)
   }
   return { isQueuePaused: isPaused || gate.restsUntil > now, areKeysPaused: keys.map(pausesKey) }
+}
+
+export function failingKeysOf({ keyQueues, now }: QueueStore, limit: number): FailingKeys {
+  return showFailingKeys(keyQueues?.failing(limit) ?? NO_FAILING_KEYS, now)
 }
 
 export function statsOf(queue: QueueStore): QueueStats {
@@ -166,8 +174,8 @@ function waitOf(queue: QueueStore, { key }: Message) {
   const hold = (keyQueue && holdOnKeyQueue(queue, keyQueue)) ?? holdOnQueue(queue)
   if (queue.isPaused || hold?.limit === 'pause') return { state: 'paused' } as const
   if (!hold) return { state: 'ready' } as const
-  const { limit, until } = hold
-  return { state: 'limited', limit, ...(until !== NEVER && { until }) } as const
+  const { limit, until, ...cause } = hold
+  return { state: 'limited', limit, ...cause, ...(until !== NEVER && { until }) } as const
 }
 
 /** Cancels a waiting message. If the message is claimed, its consumer learns of the cancel. Deletes the reply to a request. */
@@ -261,15 +269,18 @@ function blockerOf(queue: QueueStore, { state, key }: Message): Message | undefi
   const keyQueue = state === 'ready' && key !== undefined ? queue.keyQueues?.read(key) : undefined
   if (!keyQueue || holdOnKeyQueue(queue, keyQueue)?.limit !== 'perKey') return undefined
   const others = queue.list(keyQueue.claimed > 0 ? 'claimed' : 'delayed', MAX_SEARCHED, undefined, 0)
-  return others.find((other) => other.key === key && roleOf(other))
+  const keepsOrder = queue.settings.perKey?.concurrency === 1
+  return others.find((other) => other.key === key && (roleOf(other) === 'stalled' ? keepsOrder : roleOf(other)))
 }
 
 function storedMessage(message: Message): StoredMessage {
   const state = message.state as StoredMessage['state']
+  const mark = markOf(message)
   return {
     ...shown(message),
     state,
     ...triesOf(message),
+    ...(mark && { outageSince: mark.since }),
     ...(state === 'delayed' && { dueAt: message.dueAt }),
     ...(message.claim && holderOf(message, message.claim)),
   }

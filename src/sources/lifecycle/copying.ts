@@ -30,6 +30,7 @@ type Life =
   | 'errors'
   | 'claim'
   | 'ending'
+  | 'outage'
 /** The import works these out. */
 type Derived = 'size' | 'arrival' | 'rank' | 'place'
 
@@ -56,6 +57,7 @@ function exportMessage(message: AllFields<Message, Content | Life | Derived>): E
     enqueuedAt, arrivedAt, attempt, deliveryCount, returns, errors,
     dueAt: state === 'delayed' || state === 'claimed' ? message.dueAt : undefined,
     log: log?.lines,
+    outage: message.outage,
     cursor: cursor && Buffer.from(cursor.json),
     claim: claim && { isAtMostOnce: claim.isAtMostOnce, isCancelRequested: claim.isCancelRequested },
     death: ending && { at: ending.at, reason: ending.reason ?? '', attempts: ending.attempts ?? 0, stack: ending.stack },
@@ -99,6 +101,7 @@ function messageOf(queue: QueueStore, exported: ExportedMessage): Message {
   message.arrival = ++counters.arrivals
   if (log) message.log = { lines: log, fence: 0, written: 0 }
   if (cursor) message.cursor = { json: Buffer.from(cursor).toString(), fence: 0, written: 0 }
+  if (exported.outage) message.outage = exported.outage
   if (death) message.ending = { ...death, number: ++counters.deaths }
   if (claim) message.claim = { ...claim, ...newHolder(queue, message) }
   return message

@@ -39,6 +39,7 @@ export interface GatedQueue {
 export interface Hold {
   readonly limit: ClaimLimit | 'pause'
   readonly until: number
+  readonly isKeyFailing?: true
 }
 
 export function newGate(): QueueGate {

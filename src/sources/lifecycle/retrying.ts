@@ -37,7 +37,7 @@ export function retry(queue: QueueStore, id: string): RetryReply {
 }
 
 /** The end of a delay is an arrival, unless the message has kept its old position. */
-function endDelay(queue: QueueStore, message: Message): void {
+export function endDelay(queue: QueueStore, message: Message): void {
   if (message.arrivedAt === message.dueAt) queue.arrive(message, 0)
   else queue.restore(message)
   queue.changes.isReady = true

@@ -4,7 +4,8 @@ import { appendLog, setCursor } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { removeStartOf, startCooldown } from './key-queues.js'
-import { byQueue, type Message } from './message.js'
+import { byQueue, forgetLostLeases, type Message, SURVIVED_SINCE } from './message.js'
+import { markOf, newKeyOutage, newMark } from './outages.js'
 import type { QueueStore } from './queue-store.js'
 import { addError, doWhatIsDue, failAttempt, returnUncounted } from './upkeep.js'
 
@@ -25,7 +26,7 @@ function storeNotes(queue: QueueStore, { id, token, log, newCursor }: SettleComm
   const message = (log || newCursor) && queue.findClaim(id, token)
   if (!message) return
   if (log) appendLog(message, log)
-  if (newCursor) setCursor(message, newCursor)
+  if (newCursor) setCursor(queue, message, newCursor)
   queue.updateClaim(message, {})
 }
 
@@ -49,6 +50,8 @@ function endClaim(
   message: Message,
   command: Exclude<SettleCommand, { readonly kind: 'ack' }>,
 ): SettleState {
+  if (command.hasSurvived) forgetLostLeases(message, SURVIVED_SINCE)
+  message.outage &&= markOf(message)
   switch (command.kind) {
     case 'release':
       if (command.restMs) startCooldown(queue, message, command.restMs)
@@ -59,7 +62,7 @@ function endClaim(
       return 'ready'
     case 'requeue': {
       const { countAttempt, delayMs, reason = `attempt ${message.attempt} failed` } = command
-      if (!countAttempt) return returnUncounted(queue, message, delayMs, command.isWait)
+      if (!countAttempt) return postpone(queue, message, command)
       return failAttempt(queue, message, reason, delayMs, command.stack)
     }
     case 'dead-letter':
@@ -67,6 +70,17 @@ function endClaim(
       queue.deadLetter(message, command.reason, message.attempt, command.stack)
       return 'dead'
   }
+}
+
+function postpone(
+  queue: QueueStore,
+  message: Message,
+  { delayMs, isWait, outage }: Extract<SettleCommand, { readonly kind: 'requeue' }>,
+): SettleState {
+  if (outage) message.outage = newMark(message, outage, queue.now)
+  const state = returnUncounted(queue, message, delayMs, isWait)
+  if (outage?.key && message.key) queue.onKeyFailed(message.key, newKeyOutage(outage.key, outage.ms))
+  return state
 }
 
 /** Ends a claim and stores the messages that it forwards. Checks that all of them fit before it changes anything. */

@@ -156,6 +156,10 @@ ALTER TABLE millrace_queues ADD COLUMN counted TEXT`,
   PRIMARY KEY (name, key)
 ) STRICT;
 CREATE INDEX millrace_bookings_by_expiry ON millrace_bookings (expiresAt)`,
+  `ALTER TABLE millrace_messages ADD COLUMN outage TEXT;
+ALTER TABLE millrace_lines ADD COLUMN stalled INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE millrace_lines ADD COLUMN outage TEXT;
+CREATE INDEX millrace_failing ON millrace_lines (queue) WHERE outage IS NOT NULL`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

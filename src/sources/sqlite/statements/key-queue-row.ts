@@ -7,12 +7,14 @@ import { ChangedColumns } from './changed-columns.js'
 const STORED = [
   ...['turn', 'ready', 'claimed', 'waiting', 'isPaused', 'restsUntil', 'starts'],
   ...['isOpen', 'rank', 'place', 'arrival', 'dueAt'],
+  ...['stalled', 'outage'],
 ]
 
 export type KeyQueueRow = readonly [
   ...[turn: number, ready: number, claimed: number, waiting: number],
   ...[isPaused: number, restsUntil: number, starts: string | null],
   ...[isOpen: number, rank: number, place: number, arrival: number, dueAt: number | null],
+  ...[stalled: number, outage: string | null],
   key: string,
 ]
 
@@ -44,17 +46,20 @@ export function rowOf(keyQueue: KeyQueue): KeyQueueRow {
     turn, ready, claimed, waiting,
     Number(isPaused), restsUntil, starts.length > 0 ? JSON.stringify(starts) : null,
     Number(isOpen), rank, place, arrival, dueAt === NEVER ? null : dueAt,
+    keyQueue.stalled, keyQueue.outage ? JSON.stringify(keyQueue.outage) : null,
     key,
   ]
 }
 
 export function keyQueueOf(row: KeyQueueRow): KeyQueue {
-  const [turn, ready, claimed, waiting, isPaused, restsUntil, starts, isOpen, rank, place, arrival, dueAt, key] = row
+  const [turn, ready, claimed, waiting, isPaused, restsUntil, starts, isOpen, rank, place, arrival, dueAt] = row
+  const { 12: stalled, 13: outage, 14: key } = row
   // biome-ignore format: one line for each group of columns
   return {
     key, turn, ready, claimed, waiting,
     isPaused: isPaused === 1, restsUntil, starts: starts === null ? [] : JSON.parse(starts),
     isOpen: isOpen === 1, rank, place, arrival, dueAt: dueAt ?? NEVER,
+    stalled, outage: outage === null ? undefined : JSON.parse(outage),
   }
 }
 

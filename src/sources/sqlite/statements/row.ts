@@ -34,13 +34,14 @@ export const INSERT = `INSERT INTO millrace_messages (${INSERTED}) VALUES (${INS
 const SELECT_SEQ = 'SELECT seq FROM millrace_messages WHERE queue = ? AND id = ?'
 /** Makes a message ready or delayed. */
 const WAIT = `UPDATE millrace_messages SET state = ?, dueAt = ?, arrivedAt = ?, arrival = ?, rank = ?, place = ?,
-  ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, progress = NULL, stack = NULL WHERE seq = ?`
+  ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, outage = ?, progress = NULL, stack = NULL WHERE seq = ?`
 const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount = ?, token = ?, fence = ?, claimedAt = ?,
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 /** Apart from `CLAIM`, because a new claim has not read the log. */
 const SET_LOG = 'UPDATE millrace_messages SET log = ? WHERE seq = ?'
-/** An advance may also reset the attempt, and rewrite the errors. */
-const SET_CURSOR = 'UPDATE millrace_messages SET cursor = ?, attempt = ?, errors = ? WHERE seq = ?'
+/** An advance may also reset the attempt, rewrite the errors, and end an outage. */
+const SET_CURSOR = 'UPDATE millrace_messages SET cursor = ?, attempt = ?, errors = ?, outage = ? WHERE seq = ?'
+const SET_OUTAGE = 'UPDATE millrace_messages SET outage = ? WHERE seq = ?'
 const DEAD_LETTER = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
@@ -65,13 +66,13 @@ export function update(statements: Statements, message: StoredRow): void {
       statements.of(DEAD_LETTER).run(number, at, reason, attempts, errorsOf(message), stackOf(ending), seq)
     else statements.of(END).run(STATES.indexOf(state), number, at, reason, result, seq)
   } else {
-    statements.of(WAIT).run(...waitingValues(message), seq)
+    statements.of(WAIT).run(...waitingValues(message), outageOf(message), seq)
   }
 }
 
 type Fixed = 'id' | 'priority' | 'enqueuedAt' | 'size' | 'whenExpired' | 'key' | 'headers' | 'bytes'
 type Position = 'state' | 'dueAt' | 'arrivedAt' | 'arrival' | 'rank' | 'place' | 'ttlMs'
-type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending' | 'log' | 'cursor'
+type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending' | 'log' | 'cursor' | 'outage'
 /** A new field needs a column, in `schema.ts` and in the statements here. */
 type KnownMessage = AllFields<Message, Fixed | Position | History>
 
@@ -83,17 +84,18 @@ export function insertedValues(queue: number, message: KnownMessage): Value[] {
 
 /** `INSERT` writes the columns of a waiting message. A message from another store, or a job that goes on, may have more. */
 export function completeRow(statements: Statements, queue: number, message: Message): void {
-  const { id, claim, ending, log, cursor } = message
-  if (!(claim || ending || log || cursor)) return
+  const { id, claim, ending, log, cursor, outage } = message
+  if (!(claim || ending || log || cursor || outage)) return
   const seq = statements.row(SELECT_SEQ, queue, id)?.[0] as number
   update(statements, { ...message, seq })
   if (log) statements.of(SET_LOG).run(JSON.stringify(log), seq)
+  if (outage) statements.of(SET_OUTAGE).run(outageOf(message), seq)
   storeCursor(statements, message, seq)
 }
 
 function storeCursor(statements: Statements, message: Message, seq: number): void {
   const { cursor, attempt } = message
-  if (cursor) statements.of(SET_CURSOR).run(JSON.stringify(cursor), attempt, errorsOf(message), seq)
+  if (cursor) statements.of(SET_CURSOR).run(JSON.stringify(cursor), attempt, errorsOf(message), outageOf(message), seq)
 }
 
 function waitingValues(message: Message): Value[] {
@@ -111,6 +113,10 @@ function errorsOf({ errors }: Message): string | null {
   return errors.length > 0 ? JSON.stringify(errors) : null
 }
 
+function outageOf({ outage }: Message): string | null {
+  return outage ? JSON.stringify(outage) : null
+}
+
 /** Begins with the number of the death, because version 0.2.0 leaves the column alone when the message dies again. */
 function stackOf({ number, stack }: Ending): string | null {
   return stack ? `${number} ${stack}` : null
@@ -118,7 +124,7 @@ function stackOf({ number, stack }: Ending): string | null {
 
 /** The columns of a waiting message. One JSON text reaches JavaScript faster than so many values. */
 const WAITING = `json_array(seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt,
-  arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors, cursor)`
+  arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors, cursor, outage)`
 const OTHERS = `token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress,
   endNumber, endedAt, reason, attempts, result, stack, log`
 export const READ_WAITING = `SELECT ${WAITING}, bytes FROM millrace_messages`
@@ -134,7 +140,7 @@ type Waiting = [
   ...[seq: number, id: string, priority: number, enqueuedAt: number, size: number],
   ...[whenExpired: Message['whenExpired'], key: Text, headers: Text, state: number, dueAt: number | null],
   ...[arrivedAt: number, arrival: number, rank: number, place: number, ttlMs: number | null],
-  ...[attempt: number, deliveryCount: number, returns: number, errors: Text, cursor: Text],
+  ...[attempt: number, deliveryCount: number, returns: number, errors: Text, cursor: Text, outage: Text],
 ]
 type Others = [
   ...[token: string, fence: number, claimedAt: number, consumer: string],
@@ -151,7 +157,7 @@ export function messageOf(row: readonly unknown[]): StoredRow {
   const [
     seq, id, priority, enqueuedAt, size, whenExpired, key, headers,
     state, dueAt, arrivedAt, arrival, rank, place, ttlMs,
-    attempt, deliveryCount, returns, errors, cursor,
+    attempt, deliveryCount, returns, errors, cursor, outage,
   ]: Waiting = JSON.parse(text)
   return {
     seq,
@@ -178,6 +184,7 @@ export function messageOf(row: readonly unknown[]): StoredRow {
     ending: state > 2 ? endingOf(row.slice(2) as Others) : undefined,
     log: log ? JSON.parse(log) : undefined,
     cursor: cursor ? JSON.parse(cursor) : undefined,
+    outage: outage ? JSON.parse(outage) : undefined,
   }
 }
 

@@ -4,7 +4,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
 import { whileLeased } from '../doomed.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, havingVerb, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.js'
 import { all, range, roundTrips, tick, until } from '../wait.js'
 
@@ -27,6 +27,38 @@ export const purging: Concern = {
       assert.equal((await queue.outcome(claimed.id)).state, 'unknown')
       await assertDepth(queue, { ready: 2, delayed: 2, claimed: 0, dead: 1, purgedTotal: 1, ackedTotal: 0 })
     }),
+
+    scenario(
+      'the purge of a key deletes only the messages of that key, in the named states',
+      async (bench) => {
+        const queue = bench.queue()
+        const messages = [{ payload: 'gone', key: 'a%' }, { payload: 'kept', key: 'a%b' }, { payload: 'kept' }]
+        await queue.enqueueAll([...messages, ...messages, ...messages])
+        await queue.enqueueAll(messages.map((message) => ({ ...message, delayMs: 3_600_000 })))
+        for (const _ of messages) await (await nextNow(queue)).deadLetter('bad')
+        const claimed = await nextNow(queue)
+        assert.equal(await queue.purge({ key: 'a' }), 0)
+        assert.equal(await queue.purge({ key: 'a%' }), 2)
+        await assertDepth(queue, { ready: 4, delayed: 2, claimed: 1, dead: 3 })
+        assert.equal(await queue.purge({ key: 'a%', state: ['dead', 'claimed'] }), 2)
+        assert.equal(await claimed.ack(), 'stale')
+        await assertDepth(queue, { claimed: 0, dead: 2, purgedTotal: 4 })
+        assert.deepEqual(await drainPayloads(queue), ['kept', 'kept', 'kept', 'kept'])
+      },
+      havingVerb('purgeKey'),
+    ),
+
+    scenario(
+      'the purge of a key finds its messages behind those of other keys',
+      async (bench) => {
+        const queue = bench.queue()
+        for (const batch of range(30))
+          await queue.enqueueAll(range(20).map(() => ({ payload: 'a', key: batch < 26 ? 'kept' : 'gone' })))
+        assert.equal(await queue.purge({ key: 'gone' }), 80)
+        await assertDepth(queue, { ready: 520, purgedTotal: 80 })
+      },
+      havingVerb('purgeKey'),
+    ),
 
     waitingScenario('the signal of a purged message aborts', async (bench) => {
       const queue = bench.queue({ leaseMs: bench.shortLeaseMs })

@@ -1,0 +1,55 @@
+/**
+ * What a store remembers of an outage, so that all workers agree and a deploy forgets nothing.
+ *
+ * Workers send and get durations, because their clocks may differ from that of the store.
+ */
+
+/** The outage of one message. */
+export interface MessageOutage {
+  /** How long the message has failed. A store that knows the start already keeps that start. */
+  readonly ms: number
+  /** The engine's count of the failed calls. The store only keeps the number. */
+  readonly calls: number
+}
+
+/** A failure that the worker blames on the key of its message. */
+export interface KeyFailure {
+  /** The store keeps the first 200 characters. */
+  readonly error: string
+  /** Whether the failure adds to `failures`. Only then does a new record begin `MessageOutage.ms` ago, and otherwise now. */
+  readonly isNew: boolean
+  /** The key closes for so long: now, and again at each claim of one of its messages. With 0 the key stays open. */
+  readonly probeMs: number
+}
+
+/** The outage that a message keeps in its store. */
+export interface OutageMark {
+  readonly since: number
+  readonly calls: number
+  /** The `deliveryCount` of the last claim that an outage has ended. */
+  readonly delivery: number
+  /** The end of the time to live. Each delay moves the arrival, from which `ttlMs` counts. */
+  readonly expiresAt?: number
+}
+
+export interface FailingKey {
+  readonly key: string
+  readonly since: number
+  /** The latest error. */
+  readonly error: string
+  readonly failures: number
+  readonly ready: number
+  /** The delayed messages that a consumer has had. */
+  readonly waiting: number
+  /** When the key opens for its next probe. Absent if the outage does not close the key now. */
+  readonly probeAt?: number
+}
+
+/** The numbers count all failing keys, and not only `items`. Redis looks at about 5,000 keys at most. */
+export interface FailingKeys {
+  readonly keys: number
+  readonly ready: number
+  readonly waiting: number
+  /** The keys that have failed longest, in that order. */
+  readonly items: readonly FailingKey[]
+}

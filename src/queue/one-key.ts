@@ -1,0 +1,34 @@
+/**
+ * Purges one key, or ends its waits. The store searches a page of messages in each call, so that claims can pass in between.
+ */
+import type { ChangedPage, Page, PurgeState } from '../contract/driver.js'
+import { UnsupportedError } from '../contract/errors.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+
+const PAGE_LENGTH = 500
+/** The order in which failures and time move a message. So a message that moves during the purge is still found. */
+const PURGE_ORDER = ['claimed', 'delayed', 'ready', 'dead'] as const
+
+export function purgeKey<T>(queue: OpenQueue<T>, key: string, states: readonly PurgeState[]): Promise<number> {
+  if (!queue.driver.purgeKey) throw new UnsupportedError(queue.backend.name, 'purge({ key })')
+  return queue.calls.alone(async (send) => {
+    let count = 0
+    for (const state of PURGE_ORDER.filter((each) => states.includes(each)))
+      count += await changeAll((page) => send(async (driver, token) => driver.purgeKey?.(key, state, page, token)))
+    return count
+  })
+}
+
+export async function endOutageWaits<T>(queue: OpenQueue<T>, key: string): Promise<void> {
+  await queue.calls.alone((send) => changeAll((page) => send(async (driver) => driver.endOutageWaits?.(key, page))))
+}
+
+async function changeAll(change: (page: Page) => Promise<ChangedPage | undefined>): Promise<number> {
+  let total = 0
+  for (let page: Page = { limit: PAGE_LENGTH }; ; ) {
+    const { count = 0, next } = (await change(page)) ?? {}
+    total += count
+    if (next === undefined) return total
+    page = { limit: PAGE_LENGTH, after: next }
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * Changes all messages of one key, a page at a time.
+ *
+ * No store finds delayed, claimed or dead messages by their key. Such an index would slow down each message for a rare request.
+ */
+import type { ChangedPage, Page } from '../../contract/driver.js'
+import { startOf } from './administration.js'
+import { promoteFollowUp } from './follow-ups.js'
+import type { Message } from './message.js'
+import { type Listed, positionIn } from './order.js'
+import { isDelayedByOutage } from './outages.js'
+import type { QueueStore } from './queue-store.js'
+import { endDelay } from './retrying.js'
+
+export function purgeKey(queue: QueueStore, key: string, state: Listed, page: Page): ChangedPage {
+  return changePage(queue, state, page, (message) => {
+    if (message.key !== key) return false
+    queue.drop(message, 'purged')
+    if (state === 'claimed') promoteFollowUp(queue, message.id)
+    return true
+  })
+}
+
+export function endOutageWaits(queue: QueueStore, key: string, page: Page): ChangedPage {
+  if (!queue.keyQueues?.read(key)?.waiting) return { count: 0 }
+  return changePage(queue, 'delayed', page, (message) => {
+    if (message.key !== key || !isDelayedByOutage(message)) return false
+    endDelay(queue, message)
+    return true
+  })
+}
+
+/** `change` returns whether it has changed the message. */
+function changePage(queue: QueueStore, state: Listed, page: Page, change: (message: Message) => boolean): ChangedPage {
+  let count = 0
+  for (const [index, message] of queue.list(state, page.limit, startOf(state, page), 0).entries()) {
+    const position = positionIn(state, message)
+    if (change(message)) count += 1
+    if (queue.isFull || index + 1 === page.limit) return { count, next: position.join(':') }
+  }
+  return { count }
+}

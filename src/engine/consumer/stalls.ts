@@ -15,11 +15,15 @@ export class StallWatch {
   #firstSettlement: Timer | undefined
   #skipped: { readonly held: HeldClaim; readonly timer: Timer } | undefined
 
-  constructor(readonly context: Context) {}
+  /** `hasHandlers` answers for the whole flow, because a message may wait in RxJS for the handler of another source. */
+  constructor(
+    readonly context: Context,
+    readonly hasHandlers = (): boolean => context.workload.hasHandlers,
+  ) {}
 
   check(now: number, silentMs = this.context.options.leaseMs): void {
     const { workload, reporter } = this.context
-    if (!workload.isOpen || workload.hasHandlers || now - this.#quietSince < silentMs) return
+    if (!workload.isOpen || this.hasHandlers() || now - this.#quietSince < silentMs) return
     const oldest = workload.claims.find(({ isLeftAlone }) => isLeftAlone)
     if (!oldest) return
     this.#reportedAt = now
@@ -27,12 +31,12 @@ export class StallWatch {
   }
 
   /** User code has passed a message on without settling it. If its flow settles nothing soon, the stall is reported early. */
-  expectSettlement(isMoving: () => boolean): void {
+  expectSettlement(hasSettled: () => boolean): void {
     const { queue, workload } = this.context
     if (this.#firstSettlement || !workload.isOpen) return
     const seenAt = queue.clock.now()
     this.#firstSettlement = queue.clock.after(FIRST_SETTLEMENT_MS, () => {
-      if (this.#quietSince <= seenAt && !isMoving()) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
+      if (this.#quietSince <= seenAt && !hasSettled()) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
     })
   }
 

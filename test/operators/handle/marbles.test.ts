@@ -1,5 +1,5 @@
 /** `handle` in the flattening operators of RxJS. */
-import { batch, type Delivery, drain, type Flow, handle, mergeMap, pipe, retryLater } from 'millrace'
+import { batch, type Delivery, drain, type Flow, handle, merge, mergeMap, pipe, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -132,6 +132,15 @@ describe('handle', () => {
       const flow = pipe(testQueue('(abc|)').source(), rx.switchMap(handle(takes(2))))
       const checked = flow.pipe(rx.tap(() => expect(warnings()).toEqual([expect.stringContaining('switchMap')])))
       expectObservable(checked).toBe('--b-a-(c|)')
+    }))
+
+  it('does not warn of a message that waits for the handler of another queue', () =>
+    marbles(async ({ testQueue }) => {
+      const warnings = recordWarnings()
+      const sources = ['(a|)', '(b|)'].map((messages) => testQueue(messages).source({ leaseMs: 60 }))
+      const results = merge(sources).pipe(rx.mergeMap(handle(takes(200)), 1), rx.toArray())
+      expect(await rx.lastValueFrom(results)).toEqual(['a', 'b'])
+      expect(warnings()).toEqual([])
     }))
 
   it('names exhaustMap when that has dropped a message', () =>

@@ -2,6 +2,7 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
+import { withoutAccepted } from './accepted.js'
 import { playAdvice } from './advice/play.js'
 import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
@@ -87,7 +88,11 @@ function scenarioOf(seed: number): AnyScenario {
   return fc.sample(scenarios, drawing(seed))[0] as AnyScenario
 }
 
-function play(scenario: AnyScenario): Promise<Played> {
+async function play(scenario: AnyScenario): Promise<Played> {
+  return withoutAccepted(family, scenario, await playByKind(scenario))
+}
+
+function playByKind(scenario: AnyScenario): Promise<Played> {
   if ('troubles' in scenario) return playWorkers(scenario)
   if ('outlast' in scenario) return playOutage(scenario)
   if ('handlers' in scenario) return playAdvice(scenario)
@@ -155,6 +160,7 @@ async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }
 // Stacks would take most of the time of a search.
 Error.stackTraceLimit = 0
 const order: Order = JSON.parse(process.argv[2] as string)
-const scenarios: fc.Arbitrary<AnyScenario> = FAMILIES[order.family ?? 'queues']
+const { family = 'queues' } = order
+const scenarios: fc.Arbitrary<AnyScenario> = FAMILIES[family]
 const result = await (order.task === 'search' ? search(order) : replay(order))
 process.stdout.write(JSON.stringify(result))

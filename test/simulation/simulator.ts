@@ -4,6 +4,7 @@
  *   main.ts            `npm run simulate`
  *   simulator.ts       bundles `search.ts`, and runs it in a process of its own
  *   search.ts          plays many seeds, or replays and shrinks one
+ *   accepted.ts        the kinds of broken rules that fail no search
  *   scenario.ts        draws the processes and the faults of a seed
  *   play.ts            plays one scenario with the workload of `../workload`, and checks its history
  *   programs/          draws and plays the function of a workflow instead, and checks its effects

@@ -22,7 +22,6 @@
 import type { MemoryBackend } from '../../../src/sources/memory/backend.js'
 import { sleep } from '../../workload/actor.js'
 import { isTroubled } from '../../workload/pipelines/model.js'
-import { allStepsOf, batchOf } from '../../workload/pipelines/pipeline.js'
 import { compile, type Main, sourceOf } from '../../workload/pipelines/source.js'
 import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
@@ -34,7 +33,7 @@ import { type Entry, Journal } from './journal.js'
 import { OPERATOR_RULES } from './operator-rules.js'
 import { clearReportsOf, PROGRESS_RULES, paceOf } from './progress-rules.js'
 import { Queues } from './queues.js'
-import type { Incident, PipelineScenario } from './scenario.js'
+import { type Incident, longestPauseMsOf, type PipelineScenario } from './scenario.js'
 import { keptPartsOf, SPLIT_RULES } from './split-rules.js'
 import { STOP_RULES } from './stop-rules.js'
 import { Worker } from './worker.js'
@@ -128,17 +127,8 @@ export class PipelinePlay {
   }
 
   get #quietMs(): number {
-    this.#longestPauseMs ??= this.#findLongestPauseMs()
+    this.#longestPauseMs ??= longestPauseMsOf(this.scenario.pipeline)
     return world.elapsedMs - this.#busyAt - this.#longestPauseMs
-  }
-
-  /** A costly batch uses up many windows of its `rateLimit`, and nothing moves in the pause that follows. */
-  #findLongestPauseMs(): number {
-    const pauses = allStepsOf(this.scenario.pipeline).map((step) => {
-      const { size = 0, rate } = batchOf(step) ?? {}
-      return rate?.cost ? (size * rate.cost.max * rate.perMs) / rate.limit : 0
-    })
-    return Math.max(0, ...pauses)
   }
 
   get #isCircling(): boolean {

@@ -1,6 +1,6 @@
 /** A pipeline, its messages, its workers, and all that happens to them. */
 import type { SourceOptions } from 'millrace'
-import type { Pipeline } from '../../workload/pipelines/pipeline.js'
+import { allStepsOf, batchOf, type Pipeline } from '../../workload/pipelines/pipeline.js'
 import type { Store } from './store.js'
 
 /** An incident counts beats, the instants at which a worker claims or a function begins or ends. It meets the worker of its beat. */
@@ -34,4 +34,13 @@ export interface PipelineScenario extends Store {
   readonly isRush?: true
   /** The pipeline has a known limit: see `chain.ts`. */
   readonly isChain?: true
+}
+
+/** A costly batch uses up many windows of its `rateLimit`, and nothing moves in the pause that follows. */
+export function longestPauseMsOf(pipeline: Pipeline): number {
+  const pauses = allStepsOf(pipeline).map((step) => {
+    const { size = 0, rate } = batchOf(step) ?? {}
+    return rate?.cost ? (size * rate.cost.max * rate.perMs) / rate.limit : 0
+  })
+  return Math.max(0, ...pauses)
 }

@@ -100,7 +100,9 @@ export function keptPartsOf(facts: Facts): KeptPart[] {
       const later = facts.claims.filter((other) => other.fate === fate && other.granted.index > granted.index)
       const isCut = (call: string): boolean => (claim.finishedAt.get(call) ?? 0) >= cutAt(call, claim, worker, facts)
       const isKept = (calls: string[]): boolean =>
-        finishedAt(calls, claim, facts) <= savedUntil(claim, worker) && !calls.some(isCut)
+        finishedAt(calls, claim, facts) <= savedUntil(claim, worker) &&
+        !calls.some(isCut) &&
+        !hasFailedCopy(calls, claim)
       return later.length === 0
         ? []
         : resumablePartsOf(fate)
@@ -108,6 +110,12 @@ export function keptPartsOf(facts: Facts): KeptPart[] {
             .map((calls) => ({ claim, calls, later }))
     }),
   )
+}
+
+/** `setAside` runs all copies of a failed row again, and no note tells them apart. So the finished calls may add up, although one copy has always failed. */
+function hasFailedCopy(calls: readonly string[], { failed }: Claim): boolean {
+  const copies = calls.filter((call, index) => calls.indexOf(call) < index)
+  return copies.some((call) => failed.some((payload) => isOfRow(call, payload)))
 }
 
 /** The calls of each good part. */

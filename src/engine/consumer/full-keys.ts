@@ -4,6 +4,7 @@
  *
  * The step must still accept a message of a full key: a claim may be in flight, the list has a bound, and not every store can skip.
  */
+import { MAX_SKIP_KEYS } from '../../contract/ceilings.js'
 import { hasKeyQueues } from '../../contract/checks.js'
 import type { AnyQueue } from '../claims/context.js'
 import type { Claimant, ClaimThrottle } from './throttles.js'
@@ -33,6 +34,8 @@ export class FullKeys implements ClaimThrottle {
   readonly #keys = new Set<string>()
   readonly #listeners = new Set<RoomListener>()
   readonly #branches: FullKeys[] = []
+  /** The keys of the last claim, if that claim could name no more. */
+  #listed: ReadonlySet<string> | undefined
 
   /** A key that `waitsForLane` gets room when a call ends. Any other key may wait for the ack of a downstream batch. */
   constructor(readonly waitsForLane = true) {}
@@ -53,6 +56,16 @@ export class FullKeys implements ClaimThrottle {
 
   has(key: string): boolean {
     return this.#keys.has(key) || this.#branches.some((branch) => branch.has(key))
+  }
+
+  /** Whether the claims of `queue` leave the messages of this key in the store, once the key is full. */
+  canSkip(key: string | undefined, queue: AnyQueue): boolean {
+    return canSkipKeys(queue) && (key === undefined || (this.#listed?.has(key) ?? true))
+  }
+
+  onListed(keys: ReadonlySet<string>): void {
+    this.#listed = keys.size < MAX_SKIP_KEYS ? undefined : keys
+    for (const branch of this.#branches) branch.onListed(keys)
   }
 
   lacksLane(key: string): boolean {

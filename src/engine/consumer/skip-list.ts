@@ -11,6 +11,7 @@ import type { Claimant } from './throttles.js'
 export class SkipList implements RoomListener {
   /** The skipped keys for which the claim loop waits. */
   #awaited: readonly string[] = []
+  #keys: ReadonlySet<string> = new Set()
 
   constructor(
     readonly context: Context,
@@ -19,11 +20,13 @@ export class SkipList implements RoomListener {
   ) {}
 
   /** The `skipKeys` of the next claim. */
-  get keys(): readonly string[] | undefined {
-    if (this.steps.every(isEmpty) || !canSkipKeys(this.context.queue)) return undefined
+  next(): readonly string[] | undefined {
+    if ((this.#keys.size === 0 && this.steps.every(isEmpty)) || !canSkipKeys(this.context.queue)) return undefined
     const keys = new Set<string>()
-    for (const step of this.steps) for (const key of step) if (keys.add(key).size === MAX_SKIP_KEYS) return [...keys]
-    return [...keys]
+    for (const step of this.steps) for (const key of step) if (keys.size < MAX_SKIP_KEYS) keys.add(key)
+    for (const step of this.steps) step.onListed(keys)
+    this.#keys = keys
+    return keys.size > 0 ? [...keys] : undefined
   }
 
   /** The end of a call will resume the claim loop, so a flush would only shrink the batches. */

@@ -165,3 +165,32 @@ describe('without perKey', () => {
       expect(seen).toMatchObject({ mostClaims: 104, warnings: ['MILLRACE_BLOCKED'] })
     }))
 })
+
+it('a worker with more full keys than a claim can skip does not claim and release their messages again and again', () =>
+  marbles(async (helpers) => {
+    const { queue, call, send, callsOf } = await tenants(helpers, Object.fromEntries(upTo(300).map((n) => [n, HANGS])))
+    const [source, failed] = [queue.source(), new Set()]
+    const failsThenHangs = (each) =>
+      each.key === 'anna' || failed.has(each.key) ? call(each) : failed.add(each.key) && each.deadLetter()
+    let deliveries = 0
+    source.events.subscribe(({ type }) => type === 'delivered' && ++deliveries === 3_000 && void source.stop())
+    await send('anna', 1)
+    for (const n of upTo(300)) await send(`${n}`, 3)
+    void send('anna', 1, 15_000)
+    await runFor(16_000, pipe(source, mergeMap(failsThenHangs, 32)))
+    expect(deliveries).toBeLessThan(1_500)
+    expect(callsOf('anna').map(({ at }) => at)).toEqual([0, 15_000])
+  }))
+
+it('a warning names the key that has all lanes of a small step, while another key waits', () =>
+  marbles(async (helpers) => {
+    const msOf = { anna: 100 }
+    const { queue, seen, call, send } = await tenants(helpers, msOf)
+    await send('anna', 40)
+    void wait(500).then(() => Object.assign(msOf, { anna: HANGS }))
+    void send('ben', 1, 1_000)
+    const keys: unknown[] = []
+    const onReport = ({ bottleneck }) => keys.push(bottleneck.key)
+    await runFor(20_000, pipe(queue.source(), mergeMap(call, 3)), { onReport })
+    expect([seen.warnings, keys.at(-2)]).toEqual([['MILLRACE_BLOCKED'], 'anna'])
+  }))

@@ -12,7 +12,6 @@ import { prefetchRule } from '../engine/lanes/prefetch.js'
 import { assertResumable } from '../engine/splits/finished-parts.js'
 import type { SplitPlan } from '../engine/splits/split.js'
 import type { StagePlan } from '../engine/stages/stage.js'
-import { Originals } from '../engine/work/originals.js'
 
 export interface FlatMapPayloadOptions extends NameOption {
   /** How many messages are split at once. Each lane adds one message to the claims of the flow. Default 1, for each key under `isolateKeys`. */
@@ -125,7 +124,6 @@ export function plansOf<T>(
         to: setAside.to,
         when: setAside.when,
         max: setAside.max ?? 100,
-        originals: new Originals(),
       },
     },
   }

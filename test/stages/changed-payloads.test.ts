@@ -31,7 +31,7 @@ describe('the search for a bad row', () => {
       const saved: number[] = []
       const split = flatMapPayload(pricesOf, { setAside: { to: badRows, when: () => true } })
       await work([split, batch({ size: 100, withinMs: 5 }), ...stepsOf(saveCents(saved, 7_777))])
-      expect([sorted(saved), warnings]).toEqual([inCents(8_000, 7_777), []])
+      expect([sorted(saved), warnings]).toEqual([inCents(8_000, 7_777), inPlace])
       expect(await listed(badRows.peek())).toMatchObject([{ payload: { price: 7_777 } }])
     }),
   )

@@ -19,7 +19,7 @@ export interface PassedLimit {
 export function limitsOf(members: Deliveries): ReadonlyMap<PassedLimit, Deliveries> {
   const limits = new Map<PassedLimit, AnyDelivery[]>()
   for (const member of members)
-    for (const limit of (member.passage.tolls ?? []) as readonly PassedLimit[])
+    for (const limit of (member.passage.charges ?? []) as readonly PassedLimit[])
       if (limit.payer === undefined || limit.payer === member.held.step)
         (limits.get(limit) ?? limits.set(limit, []).get(limit))?.push(member)
   return limits

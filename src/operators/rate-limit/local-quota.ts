@@ -1,8 +1,9 @@
 /**
  * The quota of one key of a limit that holds in this process.
  */
+
+import type { Quota } from '../../engine/work/rate-charges.js'
 import { RateWindow, type Terms } from '../../engine/work/rate-window.js'
-import type { Quota } from '../../engine/work/tolls.js'
 
 export class LocalQuota implements Quota {
   readonly passes: RateWindow

@@ -2,7 +2,7 @@
  * Holds the calls of a stage or a handler to the `rateLimit` operators before it.
  *
  * The operator paces the values that pass it. But a value may then wait in a `prefetch`, a batch or a branch, and a call may be
- * repeated. So each value carries a toll, which the next step pays right before each call.
+ * repeated. So each value carries a charge, which the next step pays right before each call.
  */
 import { deferred } from '../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
@@ -28,7 +28,7 @@ export interface Quota {
 }
 
 /** The cost that one delivery or batch owes to one limit. */
-export interface Toll extends PassedLimit {
+export interface RateCharge extends PassedLimit {
   readonly quota: () => Quota
   /** The operator has paid for the first call. */
   readonly isPrepaid: boolean
@@ -38,33 +38,33 @@ export interface Toll extends PassedLimit {
   payer: object | undefined
 }
 
-/** The tolls of the work on one value. */
-export class Tolls {
-  readonly #tolls: ReadonlySet<Toll>
+/** The charges of the work on one value. */
+export class RateCharges {
+  readonly #charges: ReadonlySet<RateCharge>
   #hasCalled = false
 
-  /** Takes the tolls that no earlier step has taken. Returns `undefined` if there is none. */
-  static take(deliveries: Deliveries, payer: object): Tolls | undefined {
-    let tolls: Set<Toll> | undefined
+  /** Takes the charges that no earlier step has taken. Returns `undefined` if there is none. */
+  static take(deliveries: Deliveries, payer: object): RateCharges | undefined {
+    let charges: Set<RateCharge> | undefined
     for (const delivery of deliveries) {
-      if (!delivery.passage.tolls) continue
-      for (const toll of tollsOf(delivery)) {
-        if (!toll.payer) tolls = (tolls ?? new Set()).add(toll)
-        toll.payer ??= payer
+      if (!delivery.passage.charges) continue
+      for (const charge of chargesOf(delivery)) {
+        if (!charge.payer) charges = (charges ?? new Set()).add(charge)
+        charge.payer ??= payer
       }
     }
-    return tolls && new Tolls(tolls)
+    return charges && new RateCharges(charges)
   }
 
-  /** A function without lanes takes no toll. But the repeat of its call counts, and so waits for a cooldown of the limit. */
+  /** A function without lanes takes no charge. But the repeat of its call counts, and so waits for a cooldown of the limit. */
   static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
-    const tolls = new Tolls(new Set(tollsOf(delivery).filter(({ payer }) => !payer)))
-    tolls.#hasCalled = true
-    return tolls.#tolls.size > 0 ? tolls.#pay([delivery], ['passes']) : undefined
+    const charges = new RateCharges(new Set(chargesOf(delivery).filter(({ payer }) => !payer)))
+    charges.#hasCalled = true
+    return charges.#charges.size > 0 ? charges.#pay([delivery], ['passes']) : undefined
   }
 
-  constructor(tolls: ReadonlySet<Toll>) {
-    this.#tolls = tolls
+  constructor(charges: ReadonlySet<RateCharge>) {
+    this.#charges = charges
   }
 
   /** Pays for one call. Returns a promise if the call must wait. */
@@ -74,7 +74,7 @@ export class Tolls {
 
   /** No more calls follow. */
   end(): void {
-    for (const toll of this.#tolls) toll.costOf = undefined
+    for (const charge of this.#charges) charge.costOf = undefined
   }
 
   #pay(deliveries: Deliveries, kinds: readonly ('passes' | 'calls')[]): Promise<void> | undefined {
@@ -82,35 +82,35 @@ export class Tolls {
     this.#hasCalled = true
     while (turns[0]?.tryPay()) turns.shift()
     if (turns.length === 0) return undefined
-    const tolls = [...this.#of(deliveries).keys()]
+    const charges = [...this.#of(deliveries).keys()]
     return waitInLane(deliveries, (announce) => {
-      announce(() => tolls.reduce((last, toll) => Math.max(last, toll.coolsUntil()), Number.NEGATIVE_INFINITY))
+      announce(() => charges.reduce((last, charge) => Math.max(last, charge.coolsUntil()), Number.NEGATIVE_INFINITY))
       return waitFor(turns, deliveries)
     })
   }
 
-  /** The tolls of a call with these deliveries, each with its members. */
-  #of(deliveries: Deliveries): ReadonlyMap<Toll, Deliveries> {
-    const members = new Map<Toll, DeliveryHandle<unknown>[]>()
+  /** The charges of a call with these deliveries, each with its members. */
+  #of(deliveries: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
+    const members = new Map<RateCharge, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
-      for (const toll of tollsOf(delivery))
-        if (this.#tolls.has(toll)) (members.get(toll) ?? members.set(toll, []).get(toll))?.push(delivery)
+      for (const charge of chargesOf(delivery))
+        if (this.#charges.has(charge)) (members.get(charge) ?? members.set(charge, []).get(charge))?.push(delivery)
     return members
   }
 
   #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
     const costs = new Map<Gate, number>()
-    for (const [toll, members] of this.#of(deliveries)) {
-      const gate = toll.quota()[kind]
-      if (this.#hasCalled || !toll.isPrepaid)
-        costs.set(gate, (costs.get(gate) ?? 0) + (toll.costOf?.(members) ?? toll.cost))
+    for (const [charge, members] of this.#of(deliveries)) {
+      const gate = charge.quota()[kind]
+      if (this.#hasCalled || !charge.isPrepaid)
+        costs.set(gate, (costs.get(gate) ?? 0) + (charge.costOf?.(members) ?? charge.cost))
     }
     return new Turn(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
   }
 }
 
-function tollsOf({ passage }: DeliveryHandle<unknown>): readonly Toll[] {
-  return (passage.tolls ?? []) as readonly Toll[]
+function chargesOf({ passage }: DeliveryHandle<unknown>): readonly RateCharge[] {
+  return (passage.charges ?? []) as readonly RateCharge[]
 }
 
 async function waitFor(turns: readonly Turn[], deliveries: Deliveries): Promise<void> {

@@ -1,0 +1,189 @@
+/**
+ * The one path of each call: of a handler, a stage, a batch, a `filter`, and a `mapPayload` without options.
+ *
+ *     attempt ──▶ restore ──▶ ask the guard ──▶ wait? ──no──▶ record ──▶ call ──▶ judge
+ *        ▲                                        │ a cooldown, a rateLimit         │ a retry, a RetryAfter, an outage
+ *        └────────────────────────────────────────┴─────────────────────────────────┘
+ *
+ * Anything may change during a wait, so the call asks all questions again after each. A subclass says how to call its function, and how
+ * its members end. `inputs.ts` records and restores, and `call-end.ts` judges.
+ */
+import { RELEASE } from '../claims/commands.js'
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import { type Decision, fail, isExcused } from '../claims/failure.js'
+import { PartClaim } from '../claims/part-claim.js'
+import type { Refusal } from '../cooldowns/rules.js'
+import type { LaneTimer } from '../reporting/meter.js'
+import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
+import { countCall } from './counted-call.js'
+import { type Guard, guardOf, type LaneGuard } from './guard.js'
+import { Inputs, type Repeat } from './inputs.js'
+import type { Step } from './step.js'
+import type { TimeLimit } from './time-limit.js'
+
+export type Settle = (delivery: AnyDelivery) => Promise<unknown>
+
+/** The number of a call under one claim, from 1. Or a call that searches a failed batch for the member at fault. */
+export type CallNumber = number | 'group'
+
+/** `undefined`: no call has made a result. A sync function that need not wait costs no promise. */
+export type Called<R> = R | undefined | Promise<R | undefined>
+
+/** The calls of one step for one value. */
+export abstract class Calls<R> {
+  readonly #inputs: Inputs
+  readonly #guard: Guard | undefined
+  /** Only after a failure in this consumer. */
+  #laneGuard: LaneGuard | undefined
+  /** They wait for the end of the running call. */
+  #listeners: ((end: CallEnd) => void)[] | undefined
+  #isInCall = false
+  #calls = 0
+
+  constructor(
+    readonly deliveries: Deliveries,
+    readonly step: Step,
+    readonly timer?: LaneTimer,
+  ) {
+    this.#inputs = new Inputs(step)
+    for (const member of deliveries) this.#guard ??= guardOf(member)
+  }
+
+  /** Ends the members with `settle`, unless they have ended. Fulfils when all have. */
+  abstract settle(members: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
+  /** Calls the function once, between `observeCall` and `endCall`, and recovers from its failure. */
+  protected abstract callNow(members: Deliveries, callNumber: CallNumber): Called<R>
+  /** Pays the `rateLimit` operators for one call. Returns a promise if the call must wait. */
+  protected abstract pay(members: Deliveries, isRepeat: boolean): Promise<void> | undefined
+  /** Whether the function may still get this member after a wait. */
+  protected abstract tryResume(member: AnyDelivery): boolean
+
+  /** Calls the function with these members of the value, as soon as all rules allow that. */
+  attempt(members: Deliveries, callNumber: CallNumber, repeat: Repeat = 'needed', isPaid = false): Called<R> {
+    const restored = this.#calls > 0 ? members.filter((member) => this.#inputs.tryRestore(member, repeat)) : members
+    if (restored.length < members.length) return this.#goOnWith(restored, members, callNumber, repeat, isPaid)
+    const isTroubled = this.#guard !== undefined && members.some(isTroubledMember)
+    const admitted = isTroubled ? this.#guardLane().admit(members) : members
+    if (isTroubled && admitted.length === 0) return undefined
+    const pacing = isTroubled ? this.#guard?.waitFor?.(admitted, this.step) : undefined
+    const cooling = pacing ?? this.step.cooldowns.waitFor(admitted)
+    if (cooling !== undefined) {
+      // The other members of a batch may still need the lane.
+      const waiting = admitted.length < this.deliveries.length ? cooling : this.#lendLane(admitted, cooling)
+      return this.#attemptAfter(waiting, admitted, callNumber, repeat)
+    }
+    const paying = isPaid ? undefined : this.pay(admitted, this.#calls > 0)
+    if (paying !== undefined) return this.#attemptAfter(paying, admitted, callNumber, repeat, true)
+    this.#beginCall(admitted)
+    return this.callNow(admitted, callNumber)
+  }
+
+  /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user's own word on that. */
+  tryStay(members: Deliveries, refusal: Refusal, isAsked: boolean | undefined): Repeat | undefined {
+    const isKnown = this.deliveries.length === 1 && (isAsked ?? members[0]?.held instanceof PartClaim)
+    const repeat = isKnown ? 'asked' : 'needed'
+    const mayRepeat = (): boolean => members.every((member) => this.#inputs.tryRestore(member, repeat))
+    return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
+  }
+
+  /** Ends a member as the policies have decided. In an outage, the guard may keep the member for `outlast` instead. */
+  fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
+    if (isExcused(decision) && this.#inputs.tryRestore(member, 'outage'))
+      return void this.#guardLane().onExcused(member, error, decision)
+    return this.settle([member], () => fail(member, error, decision), error)
+  }
+
+  /** Call it when the first `attempt` has ended. Returns a promise if members may wait out an outage in this lane. */
+  protected outlast(onRound?: () => void): Promise<R | undefined> | undefined {
+    return this.#laneGuard && this.#callUntilNoneStays(this.#laneGuard, onRound)
+  }
+
+  /** Tells the report and the observers of the step that a call begins. */
+  protected observeCall(members: Deliveries, limit?: TimeLimit): void {
+    const { timer, step } = this
+    if (!timer && step.callObservers.length === 0) return
+    this.#listeners = timer ? [countCall(timer, members, limit, this.#calls > 1)] : []
+    for (const observer of step.callObservers) this.#listeners.push(observer.onCall(members))
+  }
+
+  /** Only the first end of a call counts. */
+  protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
+    if (limit?.isGraceOver) this.#inputs.areInUse = true
+    if (this.#isInCall && (this.#listeners || this.#guard)) this.#tell(endOfCall(members, thrown))
+    this.#isInCall = false
+  }
+
+  /** The engine waits no longer for the running call, which may never end. */
+  protected leaveCall(): void {
+    if (this.#isInCall) this.#tell(CANCELLED)
+  }
+
+  #beginCall(members: Deliveries): void {
+    // A call that starts another one has had its result discarded.
+    if (this.#calls++ > 0) this.leaveCall()
+    this.#isInCall = true
+    this.#inputs.record(members)
+    const now = this.#guard && members[0]?.held.queue.clock.now()
+    if (now !== undefined) for (const { held } of members) held.handlers.callBeganAt = now
+  }
+
+  #tell(end: CallEnd): void {
+    const listeners = this.#listeners ?? []
+    this.#listeners = undefined
+    this.#isInCall = false
+    for (const listener of listeners) listener(end)
+    if (this.#guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
+  }
+
+  async #callUntilNoneStays(guard: LaneGuard, onRound?: () => void): Promise<R | undefined> {
+    let result: R | undefined
+    while (guard.staying.length > 0) {
+      const staying = new Set(guard.staying.map(({ held }) => held))
+      const members = this.deliveries.filter(({ held }) => staying.has(held))
+      onRound?.()
+      result = await this.#attemptAfter(this.#lendLane(members, guard.nextRound()), members, 1, 'outage')
+    }
+    await guard.nextRound()
+    return result
+  }
+
+  #guardLane(): LaneGuard {
+    this.#laneGuard ??= (this.#guard as Guard).guardLane(this.step, (member, settle, error) =>
+      this.settle([member], settle, error),
+    )
+    return this.#laneGuard
+  }
+
+  /** Fulfils when the wait is over, and the call has a lane again. */
+  #lendLane(members: Deliveries, waiting: Promise<unknown>): Promise<unknown> {
+    return this.step.callObservers.find(({ onWait }) => onWait)?.onWait?.(members, waiting) ?? waiting
+  }
+
+  async #attemptAfter(waiting: Promise<unknown>, members: Deliveries, ...call: NextCall): Promise<R | undefined> {
+    this.timer?.enter('limited')
+    await waiting
+    const left = members.filter((member) => this.tryResume(member))
+    return await this.#goOnWith(left, members, ...call)
+  }
+
+  /** Releases the other members. */
+  #goOnWith(left: Deliveries, all: Deliveries, ...call: NextCall): Called<R> {
+    if (left.length === all.length) return this.attempt(left, ...call)
+    const releasing = this.settle(without(all, left), release)
+    const called = left.length > 0 ? this.attempt(left, ...call) : undefined
+    return Promise.all([called, releasing]).then(([result]) => result)
+  }
+}
+
+type NextCall = [callNumber: CallNumber, repeat: Repeat, isPaid?: boolean]
+
+export const release: Settle = ({ held }) => held.settle(RELEASE)
+
+export function without(deliveries: Deliveries, some: Deliveries): Deliveries {
+  const excluded = new Set(some)
+  return deliveries.filter((delivery) => !excluded.has(delivery))
+}
+
+function isTroubledMember(member: AnyDelivery): boolean {
+  return guardOf(member)?.isTroubled(member) ?? false
+}

@@ -1,0 +1,84 @@
+/**
+ * Gives a repeated call the payloads that the first call got, or else forbids the repeat.
+ *
+ * Say a stage multiplies a price by 100 in place, and then its service is down. A plain repeat would save a wrong price. To record each
+ * payload would cost too much, so a step guesses which records it needs. A wrong guess costs a release, and the step then records more.
+ */
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import { PartClaim } from '../claims/part-claim.js'
+import { cursorKeepsParts } from '../cooldowns/rules.js'
+import { hasFields } from './fields.js'
+import { guardOf } from './guard.js'
+import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'
+import type { Step } from './step.js'
+
+/**
+ * Why a call runs again.
+ *
+ * - `'asked'`: the user knows of the repeat, so the payload may record how far the call has come. It keeps its changes.
+ * - `'outage'`: the message could wait in its store instead.
+ * - `'needed'`: a batch is searched for its bad member, or a release after a `RetryAfter` would waste work.
+ */
+export type Repeat = 'asked' | 'outage' | 'needed'
+
+/** The payloads of the calls for one value. */
+export class Inputs {
+  /** Each member that a call has got. `undefined`: its payload has no record. */
+  readonly #originals = new Map<HeldClaim, Original | undefined>()
+  /** A call has outlasted its `timeoutMs` and its grace, and may change its payloads at any time. */
+  areInUse = false
+
+  constructor(readonly step: Step) {}
+
+  /** Call it before each call. */
+  record(members: Deliveries): void {
+    for (const member of members) {
+      const { held, payload } = member
+      if (!hasFields(payload) || this.#originals.has(held)) continue
+      const maxSize = this.#maxSizeOf(member, members.length)
+      this.#originals.set(held, maxSize > 0 ? Original.of(payload, maxSize, held) : undefined)
+    }
+  }
+
+  /** Returns false if the member must go back to its store instead of running again. */
+  tryRestore(member: AnyDelivery, repeat: Repeat): boolean {
+    const { held, payload } = member
+    if (!held.isHeld || !this.#originals.has(held)) return true
+    // An emptied array says nothing about how far its call has come.
+    const keepsChanges = repeat === 'asked' && !(Array.isArray(payload) && payload.length === 0)
+    const state = this.#originals.get(held)?.restore({ mayWrite: !keepsChanges && !isInBroadcast(held) })
+    this.step.expectsRepeats = true
+    if (!state) {
+      this.step.hasMissedRecord ||= !keepsChanges
+      return keepsChanges
+    }
+    const isOriginal = state !== 'changed' && state !== 'unknown' && !this.areInUse
+    const mayRepeat = isOriginal || repeat === 'asked' || (repeat === 'needed' && !mayRelease(member))
+    if (state !== 'unchanged' && state !== 'unknown')
+      held.reporter.warn(mayRepeat && state !== 'restored' ? 'before-retry' : 'undone-change', held.claim)
+    return mayRepeat
+  }
+
+  #maxSizeOf({ held, root, policies }: AnyDelivery, members: number): number {
+    const { hasMissedRecord, expectsRepeats } = this.step
+    // If each failure released a message with finished parts, that message might never end.
+    if (hasMissedRecord) return held.wouldRepeatParts ? Number.POSITIVE_INFINITY : LARGE_RECORD
+    if (members > 1 || (held === root && held.wouldRepeatParts)) return Math.max(SMALL_RECORD, LARGE_RECORD / members)
+    // A message without finished work usually waits in its store.
+    return expectsRepeats || held !== root || held.callsPassed > 0 || policies.inPlace ? SMALL_RECORD : 0
+  }
+}
+
+/** The branches of a `broadcast` share one payload, so a restore could undo the change of another branch. */
+function isInBroadcast(held: HeldClaim): boolean {
+  return held instanceof PartClaim && !held.isItem && (held.index >= 0 || isInBroadcast(held.parent))
+}
+
+/**
+ * A change that cannot be undone comes again in each delivery, so its release must keep the finished parts. Programs without
+ * `outlastOutages` rely on the repeat, because such a change is often harmless, like the id that an ORM gives to an entity.
+ */
+function mayRelease(member: AnyDelivery): boolean {
+  return guardOf(member) !== undefined && (!member.held.wouldRepeatParts || cursorKeepsParts(member))
+}

@@ -1,0 +1,171 @@
+/**
+ * The calls of a `filter`, or of a `mapPayload` without options. They take the path of all calls, `engine/work/calls.ts`. But they have no
+ * lanes, may be sync, and leave an ordinary failure to the policies downstream.
+ */
+import { isolate } from '../../contract/background.js'
+import { isThenable } from '../../engine/async/deferred.js'
+import type { AnyDelivery, Deliveries, DeliveryHandle } from '../../engine/claims/delivery.js'
+import { decide, joinPolicies, type Policies } from '../../engine/claims/failure.js'
+import { PartClaim } from '../../engine/claims/part-claim.js'
+import { lanesOf } from '../../engine/consumer/demand.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import { giveUpOrderIfOvertaken } from '../../engine/cooldowns/followers.js'
+import { meetRefusal, sendBack } from '../../engine/cooldowns/refusal.js'
+import { keepingOrder, type Refusal } from '../../engine/cooldowns/rules.js'
+import { StepCooldowns } from '../../engine/cooldowns/step-cooldowns.js'
+import { tellCircuits } from '../../engine/work/call-end.js'
+import { type Called, Calls, type Settle } from '../../engine/work/calls.js'
+import { guardOf } from '../../engine/work/guard.js'
+import { RateCharges } from '../../engine/work/rate-charges.js'
+import { Step } from '../../engine/work/step.js'
+
+export type Compute<T, A> = (delivery: DeliveryHandle<T>, index: number) => A | PromiseLike<A>
+export type Apply<T, R, A> = (
+  delivery: DeliveryHandle<T>,
+  answer: A,
+) => DeliveryHandle<R> | undefined | Promise<undefined>
+
+/** `undefined`: the delivery has ended. */
+type Changed<R> = Called<DeliveryHandle<R>>
+
+/** One subscription of the operator. */
+export class LoneStep<T, R, A> extends Step {
+  readonly policiesBehind: Policies
+
+  constructor(
+    name: string,
+    scope: Scope,
+    readonly compute: Compute<T, A>,
+    readonly apply: Apply<T, R, A>,
+    { buffersResults }: { readonly buffersResults: boolean },
+  ) {
+    const { wantsOrder, step } = scope.demand
+    // A delivery that waits here keeps a lane of the next step waiting.
+    const site = { lanes: () => (step ? lanesOf(step) : 1), isInBranch: scope.inlet !== undefined }
+    const cooldowns = new StepCooldowns(wantsOrder ? { order: 'ordered' } : undefined, buffersResults)
+    super(undefined, name, undefined, site, cooldowns)
+    this.policiesBehind = scope.policies
+  }
+
+  change(delivery: DeliveryHandle<T>, index: number): Changed<R> {
+    const { held, passage } = delivery
+    if (passage.failure) return failed(delivery, passage.failure.error)
+    const call = new LoneCall(this, delivery, index)
+    const { orderedCalls } = this.cooldowns
+    if (!orderedCalls) return call.run()
+    // Upstream of `oneAtATime`, later results wait for this call, as in an ordered stage. So a release would waste those results.
+    const { callsPassed } = held
+    const onEnd = (): void => orderedCalls.delete(call.deliveries, held.callsPassed > callsPassed)
+    orderedCalls.add(call.deliveries)
+    const changed = call.run()
+    if (changed instanceof Promise) void changed.then(onEnd)
+    else onEnd()
+    return changed
+  }
+}
+
+class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
+  declare readonly step: LoneStep<T, R, A>
+
+  constructor(
+    step: LoneStep<T, R, A>,
+    readonly delivery: DeliveryHandle<T>,
+    readonly index: number,
+  ) {
+    // The copy is too costly for each call, so only a guard downstream is worth it.
+    const { policiesBehind } = step
+    super([policiesBehind.outages && !guardOf(delivery) ? withPolicies(delivery, policiesBehind) : delivery], step)
+  }
+
+  run(): Changed<R> {
+    if (!isWanted(this.delivery)) return undefined
+    const changed = this.attempt(this.deliveries, 1)
+    if (!guardOf(this.deliveries[0])) return changed
+    return changed instanceof Promise ? changed.then((result) => this.#finish(result)) : this.#finish(changed)
+  }
+
+  async settle(_: Deliveries, settle: Settle): Promise<void> {
+    const { held } = this.delivery
+    if (held.isHeld) await settle(this.delivery).catch((error) => held.reporter.onError(error))
+  }
+
+  protected pay(_: Deliveries, isRepeat: boolean): Promise<void> | undefined {
+    return isRepeat ? RateCharges.payRepeat(this.delivery) : undefined
+  }
+
+  protected tryResume(member: AnyDelivery): boolean {
+    return member.held.isHeld && isWanted(member)
+  }
+
+  protected callNow(members: Deliveries): Changed<R> {
+    const { delivery, step } = this
+    const { held } = delivery
+    if (held instanceof PartClaim) held.onCallBegan(step)
+    try {
+      const answer = isolate(() => step.compute(delivery, this.index))
+      if (!isThenable(answer)) return this.#onAnswer(answer)
+      // A sync call asks no service, so the observers would learn nothing from it.
+      this.observeCall(members)
+      held.handlers.isInLoneCall = true
+      const applied = Promise.resolve(answer).then((value) => {
+        held.handlers.isInLoneCall = false
+        tellCircuits([delivery])
+        held.onCallPassed()
+        return this.#onAnswer(value as A)
+      })
+      // A function that never answers must not keep a lane waiting.
+      return held.whileLive(applied.catch((error) => this.#onError(error)))
+    } catch (error) {
+      return this.#onError(error)
+    }
+  }
+
+  /** With a result, no member stays, so the result need not wait for the guard. */
+  #finish(result: DeliveryHandle<R> | undefined): Changed<R> {
+    const outlasting = this.outlast()
+    return result ?? outlasting
+  }
+
+  #onAnswer(answer: A): Changed<R> {
+    const { delivery } = this
+    if (delivery.held instanceof PartClaim) delivery.held.onCallSucceeded()
+    this.endCall(this.deliveries)
+    return this.step.apply(delivery, answer)
+  }
+
+  /** A wait for a service begins here, or else later messages would overtake it. */
+  #onError(error: unknown): Changed<R> {
+    const { delivery, step } = this
+    const { held } = delivery
+    const mayStay = held.isHeld && !held.abortReason
+    held.handlers.isInLoneCall = false
+    this.endCall(this.deliveries, { error })
+    const refusal = meetRefusal([delivery], error)
+    if (refusal) return this.#onRefusal(refusal, mayStay)
+    const judged = withPolicies(delivery, step.policiesBehind)
+    if (!mayStay || !guardOf(judged)?.symptomOf(judged, error)) return failed(delivery, error)
+    return decide(judged, error, undefined, step).then(
+      async (decision) => void (await this.fail(judged, error, decision)),
+    )
+  }
+
+  #onRefusal(met: Refusal, mayStay: boolean): Changed<R> {
+    if (!this.step.cooldowns.stage) giveUpOrderIfOvertaken(this.delivery.root)
+    const refusal = keepingOrder(met, this.step.cooldowns)
+    const repeat = mayStay && this.tryStay(this.deliveries, refusal, met.inPlace)
+    return repeat ? this.attempt(this.deliveries, 1, repeat) : sendBack(this.delivery.held, refusal)
+  }
+}
+
+/** As in a stage, no call begins whose result would be dropped. */
+function isWanted(delivery: AnyDelivery): boolean {
+  return !(delivery.held.isHeldBack || delivery.root.isCancelled) || delivery.tryDeliver()
+}
+
+function withPolicies(delivery: AnyDelivery, behind: Policies): AnyDelivery {
+  return delivery.with(delivery.payload, { policies: joinPolicies(delivery.policies, behind) })
+}
+
+function failed(delivery: AnyDelivery, error: unknown): DeliveryHandle<never> {
+  return delivery.with(undefined as never, { failure: { error } })
+}

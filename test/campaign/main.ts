@@ -10,6 +10,7 @@ import { FULL_IMPORT, IMPORT_STORES, IMPORT_WORKER, playImport } from './import/
 import { OUTAGE_WORKER, playOutage } from './outage/round.js'
 import type { Round } from './record.js'
 import { PROGRAM, playRound } from './round.js'
+import { playTenants, TENANTS_STORES, TENANTS_WORKER } from './tenants/round.js'
 
 /** With each fault three times, a round spends most of its time under faults, and little on its start and its end. */
 const TIMES = 3
@@ -23,11 +24,16 @@ const command = new Command('npm run campaign --')
   .option('--import', 'import a million rows through 50 stops and 10 kills instead')
   .option('--outage <seconds>', 'stop the PostgreSQL that the handlers write to for so long instead', wholeNumber)
   .option('--no-outlast', 'with --outage: leave outlastOutages out, and see rules break')
+  .option('--tenants <minutes>', 'serve 10,000 tenants, of which 2 % are down, for so long instead', wholeNumber)
+  .option('--kills', 'with --tenants: first kill all workers three times, and restart the store')
   .parse()
 const [backend] = command.processedArgs
-const { minutes, seed: firstSeed, import: isImport, outage, outlast } = command.opts()
+const { minutes, seed: firstSeed, import: isImport, outage, outlast, tenants, kills = false } = command.opts()
 if (isImport && !IMPORT_STORES.includes(backend)) command.error(`--import needs one of ${IMPORT_STORES.join(', ')}`)
 if (outage && (isImport || BROKERS.includes(backend))) command.error('--outage needs a store, and no --import')
+if (tenants && (isImport || outage || !TENANTS_STORES.includes(backend)))
+  command.error(`--tenants needs one of ${TENANTS_STORES.join(', ')}, and neither --import nor --outage`)
+if (kills && !tenants) command.error('--kills needs --tenants')
 
 const play = await (BROKERS.includes(backend) ? prepareBroker() : prepareStore())
 process.once('SIGINT', () => process.exit(130))
@@ -52,11 +58,14 @@ console.log(failed === 0 ? 'no rule was broken' : `${failed} of the rounds broke
 if (failed > 0) process.exitCode = 1
 
 async function prepareStore(): Promise<(seed: number) => Promise<Round>> {
-  const { folder, paths } = await bundle([isImport ? IMPORT_WORKER : outage ? OUTAGE_WORKER : PROGRAM])
+  const worker = (isImport && IMPORT_WORKER) || (outage && OUTAGE_WORKER) || (tenants && TENANTS_WORKER)
+  const { folder, paths } = await bundle([worker || PROGRAM])
   process.once('exit', () => rmSync(folder, { recursive: true }))
   if (isImport) return (seed) => playImport(backend, seed, paths[0] as string, FULL_IMPORT)
   if (outage)
     return (seed) => playOutage(backend, seed, paths[0] as string, { downMs: outage * 1_000, outlasts: outlast })
+  if (tenants)
+    return (seed) => playTenants(backend, seed, paths[0] as string, { ms: tenants * 60_000, hasKills: kills })
   return (seed) => playRound(backend, seed, paths[0] as string, TIMES)
 }
 

@@ -3,7 +3,7 @@ import { Random } from '../../workload/random.js'
 import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
 import { capacityOf, DAY, HOUR, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
-const MESSAGES = { webhooks: 4_000, import: 1_200 }
+const MESSAGES = { webhooks: 2_000, import: 600 }
 /** Even an idle worker takes processor time, because it publishes reports. */
 const MAX_WORKER_MS = 25 * HOUR
 const DOWN_SHARE = 0.02

@@ -20,7 +20,6 @@ const FAMILIES = {
   services: 'as --pipelines, but each runs under runWorker',
   chains: 'as --pipelines, but only those whose rate and reports can be checked',
   isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
-  flaws: 'as --isolation, but each pipeline departs from the recipe in one point',
   advice: 'change a pipeline as its report advises, and compare the rates of its acks',
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',

@@ -8,7 +8,7 @@ import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
 import { ImportPlay } from './imports/play.js'
 import type { ImportScenario } from './imports/scenario.js'
-import { FLAWED_SCENARIOS, ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
+import { ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
 import { playPair } from './isolation/play.js'
 import type { IsolationScenario } from './isolation/recipe.js'
 import { type Delay, MAX_DELAY_MS } from './isolation/rules.js'
@@ -36,7 +36,6 @@ const FAMILIES = {
   services: SERVICE_SCENARIOS,
   chains: CHAIN_SCENARIOS,
   isolation: ISOLATION_SCENARIOS,
-  flaws: FLAWED_SCENARIOS,
   advice: ADVICE_SCENARIOS,
   imports: IMPORT_SCENARIOS,
   outages: OUTAGE_SCENARIOS,
@@ -68,7 +67,7 @@ export interface Searched {
   readonly broken: Record<string, number[]>
   /** For each shape of chain: how many were played, and the one that stayed furthest below its limit. */
   readonly slowest: Record<string, { count: number; ratio: number; seed: number }>
-  /** For each kind of trouble or flaw: how many pairs were played, how many delayed another key, and the longest delay. */
+  /** For each kind of trouble: how many pairs were played, how many delayed another key, and the longest delay. */
   readonly delays: Record<string, { count: number; delayed: number; ms: number; seed: number }>
   /** For each kind of remedy: the seeds with each effect. */
   readonly trials: Record<string, Record<Trial['effect'], number[]>>

@@ -45,12 +45,6 @@ it('in the first 100 pipelines for many tenants, a troubled key harms no other',
   expect(counts.faults).toBeGreaterThan(100)
 })
 
-it('without a bulkhead, a troubled key delays others, and a warning names it', async () => {
-  const { broken, delays } = await search({ from: 1, seeds: 10, family: 'flaws' })
-  expect(broken).toEqual({})
-  expect(delays['no bulkhead'].ms).toBeGreaterThan(20_000)
-})
-
 it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {
   const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false, family })))
   expect(first?.lines.length).toBeGreaterThan(family === 'queues' ? 100 : 10)

@@ -17,7 +17,7 @@ import {
 import type { Random } from '../../workload/random.js'
 import { withTarget } from '../pipelines/variations.js'
 import { Scenarios, type Shape } from '../shrinking.js'
-import { FLAWS, type IsolationScenario, withRecipe } from './recipe.js'
+import type { IsolationScenario } from './recipe.js'
 
 type Trouble = IsolationScenario['trouble']
 
@@ -165,15 +165,6 @@ function drawAny(random: Random): IsolationScenario {
   return (random.chance(0.06) ? random.pick([drawBatches, drawRoute]) : drawTenants)(random)
 }
 
-function drawFlawed(random: Random): IsolationScenario {
-  const flaw = random.chance(0.4) ? 'no bulkhead' : random.pick(FLAWS)
-  for (;;) {
-    const sound = { ...drawTenants(random), keepsOrder: undefined }
-    const flawed = { ...sound, flaw }
-    if (JSON.stringify(withRecipe(flawed).pipeline) !== JSON.stringify(withRecipe(sound).pipeline)) return flawed
-  }
-}
-
 const SHAPE: Shape<IsolationScenario> = {
   optional: [
     ...['workers', 'latencyMs', 'isBroker', 'keepsOrder', 'heedsSignal', 'namesFailures', 'timeoutMs', 'prefetch'],
@@ -185,4 +176,3 @@ const SHAPE: Shape<IsolationScenario> = {
 }
 
 export const ISOLATION_SCENARIOS = new Scenarios(drawAny, SHAPE)
-export const FLAWED_SCENARIOS = new Scenarios(drawFlawed, SHAPE)

@@ -11,22 +11,19 @@ import { linesOf, PipelinePlay } from '../pipelines/play.js'
 import { STOP_RULES } from '../pipelines/stop-rules.js'
 import type { Played } from '../play.js'
 import { type IsolationScenario, withRecipe } from './recipe.js'
-import { FLAW_RULES, ISOLATION_RULES, Pair } from './rules.js'
+import { ISOLATION_RULES, Pair } from './rules.js'
 
 export async function playPair(drawn: IsolationScenario): Promise<Played> {
   const scenario = withRecipe(drawn)
   const calm = new Facts(await new PipelinePlay({ ...scenario, troubled: undefined }).record(), scenario)
   const pair = new Pair(await new PipelinePlay(scenario).record(), scenario, calm)
   return {
-    violations: [
-      ...violationsOf(calm, {}),
-      ...violationsOf(pair, { ...(drawn.flaw ? FLAW_RULES : ISOLATION_RULES), ...STOP_RULES }),
-    ],
+    violations: [...violationsOf(calm, {}), ...violationsOf(pair, { ...ISOLATION_RULES, ...STOP_RULES })],
     counts: {
       calls: pair.journal.all('began').length,
       faults: pair.claims.filter(({ isAtFault, overQuota }) => isAtFault || overQuota.size > 0).length,
     },
-    delay: { shape: drawn.flaw ?? drawn.trouble, ms: pair.latest.ms },
+    delay: { shape: drawn.trouble, ms: pair.latest.ms },
     lines: () => [...linesOf(pair), 'Without the troubled key:', ...calm.journal.lines()],
   }
 }

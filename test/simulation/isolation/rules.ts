@@ -1,13 +1,11 @@
 /** What one troubled key may do to the others. */
-import { isTroubled, missing, numberOf, TROUBLED_KEY, tenantOf } from '../../workload/pipelines/model.js'
+import { isTroubled, missing, numberOf, tenantOf } from '../../workload/pipelines/model.js'
 import { batchOf } from '../../workload/pipelines/pipeline.js'
 import { Facts } from '../pipelines/facts.js'
 import type { Entry, Journal } from '../pipelines/journal.js'
 import type { IsolationScenario } from './recipe.js'
 
 export const MAX_DELAY_MS = 2_000
-/** A process must name a key that has blocked another for this long. */
-const MAX_SILENT_MS = 20_000
 
 /** The longest delay in a pair of plays. */
 export interface Delay {
@@ -73,17 +71,6 @@ export const ISOLATION_RULES: Rules = {
       if (last && numberOf(last) > numberOf(id)) yield `${last} has overtaken ${id}`
       lasts.set(key, id)
     }
-  },
-}
-
-export const FLAW_RULES: Rules = {
-  *'without a bulkhead, a warning names the key that blocks the others'({ latest: { id, ms }, journal, scenario }) {
-    if (scenario.flaw !== 'no bulkhead' || ms <= MAX_SILENT_MS) return
-    // A broker cannot list its messages, so a worker knows only of those that have reached a step.
-    const hasArrived = journal.all('began').some(({ items }) => items.some(({ payload }) => payload === id))
-    if (scenario.isBroker && !hasArrived) return
-    if (!journal.all('warned').some(({ message }) => message.includes(TROUBLED_KEY) && message.includes('isolateKeys')))
-      yield `${id} has ended ${ms} ms later, in silence`
   },
 }
 

@@ -10,6 +10,7 @@ import type { DriverFeatures } from 'millrace/driver'
 import { it, onTestFinished } from 'vitest'
 import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/differential/comparable.js'
+import { keyOutageSettings, keyOutageSteps, markSteps } from '../support/differential/outage-steps.system.js'
 import { Player } from '../support/differential/player.system.js'
 import {
   deadSettings,
@@ -52,6 +53,8 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],
     [having('history'), fc.tuple(historySettings, historySteps)],
     [having('storageLimits'), fc.tuple(deadSettings, deadSteps)],
+    [having('outageMarks'), fc.tuple(settings, markSteps)],
+    [having('keyOutages'), fc.tuple(keyOutageSettings, keyOutageSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

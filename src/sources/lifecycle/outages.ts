@@ -9,7 +9,7 @@
  * So one message at a time probes for all workers. Time opens each closed key, so a stale record blocks no key for good.
  */
 import type { Claim, FailingKey, FailingKeys, KeyFailure, MessageOutage, OutageMark } from '../../contract/driver.js'
-import { type Message, NEVER, ttlEndOf } from './message.js'
+import { type Expiring, type Message, NEVER, ttlEndOf } from './message.js'
 
 const KEY_ERROR_CHARACTERS = 200
 
@@ -37,8 +37,12 @@ export interface FailingKeyQueues extends Omit<FailingKeys, 'items'> {
 }
 
 /** An earlier release leaves the mark on a dead letter that it requeues. Such a mark names a delivery that has not ended yet. */
-export function markOf({ outage, deliveryCount, claim }: Message): OutageMark | undefined {
-  return outage && outage.delivery <= deliveryCount - (claim ? 1 : 0) ? outage : undefined
+export function markOf({
+  outage,
+  deliveryCount,
+  state,
+}: Pick<Message, 'outage' | 'deliveryCount' | 'state'>): OutageMark | undefined {
+  return outage && outage.delivery <= deliveryCount - (state === 'claimed' ? 1 : 0) ? outage : undefined
 }
 
 /** The mark of a claimed message whose call has met an outage. */
@@ -55,8 +59,8 @@ export function isDelayedByOutage({ state, outage, deliveryCount }: Message): bo
 
 /** What a claim tells its consumer about outages. */
 export function outagesOfClaim(
-  message: Message,
-  ofKey: Pick<KeyOutage, 'since' | 'failures'> | undefined,
+  message: Expiring & Pick<Message, 'state'>,
+  ofKey: KeyOutage | undefined,
   now: number,
 ): Partial<Claim> {
   const mark = markOf(message)

@@ -30,6 +30,9 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   usedBytes: async ({ driver }) => driver.usedBytes?.(),
   lengthOfKey: async ({ driver }) => driver.lengthOfKey?.('k'),
   findPauses: async ({ driver }) => driver.findPauses?.(['k']),
+  failingKeys: async ({ driver }) => driver.failingKeys?.(1),
+  endOutageWaits: async ({ driver }) => driver.endOutageWaits?.('k', { limit: 1 }),
+  purgeKey: async ({ driver }, token) => driver.purgeKey?.('k', 'ready', { limit: 1 }, token),
   outcome: ({ driver }) => driver.outcome('new', true),
 }
 

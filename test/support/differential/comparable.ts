@@ -5,6 +5,8 @@ import { MillraceError } from 'millrace'
 const INSTANTS = ['enqueuedAt', 'claimedAt', 'dueAt', 'deadAt', 'leaseExpiresAt']
 /** Each backend has its own. */
 const OWN = new Set([...INSTANTS, 'token', 'fence', 'leaseMs', 'nextDueMs', 'until', 'endedAt'])
+/** These depend on the time, so only their presence must be equal. */
+const TIMED = new Set(['ms', 'ttlLeftMs', 'outageSince', 'since', 'probeAt'])
 
 /** Returns the parts of an answer that must be equal on all backends. Of instants, only the order must be. */
 export function comparable(value: unknown): unknown {
@@ -18,7 +20,10 @@ export function comparable(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   const entries = Object.entries(value).filter(([name, field]) => !OWN.has(name) && !isNothing(field))
   const instants = instantsOf(value as Record<string, unknown>)
-  return { ...Object.fromEntries(entries.map(([name, field]) => [name, comparable(field)])), ...instants }
+  return {
+    ...Object.fromEntries(entries.map(([name, field]) => [name, TIMED.has(name) || comparable(field)])),
+    ...instants,
+  }
 }
 
 function isNothing(field: unknown): boolean {

@@ -104,6 +104,7 @@ export class Player {
       kept: driver.finished({ limit: 1 }),
       usedBytes: driver.usedBytes?.(),
       lengthOfKey: lengthOfKey(driver, 'k'),
+      failingKeys: failingKeysOf(driver),
       payloads: driver.read(IDS),
     }
     const seen = await Promise.all(Object.values<Promise<unknown>>(views))
@@ -120,6 +121,12 @@ async function restOf(driver: QueueDriver): Promise<void> {
 
 async function lengthOfKey(driver: QueueDriver, key: string): Promise<unknown> {
   return (await driver.settings({})).perKey?.maxLength && driver.lengthOfKey?.(key)
+}
+
+/** Two keys may begin to fail in the same millisecond, so their order can differ. */
+async function failingKeysOf(driver: QueueDriver): Promise<unknown> {
+  const found = await driver.failingKeys?.(10)
+  return { ...found, items: found?.items.toSorted((a, b) => a.key.localeCompare(b.key)) }
 }
 
 async function statsOf(driver: QueueDriver): Promise<unknown> {

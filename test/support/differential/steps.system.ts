@@ -19,10 +19,14 @@ export interface Step {
   play(player: Player): Promise<unknown>
 }
 
-const SHORT_MS = 5
-const HOUR_MS = 3_600_000
+export const SHORT_MS = 5
+export const HOUR_MS = 3_600_000
 
-function step<T>(name: string, data: fc.Arbitrary<T>, play: (player: Player, data: T, by: number) => Promise<unknown>) {
+export function step<T>(
+  name: string,
+  data: fc.Arbitrary<T>,
+  play: (player: Player, data: T, by: number) => Promise<unknown>,
+) {
   return fc.tuple(data, fc.nat({ max: 1 })).map(
     ([chosen, by]): Step => ({
       text: `${name} ${inspect(chosen, { breakLength: Number.POSITIVE_INFINITY, depth: 9, maxStringLength: 20 })}${by ? ' by another client' : ''}`,
@@ -32,7 +36,7 @@ function step<T>(name: string, data: fc.Arbitrary<T>, play: (player: Player, dat
 }
 
 /** Usually absent, to keep a sequence easy to read. */
-function maybe<const T>(...values: readonly T[]): fc.Arbitrary<T | undefined> {
+export function maybe<const T>(...values: readonly T[]): fc.Arbitrary<T | undefined> {
   const absent = { weight: 3, arbitrary: fc.constant(undefined) }
   return fc.oneof({ withCrossShrink: true }, absent, { weight: 1, arbitrary: fc.constantFrom(...values) })
 }
@@ -58,7 +62,7 @@ const sketch: fc.Arbitrary<Sketch> = fc
   })
   .map(withoutAbsent)
 
-function withoutAbsent(fields: object): Sketch {
+export function withoutAbsent(fields: object): Sketch {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }
 
@@ -72,12 +76,12 @@ function messages(player: Player, sketches: readonly Sketch[]): NewMessage[] {
 
 const enqueue = step('enqueue', fc.array(sketch, { minLength: 1, maxLength: 4 }), playEnqueue)
 
-function playEnqueue(player: Player, sketches: readonly Sketch[], by: number) {
+export function playEnqueue(player: Player, sketches: readonly Sketch[], by: number) {
   const batch = messages(player, sketches)
   return player.change(by, (driver, token) => driver.enqueue(batch, token))
 }
 
-const claim = step('claim', fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() }), playClaim)
+export const claim = step('claim', fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() }), playClaim)
 
 async function playClaim(player: Player, request: { max: number; take: boolean; skipKeys?: string[] }, by: number) {
   const asked = { ...request, leaseMs: HOUR_MS, consumer: 'c' }
@@ -93,7 +97,10 @@ async function playClaim(player: Player, request: { max: number; take: boolean; 
 }
 
 /** How many claims before the last one. */
-const back = fc.oneof({ weight: 4, arbitrary: fc.nat({ max: 3 }) }, { weight: 1, arbitrary: fc.nat({ max: 20 }) })
+export const back = fc.oneof(
+  { weight: 4, arbitrary: fc.nat({ max: 3 }) },
+  { weight: 1, arbitrary: fc.nat({ max: 20 }) },
+)
 const carry = fc.option(
   fc.array(fc.record({ to: fc.constantFrom('own', 'other'), message: sketch }), { maxLength: 2 }),
   {
@@ -102,7 +109,7 @@ const carry = fc.option(
   },
 )
 
-const end = fc.oneof(
+export const end = fc.oneof(
   fc.record({ kind: fc.constant('ack' as const), result: maybe('result'), carry }),
   fc.record({
     kind: fc.constant('requeue' as const),
@@ -117,7 +124,7 @@ const end = fc.oneof(
 
 const settle = settleBy(end)
 
-function settleBy(ends: typeof end) {
+export function settleBy(ends: typeof end) {
   return step(
     'settle',
     fc.array(fc.record({ back, end: ends }), { minLength: 1, maxLength: 3 }),
@@ -150,17 +157,17 @@ const renew = step('renew', renewal, (player, { back: from, progress }, by) => {
   return player.driver(by).renew([request])
 })
 
-const cancel = step('cancel', id, (player, chosen, by) =>
+export const cancel = step('cancel', id, (player, chosen, by) =>
   player.change(by, (driver, token) => driver.cancel(chosen, token)),
 )
-const retry = step('retry', fc.oneof({ weight: 8, arbitrary: id }, id.map(followUpId)), (player, chosen, by) =>
+export const retry = step('retry', fc.oneof({ weight: 8, arbitrary: id }, id.map(followUpId)), (player, chosen, by) =>
   player.change(by, async (driver, token) => driver.retry?.(chosen, token)),
 )
-const states = fc.uniqueArray(fc.constantFrom('ready', 'delayed', 'claimed', 'dead'), { minLength: 1 })
+export const states = fc.uniqueArray(fc.constantFrom('ready', 'delayed', 'claimed', 'dead'), { minLength: 1 })
 const purge = step('purge', states, (player, chosen, by) =>
   player.change(by, (driver, token) => driver.purge(chosen, 1_000, token)),
 )
-const requeueDead = step('requeue the dead letters', ids, (player, chosen, by) =>
+export const requeueDead = step('requeue the dead letters', ids, (player, chosen, by) =>
   player.change(by, (driver, token) => driver.requeueDead(chosen, token)),
 )
 const purgeDead = step('purge the dead letters', ids, (player, chosen, by) =>
@@ -200,7 +207,7 @@ export const settings: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
   ageing: fc.constantFrom(null, { stepMs: HOUR_MS, cap: 65_535 }, { stepMs: HOUR_MS, cap: 1 }),
 })
 
-const ofSteps = (...choices: fc.WeightedArbitrary<Step>[]): fc.Arbitrary<Step[]> =>
+export const ofSteps = (...choices: fc.WeightedArbitrary<Step>[]): fc.Arbitrary<Step[]> =>
   fc.array(fc.oneof(...choices), { minLength: 1, maxLength: 50, size: 'max' })
 
 const COMMON: fc.WeightedArbitrary<Step>[] = [
@@ -239,7 +246,9 @@ const claimLimits: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
     .map(([bounds, maxClaimed]) => ({ ...bounds, maxClaimed })),
 })
 
-const changeClaimLimits = step('configure', claimLimits, (player, chosen, by) => player.driver(by).configure(chosen))
+export const changeClaimLimits = step('configure', claimLimits, (player, chosen, by) =>
+  player.driver(by).configure(chosen),
+)
 const pauseKey = step(
   'pause or resume a key',
   fc.record({ verb: fc.constantFrom('resume', 'pause'), key: fc.constantFrom('k', 'l') }),
@@ -281,7 +290,7 @@ export const turnSettings = fc.record({
     { limit: 30, perMs: HOUR_MS, perKey: false },
   ),
 })
-const ackLast = step('ack the last claims', fc.integer({ min: 1, max: 8 }), (player, count, by) => {
+export const ackLast = step('ack the last claims', fc.integer({ min: 1, max: 8 }), (player, count, by) => {
   const commands = player.claims.slice(-count).map(({ id: claimed, token }) => ({ kind: 'ack', id: claimed, token }))
   return player.change(by, async (driver, token) => commands[0] && driver.settle(commands as SettleCommand[], token))
 })

@@ -13,7 +13,8 @@ import type {
   StoredFinished,
   StoredMessage,
 } from '../../../contract/driver.js'
-import { findCursor, recordIn } from './records.js'
+import { markOf } from '../../lifecycle/outages.js'
+import { findCursor, recordIn, waitIn } from './records.js'
 import { hexOf } from './tokens.js'
 import { arrayIn, bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
 
@@ -28,7 +29,7 @@ export function headsIn(reply: Reply): FoundHeads {
   return { items: arrayIn(ids).map(textIn), ...(last && { next: cursorIn(last), lastId: textIn(lastId) }) }
 }
 
-function cursorIn(last: Reply): string {
+export function cursorIn(last: Reply): string {
   const { fence, score, member } = fieldsIn(last)
   // A member has bytes that are not valid UTF-8.
   return fence ? `${hexOf(numberIn(fence))}-` : `${textIn(score)}:${bytesIn(member).toString('latin1')}`
@@ -57,10 +58,13 @@ function holderIn(reply: Reply | undefined) {
 }
 
 export function storedMessage(item: Fields, state: StoredMessage['state']): StoredMessage {
-  const { tries, dueAt, holder } = item
-  const message = { ...shown(item), state, ...triesIn(tries) }
+  const { tries, dueAt, holder, record } = item
+  const fields = shown(item)
+  const deliveryCount = fields.deliveryCount + (state === 'claimed' ? 1 : 0)
+  const mark = markOf({ ...waitIn(bytesIn(record)), deliveryCount, state })
+  const message = { ...fields, deliveryCount, state, ...triesIn(tries), ...(mark && { outageSince: mark.since }) }
   if (state === 'delayed') return { ...message, dueAt: numberIn(dueAt) }
-  if (state === 'claimed') return { ...message, deliveryCount: message.deliveryCount + 1, ...holderIn(holder) }
+  if (state === 'claimed') return { ...message, ...holderIn(holder) }
   return message
 }
 
@@ -111,7 +115,7 @@ export function explanationIn(reply: Reply): Explanation<Uint8Array> {
 }
 
 function stateIn(fields: Fields): Explanation<Uint8Array> {
-  const { state: text, tries, ahead, limit, endsAt, dueAt, holder, hasFollowUp, endedAt, reason } = fields
+  const { state: text, tries, ahead, limit, endsAt, isKeyFailing, dueAt, holder, hasFollowUp, endedAt, reason } = fields
   const state = textIn(text) as Explanation['state']
   switch (state) {
     case 'ready':
@@ -119,7 +123,15 @@ function stateIn(fields: Fields): Explanation<Uint8Array> {
       return { state, ahead: numberIn(ahead), ...triesIn(tries) }
     case 'limited': {
       const until = endsAt !== undefined && { until: numberIn(endsAt) }
-      return { state, ahead: numberIn(ahead), limit: textIn(limit) as ClaimLimit, ...until, ...triesIn(tries) }
+      const cause = isKeyFailing === 1 && { isKeyFailing: true as const }
+      return {
+        state,
+        ahead: numberIn(ahead),
+        limit: textIn(limit) as ClaimLimit,
+        ...cause,
+        ...until,
+        ...triesIn(tries),
+      }
     }
     case 'delayed':
       return { state, dueAt: numberIn(dueAt), ...triesIn(tries) }

@@ -1,7 +1,9 @@
 /**
  * Reads the stored record of a message. The script passes it on as it is, because Lua would unpack it slowly.
  */
-import { LOST_LEASE } from '../../lifecycle/message.js'
+import type { OutageMark } from '../../../contract/driver.js'
+import { LOST_LEASE, type Message } from '../../lifecycle/message.js'
+import { unpack } from './message-pack.js'
 
 export interface MessageRecord {
   readonly priority: number
@@ -50,6 +52,17 @@ export function recordIn(packed: Buffer): MessageRecord {
   if (moreEnd > metaEnd) Object.assign(record, findCursor(packed.subarray(metaEnd, moreEnd)))
   if (metaEnd === META) return record
   return Object.assign(record, JSON.parse(packed.toString('utf8', META, metaEnd)))
+}
+
+/** The fields that decide on the wait of a message in an outage. `undefined` if it has neither a mark nor a time to live. */
+export function waitIn(packed: Buffer): Pick<Message, 'outage' | 'ttlMs' | 'arrivedAt'> | undefined {
+  const size = packed.readUInt32LE(MORE_SIZE)
+  if (size === 0) return undefined
+  const { outage, ttl } = unpack<{ outage?: OutageMark; ttl?: number }>(
+    packed.subarray(META + packed.readUInt32LE(META_SIZE)),
+  )
+  if (!outage && !ttl) return undefined
+  return { outage, ttlMs: ttl, arrivedAt: Math.floor(packed.readDoubleBE(packed.byteLength - ARRIVAL)) }
 }
 
 /**

@@ -1,7 +1,7 @@
 -- Makes one message ready now. `lifecycle/retrying.ts` explains the rules.
 
 -- Returns whether the message was delayed. The end of a delay is an arrival, unless the message has kept its old position.
-local function end_delay(queue, message)
+function Retrying.end_delay(queue, message)
   local dueAt = call('ZSCORE', queue[DELAYED_KEY], Message.member_of(message))
   if not dueAt then return false end
   QueueStore.detach(queue, message)
@@ -26,7 +26,7 @@ local function reclaim(queue, message, claim)
   FollowUps.promote_follow_up(queue, id)
   local present = QueueStore.read(queue, id)
   if not present or present.kind ~= LIVE then return 'finished' end
-  end_delay(queue, present)
+  Retrying.end_delay(queue, present)
   return 'reclaimed'
 end
 
@@ -43,7 +43,7 @@ function Retrying.retry(queue, args)
     return 'requeued', refusal
   end
   if message.kind ~= LIVE then return 'finished' end
-  if end_delay(queue, message) then return 'promoted' end
+  if Retrying.end_delay(queue, message) then return 'promoted' end
   if QueueStore.is_waiting(queue, message) then return 'ready' end
   local claim = QueueStore.claim_of(queue, id)
   return claim and reclaim(queue, message, claim) or 'unknown'

@@ -3,18 +3,32 @@
 -- A command is a `SettleCommand` as `calls/requests.ts` sends it: `claim` is the name of its claim, and `carry` has a batch
 -- for each queue, with the index of that queue's first key.
 
+local function postpone(queue, message, command)
+  local outage = command.outage
+  if outage then message.more.outage = Outages.new_mark(message, outage) end
+  local state = Upkeep.return_uncounted(queue, message, command.delayMs, command.isWait)
+  if outage and outage.key then Outages.on_key_failed(queue, message, outage.key) end
+  return state
+end
+
 local function end_claim(queue, message, command)
   local kind = command.kind
   if kind == 'ack' then
     QueueStore.finish(queue, message, DONE, 'acked', Wire.attachment(command.result))
     return 'acked'
-  elseif kind == 'release' then
+  end
+  if message.more.outage then message.more.outage = Message.mark_of(message) end
+  if command.hasSurvived then
+    Upkeep.forget_lost_leases(message, SURVIVED_SINCE)
+    QueueStore.write(queue, message)
+  end
+  if kind == 'release' then
     if command.restMs then KeyQueues.start_cooldown(queue, message, command.restMs) end
     if command.delivered then return Upkeep.return_uncounted(queue, message, 0) end
     if QueueStore.has(queue, CLAIM_LIMITS) then KeyQueues.remove_start_of(queue, message, command.claim) end
     return QueueStore.restore(queue, message)
   elseif kind == 'requeue' then
-    if not command.countAttempt then return Upkeep.return_uncounted(queue, message, command.delayMs, command.isWait) end
+    if not command.countAttempt then return postpone(queue, message, command) end
     local reason = command.reason or 'attempt ' .. message.attempt .. ' failed'
     return Upkeep.fail_attempt(queue, message, reason, command.delayMs, command.stack)
   end

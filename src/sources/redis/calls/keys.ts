@@ -1,0 +1,53 @@
+/**
+ * The operations about the keys of messages, and their replies.
+ */
+import type { ChangedPage, FailingKeys, Page, Pauses, PurgeState } from '../../../contract/driver.js'
+import { type KeyOutage, showFailingKeys } from '../../lifecycle/outages.js'
+import type { ScriptOperation } from './batcher.js'
+import { cursorIn } from './listings.js'
+import { unpack } from './message-pack.js'
+import { generalOperation, list, whole } from './requests.js'
+import { arrayIn, bytesIn, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
+
+export function lengthOfKey(key: string): ScriptOperation<number> {
+  return { ...generalOperation('length_of_key', { key }), decode: (reply) => numberIn(fieldIn(reply, 'length')) }
+}
+
+export function findPauses(keys: readonly string[]): ScriptOperation<Pauses> {
+  const decode = (reply: Reply): Pauses => ({
+    isQueuePaused: fieldIn(reply, 'isQueuePaused') === 1,
+    areKeysPaused: arrayIn(fieldIn(reply, 'areKeysPaused'), keys.length).map((each) => each === 1),
+  })
+  return { ...generalOperation('find_pauses', { keys }), decode, messages: keys.length }
+}
+
+export function purgeKey(key: string, state: PurgeState, page: Page): ScriptOperation<ChangedPage> {
+  return { ...list('purge_key', page, state, key), decode: changedPageIn, messages: page.limit }
+}
+
+export function endOutageWaits(key: string, page: Page): ScriptOperation<ChangedPage> {
+  return { ...list('end_outage_waits', page, 'delayed', key), decode: changedPageIn, messages: page.limit }
+}
+
+export function failingKeys(limit: number): ScriptOperation<FailingKeys> {
+  return { ...generalOperation('failing_keys', { limit: whole(limit) }), decode: failingKeysIn }
+}
+
+function changedPageIn(reply: Reply): ChangedPage {
+  const { count, last } = fieldsIn(reply)
+  return { count: numberIn(count), ...(last && { next: cursorIn(last) }) }
+}
+
+function failingKeysIn(reply: Reply): FailingKeys {
+  const { now, keys, items: listed } = fieldsIn(reply)
+  const items = arrayIn(listed).map((item) => {
+    const { key, outage } = fieldsIn(item)
+    return { key: textIn(key), ...countsIn(item), outage: unpack<KeyOutage>(bytesIn(outage)) }
+  })
+  return showFailingKeys({ keys: numberIn(keys), ...countsIn(reply), items }, numberIn(now))
+}
+
+function countsIn(reply: Reply): Pick<FailingKeys, 'ready' | 'waiting'> {
+  const { ready, waiting } = fieldsIn(reply)
+  return { ready: numberIn(ready), waiting: numberIn(waiting) }
+}

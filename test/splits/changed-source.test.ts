@@ -1,5 +1,5 @@
-/** A checkpoint must not skip rows when its file was edited, or its reader does not seek. */
-import { checkpoint, flatMapPayload, mapParts, mergeMap } from 'millrace'
+/** A checkpoint must not skip rows when its dead file was edited, or its reader does not seek. */
+import { checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { upTo, wait, worker } from '../support/pipelines.js'
@@ -17,24 +17,70 @@ const byOffset = (rowsOf) =>
   }
 const reading = (rowsOf, options = {}) => flatMapPayload(byOffset(rowsOf), { resumable, ...options })
 
+/** A file of which a worker has finished the rows that fit into `ms`. The file has then died, and was requeued. */
+async function requeuedAfter(helpers, ms: number, rowsOf = (_) => upTo(50)) {
+  const file = await fileOf(helpers, 0)
+  await file.work([reading(rowsOf), mergeMap(worker(10), 1)], ms)
+  await (await file.files.receive()).deadLetter('bad')
+  await file.files.deadLetters.requeue('file')
+  return file
+}
+
 it.each([
   ['rows before the checkpoint are deleted', upTo(50).slice(3)],
   ['a row is inserted before the checkpoint', [-1, ...upTo(50)]],
   ['the rows are reversed', upTo(50).reverse()],
   ['the file ends before the checkpoint', [100, 101]],
-])('if %s, all rows run again', (_, edited) =>
+])('if %s, all rows of a requeued file run again', (_, edited) =>
   marbles(async (helpers) => {
     // The first worker stops in the middle of a page, and at its first row.
     for (const ms of [255, 205]) {
-      const { work, warnings } = await fileOf(helpers, 0)
+      const { work, warnings } = await requeuedAfter(helpers, ms)
       const save = worker(10)
-      await work([reading(() => upTo(50)), mergeMap(worker(10), 1)], ms)
       const { acked, requeued } = await work([reading(() => edited), mergeMap(save, 1)])
       expect([save.done, acked, requeued]).toEqual([edited, 1, 0])
       expect(warnings.at(-1)).toContain('so all its parts run again')
     }
   }),
 )
+
+it.each([
+  ['its reader', flatMapPayload(() => Promise.reject('down'), { resumable })],
+  ['an earlier stage', mapPayload(() => Promise.reject('down'), { concurrency: 1 })],
+])('an edit of a requeued file is noticed although %s fails first', (_, failing) =>
+  marbles(async (helpers) => {
+    const { work } = await requeuedAfter(helpers, 255)
+    const [save, edited] = [worker(10), upTo(50).slice(3)]
+    await work([failing, mergeMap(save, 1)], 50)
+    await work([reading(() => edited), mergeMap(save, 1)])
+    expect(save.done).toEqual(edited)
+  }),
+)
+
+it('a requeued file whose items differ in each delivery repeats only its page', () =>
+  marbles(async (helpers) => {
+    const rowsOf = ({ fence }) => upTo(50).map((id) => ({ id, fence }))
+    const { work } = await requeuedAfter(helpers, 255, rowsOf)
+    const save = worker(10)
+    await work([reading(rowsOf), mergeMap(save, 1)])
+    expect(save.done.map(({ id }) => id)).toEqual(upTo(50).slice(20))
+  }))
+
+it('a reader that keeps the version of its file in the checkpoint loses no row of an edit between two workers', () =>
+  marbles(async (helpers) => {
+    function* read(version, rows, cursor) {
+      for (let at = cursor?.version === version ? cursor.at : 0; at < rows.length; at += 10)
+        yield* [...rows.slice(at, at + 10), checkpoint({ version, at: at + 10 })]
+    }
+    const split = (version, rows) => flatMapPayload((_, { cursor }) => read(version, rows, cursor), { resumable })
+    for (const edited of [upTo(50).slice(3), upTo(50).toSpliced(5, 3)]) {
+      const { work } = await fileOf(helpers, 0)
+      const save = worker(10)
+      await work([split(1, upTo(50)), mergeMap(worker(10), 1)], 255)
+      await work([split(2, edited), mergeMap(save, 1)])
+      expect(save.done).toEqual(edited)
+    }
+  }))
 
 it('if only rows after the checkpoint have changed, the earlier pages do not run again', () =>
   marbles(async (helpers) => {
@@ -63,17 +109,16 @@ it('a file whose work changes its rows at their source still ends under frequent
     const versions = upTo(40).map(() => 0)
     const save = ({ payload: [id] }) => wait(100).then(() => ++versions[id])
     await deploy([reading(() => [...versions.entries()]), mergeMap(save, 1)], 2_550)
-    expect([Math.min(...versions), Math.max(...versions)]).toEqual([1, 5])
+    expect([Math.min(...versions), Math.max(...versions)]).toEqual([1, 2])
   }))
 
 it('an edited file whose reader breaks off at each page does not use up its attempts', () =>
   marbles(async (helpers) => {
-    const { work, state } = await fileOf(helpers, 0)
+    const { work, state } = await requeuedAfter(helpers, 855, () => upTo(100))
     function* onePage(_, delivery) {
       yield* [...byOffset(() => upTo(100).slice(1))(_, delivery)].slice(0, 12)
       if (delivery.cursor !== 90) throw new Error('connection reset')
     }
-    await work([reading(() => upTo(100)), mergeMap(worker(10), 1)], 855)
     await work([flatMapPayload(onePage, { resumable }), mergeMap(worker(1), 1)])
     expect(await state()).toBe('done')
   }))

@@ -1,5 +1,5 @@
 /** An import can tell its result. */
-import { broadcast, flatMapPayload, mapParts, mergeMap } from 'millrace'
+import { broadcast, flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { upTo, wait, worker } from '../support/pipelines.js'
@@ -28,6 +28,15 @@ it.each([true, false])('with resumable: %s, the step after mapParts gets the cou
     expect(JSON.stringify(tell.done[0])).toBe(JSON.stringify(stored))
   }),
 )
+
+it('a step may assign its own counts to the payload of mapParts, which makes them an ordinary field', () =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 2)
+    const tell = worker(1)
+    const count = mapPayload((file) => Object.assign(file, { counts: file.parts.length }))
+    await work([mapParts(upTo, mapPayload(String)), count, mergeMap(tell, 1)])
+    expect(JSON.parse(JSON.stringify(tell.done))).toMatchObject([{ counts: 2 }])
+  }))
 
 it('explain gives the counts of a file that is claimed, ready, delayed or dead', () =>
   marbles(async (helpers) => {

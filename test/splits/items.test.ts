@@ -16,6 +16,10 @@ it.each([
   ['an ArrayBuffer', (id) => Uint8Array.of(id).buffer],
   ['an object with a method', (id) => ({ id, save() {} })],
   ['an empty object without a prototype', (id) => [id, Object.create(null)]],
+  ['a row that holds an Error', (id) => ({ error: new RangeError(`row ${id}`) })],
+  ['a row that holds a DOMException', (id) => ({ error: new DOMException(`row ${id}`) })],
+  ['a row that holds a RegExp', (id) => ({ pattern: new RegExp(`${id}`) })],
+  ['a row that holds URLSearchParams', (id) => ({ query: new URLSearchParams({ id }) })],
   ['the name of a field', (id) => ({ [id]: true })],
 ])('the split skips an equal item, and repeats a changed one: %s', (_, itemOf) =>
   marbles(async (helpers) => {

@@ -1,5 +1,6 @@
 import {
   batch,
+  checkpoint,
   deadLetter,
   filter,
   flatMapPayload,
@@ -181,6 +182,29 @@ it.each([
     await deploy([split, parsing(bad), mergeMap(worker(10), 1)], 45)
     const explained = await files.explain('file')
     expect([explained.state, explained.reason, await setAside()]).toEqual([state, reason, bad.slice(0, 3)])
+  }),
+)
+
+it.each([
+  ['by position', upTo],
+  [
+    'with checkpoints',
+    (count, { cursor = 0 }) =>
+      upTo(count)
+        .slice(cursor)
+        .flatMap((row) => [row, checkpoint(row + 1)]),
+  ],
+])('each requeue of a file whose rows were all set aside runs those rows again: %s', (_, rowsOf) =>
+  marbles(async (helpers) => {
+    const { files, badRows, work, state, setAside } = await fileOf(helpers, 3)
+    const split = flatMapPayload(rowsOf, { resumable: true, setAside: { to: badRows, when } })
+    const [save, states] = [worker(1), []]
+    for (const bad of [upTo(3), upTo(3), [1]]) {
+      await files.deadLetters.requeue('file')
+      await work([split, parsing(bad), mergeMap(save, 1)])
+      states.push(await state())
+    }
+    expect([states, save.done, await setAside()]).toEqual([['dead', 'dead', 'done'], [0, 2], upTo(3)])
   }),
 )
 

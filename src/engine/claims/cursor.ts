@@ -30,10 +30,11 @@ export class Cursor {
     advanceResetsAttempts: boolean | undefined,
   ) {
     this.#advancedAtClaim = advancedIn(atClaim)
-    // A first delivery with progress is a requeued dead letter. A later split may only learn of that in another delivery.
+    // A first delivery with progress is a requeued dead letter. It may end before it reaches a split, so the store gets the mark.
     this.#splitsAtClaim = splitsIn(atClaim).map((entry) =>
       deliveryCount === 1 ? { ...entry, isRequeued: true } : entry,
     )
+    if (deliveryCount === 1 && this.#splitsAtClaim.length > 0) this.#written = 1
     this.#advanceResetsAttempts = advanceResetsAttempts
   }
 

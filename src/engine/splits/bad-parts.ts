@@ -1,22 +1,30 @@
 /**
  * Counts the parts of one message that were set aside, and keeps their ids. A resumable split stores both in its cursor.
+ *
+ * An id depends on the index of its part. When the source has changed, a bad item runs again under another index. That item then takes its
+ * former id, so that the other queue recognises the repeat.
  */
 import type { StoredSplit } from '../store/stored-cursor.js'
 
-type Stored = Pick<StoredSplit, 'setAside' | 'setAsideIds' | 'forgiven'>
+type Stored = Pick<StoredSplit, 'setAside' | 'setAsideIds' | 'formerIds' | 'forgiven'>
+/** `item` is a fingerprint without the index. */
+type Entry = readonly [index: number, id: string, item?: number]
 
-/** Each renewal sends the whole cursor, and each id adds 50 bytes to it. */
+/** Each renewal sends the whole cursor, and each id adds 70 bytes to it. */
 const MAX_STORED_IDS = 1_000
 
 export class BadParts {
   #count: number
   /** How many parts were bad when the message last became a dead letter for `setAside.max`. */
   #forgiven: number
-  #entries: (readonly [index: number, id: string])[]
+  #entries: Entry[]
+  /** The items that were set aside, and have not failed again since their parts were forgotten. */
+  #former: (readonly [id: string, item: number])[]
 
-  constructor({ setAside = 0, setAsideIds = [], forgiven = 0 }: Stored = {}) {
+  constructor({ setAside = 0, setAsideIds = [], formerIds = [], forgiven = 0 }: Stored = {}) {
     this.#count = setAside
     this.#entries = [...setAsideIds]
+    this.#former = [...formerIds]
     this.#forgiven = forgiven
   }
 
@@ -34,9 +42,15 @@ export class BadParts {
     return this.#sorted().map(([, id]) => id)
   }
 
-  add(index: number, id: string): void {
+  add(index: number, id: string, item: number): void {
     this.#count += 1
-    this.#entries.push([index, id])
+    this.#entries.push([index, id, item])
+  }
+
+  /** Gives each id out once, so that two equal items keep two ids. */
+  takeFormerId(item: number): string | undefined {
+    const at = this.#former.findIndex(([, other]) => other === item)
+    return at < 0 ? undefined : this.#former.splice(at, 1)[0]?.[0]
   }
 
   /** Otherwise the requeued dead letter would die at its next bad part. */
@@ -49,16 +63,21 @@ export class BadParts {
     const kept = this.#entries.filter(([index]) => index < first)
     this.#count = Math.min(first, this.#count - (this.#entries.length - kept.length))
     this.#forgiven = Math.min(this.#forgiven, this.#count)
+    for (const [index, id, item] of this.#sorted())
+      if (index >= first && item !== undefined) this.#former.push([id, item])
+    this.#former = this.#former.slice(-MAX_STORED_IDS)
     this.#entries = kept
   }
 
   toStored(): Stored {
-    if (this.#count === 0) return {}
-    const setAsideIds = this.#sorted().slice(0, MAX_STORED_IDS)
-    return { setAside: this.#count, setAsideIds, ...(this.#forgiven > 0 && { forgiven: this.#forgiven }) }
+    return {
+      ...(this.#count > 0 && { setAside: this.#count, setAsideIds: this.#sorted().slice(0, MAX_STORED_IDS) }),
+      ...(this.#former.length > 0 && { formerIds: this.#former }),
+      ...(this.#forgiven > 0 && { forgiven: this.#forgiven }),
+    }
   }
 
-  #sorted(): (readonly [index: number, id: string])[] {
+  #sorted(): Entry[] {
     return this.#entries.sort(([one], [other]) => one - other)
   }
 }

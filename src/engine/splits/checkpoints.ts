@@ -4,7 +4,8 @@
  * A checkpoint is the user's token, such as an offset. After an edit of the file, that offset points to another row. So the cursor keeps
  * the fingerprint of the item that followed the checkpoint, and the next delivery compares its first item with that fingerprint.
  *
- * An item that holds a time never matches. To tell such an item from an edit, the split reads from the same checkpoint once more:
+ * The rows of a live table change all the time, so a mismatch alone only causes a warning. But people edit a file before they requeue its
+ * dead letter. To tell that edit from an item that holds a time, a requeued split reads from the same checkpoint once more:
  *
  *     another item follows ──the second read finds the same item──▶ the source has changed: start from the beginning
  *                          └─the second read finds a third item───▶ the items vary: trust the checkpoint
@@ -23,29 +24,26 @@ interface Start {
   firstItem?: number | undefined
 }
 
-/** `'arrived'`: go on. `'doubtful'`: read from the checkpoint again. `'missed'`: start from the beginning. */
-type Seek = 'arrived' | 'doubtful' | 'missed'
+/** `'arrived'`: go on. `'changed'`: warn, and go on. `'doubtful'`: read from the checkpoint again. `'missed'`: start from the beginning. */
+type Seek = 'arrived' | 'changed' | 'doubtful' | 'missed'
 
-type Stored = Pick<StoredSplit, 'from' | 'first' | 'firstItem' | 'isDoubted' | 'restarts'>
+type Stored = Pick<StoredSplit, 'from' | 'first' | 'firstItem' | 'isDoubted' | 'isRequeued'>
 
 const BEGINNING: Start = { from: undefined, first: 0, sum: 0 }
 /** While one part hangs, the later checkpoints pile up. Beyond this number, each second one is dropped. */
 const MAX_STARTS = 1_000
-/** The work on an item may itself change that item at its source. Without a bound, frequent stops would keep such a message from ending. */
-const MAX_RESTARTS = 3
 
 export class Checkpoints {
   /** The last checkpoint before which all parts are done, and the later ones. */
   #starts: Start[]
   #isDoubted: boolean
-  /** The first item has shown that the checkpoint is right, or that no item can show that. */
-  #isTrusted = false
-  #restarts: number
+  /** The message was a dead letter, and no item has shown yet that its checkpoint is still right. */
+  #mayBeEdited: boolean
 
-  constructor({ from, first, firstItem, isDoubted = false, restarts = 0 }: Stored) {
+  constructor({ from, first, firstItem, isDoubted = false, isRequeued = false }: Stored) {
     this.#starts = [{ from: from === undefined ? undefined : encodeJson(from, 'cursor'), first, sum: 0, firstItem }]
     this.#isDoubted = isDoubted
-    this.#restarts = restarts
+    this.#mayBeEdited = isRequeued
   }
 
   get start(): Start {
@@ -77,21 +75,21 @@ export class Checkpoints {
     const [expected, wasDoubted] = [start.firstItem, this.#isDoubted]
     start.firstItem = fingerprint
     this.#isDoubted = false
-    if (wasDoubted && fingerprint === expected && this.#restarts < MAX_RESTARTS) return 'missed'
-    this.#isTrusted = wasDoubted || fingerprint === expected
-    return this.#isTrusted || expected === undefined ? 'arrived' : 'doubtful'
+    if (wasDoubted || fingerprint === expected) this.#mayBeEdited = false
+    if (fingerprint === expected) return wasDoubted ? 'missed' : 'arrived'
+    if (expected === undefined) return 'arrived'
+    return this.#mayBeEdited ? 'doubtful' : 'changed'
   }
 
   /** The items since the first checkpoint have changed. Drops the later checkpoints. */
   forgetLater(): void {
     this.#starts.length = 1
-    this.#isDoubted = this.start.from !== undefined && !this.#isTrusted
+    this.#isDoubted = this.start.from !== undefined && this.#mayBeEdited
   }
 
   forgetAll(): void {
     this.#starts = [BEGINNING]
     this.#isDoubted = false
-    this.#restarts += 1
   }
 
   /** Moves on to the last checkpoint before this part. */
@@ -107,7 +105,6 @@ export class Checkpoints {
       first,
       ...(firstItem !== undefined && { firstItem }),
       ...(this.#isDoubted && { isDoubted: true }),
-      ...(this.#restarts > 0 && { restarts: this.#restarts }),
     }
   }
 }

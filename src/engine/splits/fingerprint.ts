@@ -4,8 +4,8 @@
  * It walks the value, because JSON would take longer than the rest of a part, and would give each `Map` the same text.
  *
  * Stored cursors and the ids of set-aside parts depend on the formula, so a formula must never change. Formula 1 is that of version 0.8.0.
- * Formula 2 gives the same hash for most items. But it also reads private fields, and it hashes a large value inside an item on its own,
- * so that the items that share the value can share its hash.
+ * Formula 2 gives the same hash for most items. But it also reads private fields and errors. And it hashes a large value inside an item on
+ * its own, so that the items that share the value can share its hash.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors.js'
@@ -112,8 +112,9 @@ class Hash {
     else if (isAnyArrayBuffer(value)) this.#addBytes(new Uint8Array(value))
     else if (isMap(value) || isSet(value)) this.#addList(value as Iterable<unknown>, depth)
     else if ('toJSON' in value && typeof value.toJSON === 'function') this.add(value.toJSON(), depth)
-    else if (hidesContent(value)) refuse(`${describeValue(value)}, which shows no fields`)
-    else this.#addInstance(value, depth)
+    else if (!hidesContent(value)) this.#addInstance(value, depth)
+    else if (this.large && hasOwnText(value)) this.#addText(KINDS.other, String(value))
+    else refuse(`${describeValue(value)}, which shows no fields`)
     this.#mix(KINDS.end)
   }
 
@@ -160,6 +161,11 @@ class Hash {
 function hidesContent(value: object): boolean {
   const prototype = Object.getPrototypeOf(value)
   return prototype !== null && Object.getPrototypeOf(prototype) !== null && Object.keys(value).length === 0
+}
+
+/** An `Error` or a `RegExp` shows its content as a text. Most other classes give only `[object Name]`. */
+function hasOwnText(value: object): boolean {
+  return typeof value.toString === 'function' && !String(value).startsWith('[object ')
 }
 
 function refuse(found: string): never {

@@ -22,13 +22,13 @@ export interface StoredSplit {
   readonly head?: number
   readonly isDoubted?: boolean
   readonly isRequeued?: boolean
-  readonly restarts?: number
   readonly runs: readonly number[]
   readonly sum: number
   readonly formula?: 1 | 2
   readonly furthest?: number
   readonly setAside?: number
-  readonly setAsideIds?: readonly (readonly [index: number, id: string])[]
+  readonly setAsideIds?: readonly (readonly [index: number, id: string, item?: number])[]
+  readonly formerIds?: readonly (readonly [id: string, item: number])[]
   readonly forgiven?: number
   readonly suspects?: readonly number[]
 }

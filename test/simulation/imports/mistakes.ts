@@ -32,6 +32,11 @@ export const WARNED: Record<string, Warned> = {
     isMade: ({ reader }) => reader.checkpoints !== undefined,
     explains: (harm, journal) => seeksPastEdit(harm, journal).some(({ isBlind, isRequeued }) => isBlind && isRequeued),
   },
+  'a file is edited before its checkpoint while it is no dead letter': {
+    warning: /trusts that checkpoint/,
+    isMade: ({ reader }) => reader.checkpoints !== undefined,
+    explains: (harm, journal) => seeksPastEdit(harm, journal).some(({ isRequeued }) => !isRequeued),
+  },
   'several splits have no name': {
     warning: /a name of its own/,
     isMade: (split, { splits }) => !split.isNamed && splits.some((other) => other !== split && !other.isNamed),
@@ -50,8 +55,8 @@ export const UNSEEN: Record<string, Mistake> = {
     harm,
     journal,
   ) => seeksPastEdit(harm, journal).some(({ isBlind, isRequeued }) => isBlind && !isRequeued),
-  'an edit of a finished row that keeps the id that `by` returns': ({ split, kind }, journal) =>
-    split.resumable?.by === 'id' && (kind === 'stale' || (kind === 'dead' && diedOfBadRowsTwice(journal))),
+  'an edit of a finished row that keeps the id that `by` returns': ({ split, kind }) =>
+    split.resumable?.by === 'id' && kind === 'stale',
   'a deploy that replaces the only unnamed split of an operator with another one': (harm, journal) =>
     replacesNamesake(harm, journal, (count) => count === 1),
   'a step that changes a private field in place': ({ split, kind }, _, { shape }) =>
@@ -75,7 +80,7 @@ export function looksEqual({ resumable }: Split, { shape }: ImportScenario): boo
   return resumable !== undefined && (resumable.by ? resumable.by === 'NaN' : shape === 'opaque')
 }
 
-/** Up to this entry, the split has met no kill, no edit and no other pipeline, and its reader and its steps make no mistake. */
+/** Up to this entry, the split has met no kill, edit or other pipeline, has not started over, and makes no mistake. */
 export function isUndisturbed(split: Split, { index, setting }: Entry, journal: Journal): boolean {
   const { ignoresCursor } = split.reader.checkpoints ?? {}
   const isBefore = (entry: Entry): boolean => entry.index < index
@@ -86,14 +91,12 @@ export function isUndisturbed(split: Split, { index, setting }: Entry, journal: 
   return (
     !ignoresCursor &&
     !changesInPlace(split) &&
+    !journal
+      .all('died')
+      .some((death) => death.setting.number < setting.number && /each part was set aside/.test(death.reason)) &&
     !journal.all('killed').some(isBefore) &&
     !journal.all('started').filter(isBefore).some(isOther)
   )
-}
-
-/** Each row was set aside, so a correction that stays unseen leaves the file dead. */
-function diedOfBadRowsTwice(journal: Journal): boolean {
-  return journal.all('died').filter(({ reason }) => reason.includes('each part was set aside')).length > 1
 }
 
 /** The split stands where another one stood, among as many resumable splits without a name and with the same operator. */

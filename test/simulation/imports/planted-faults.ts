@@ -12,7 +12,9 @@ export const IMPORT_FAULTS = {
   'checkpoint-is-trusted': {
     family,
     file: 'src/engine/splits/finished-parts.ts',
-    changes: { "if (seek === 'missed') this.#checkpoints.forgetAll()": "if (seek === 'missed') return undefined" },
+    changes: {
+      "if (seek === 'missed') this.forgetAll({ earnsAttempts: !isIgnored })": "if (seek === 'missed') return undefined",
+    },
     rule: 'each row of an acked file was saved or set aside',
     from: 149,
   },

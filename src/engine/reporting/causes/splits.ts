@@ -19,6 +19,14 @@ export const SPLITS = {
         'If no edit of the file is the cause, seek to delivery.cursor. If the items change, pass resumable: { by }.',
     ),
   },
+  /** Another item than before follows the checkpoint of a resumable split. The split goes on from there. */
+  'trusted-checkpoint': {
+    code: 'MILLRACE_STALLED',
+    text: ofSplit(
+      'has found another item than before after its checkpoint, and trusts that checkpoint. If its file was edited, rows may be missing: ' +
+        'enqueue the file anew. If its rows change at their source, pass resumable: { by }.',
+    ),
+  },
   /** The items of a resumable split look equal, because their fields are private. */
   'equal-items': {
     code: 'MILLRACE_STALLED',

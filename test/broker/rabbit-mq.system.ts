@@ -231,6 +231,18 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
     })
   })
 
+  it.each(Object.entries(KINDS))('each lost channel costs a message of a %s queue one attempt', async (_, args) => {
+    const { name } = await declare(['1'], args)
+    const createChannel = vi.fn(() => connection.createChannel())
+    const source = brokerSource(name, rabbitMq({ createChannel }, name), { onWarning() {} })
+    const attempts: number[] = []
+    await consume(source, async ({ attempt }) => {
+      if (attempts.push(attempt) === 4) return void source.stop({ drainMs: BUSY_MS })
+      await Promise.allSettled(createChannel.mock.settledResults.map(async ({ value }) => value.close()))
+    })
+    expect(attempts).toEqual([1, 2, 3, 4])
+  })
+
   // RabbitMQ 3.10 has no timeout for a single queue.
   if (major >= 4)
     it('names the consumer timeout that a wait has outlasted, and loses no message', async () => {

@@ -4,6 +4,7 @@ import { brokerSource, rabbitMq } from 'millrace/broker'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { memoryQueue } from '../support/queues.js'
 
 const terms = { leaseMs: 30_000, waitMs: 0, signal: new AbortController().signal }
 const messageOf = (body: string) => ({ content: Buffer.from(body), fields: { routingKey: 'q' }, properties: {} })
@@ -228,6 +229,40 @@ it.each([
     await Promise.all([source.stop(), working])
     expect(warnings.join().includes('consumer_timeout')).toBe(isNamed)
   }),
+)
+
+it.each([0, 2])(
+  'after %i failures, each consumer timeout of RabbitMQ 4.3 counts, although its header stays',
+  (failures) =>
+    onFakeClock(async () => {
+      let [push, rejects] = [(_message: unknown) => {}, 0]
+      const attempts: number[] = []
+      const deliver = () =>
+        push({
+          ...messageOf('1'),
+          fields: { redelivered: attempts.length > 0, routingKey: 'q' },
+          properties: { headers: { 'x-delivery-count': rejects } },
+        })
+      const channel = channelOf({
+        reject: () => ++rejects && deliver(),
+        connection: { serverProperties: { version: '4.3.0' } },
+      })
+      channel.consume.mockImplementation(async (_, onMessage) => {
+        push = onMessage
+        deliver()
+        return { consumerTag: 'tag' }
+      })
+      const adapter = rabbitMq({ createChannel: async () => channel }, 'q')
+      const source = brokerSource('q', adapter, { maxDeliveries: 5, onWarning() {} })
+      void pass(60_000).then(() => source.stop())
+      const work = ({ attempt, requeue }) =>
+        attempts.push(attempt) <= failures ? requeue() : pass(1_000).then(() => push(null))
+      const { deadLettered } = await consume(source, work, {
+        deadLetter: { to: memoryQueue().queue, all: true },
+        onFailure() {},
+      })
+      expect([attempts, deadLettered]).toEqual([[1, 2, 3, 4, 5], 1])
+    }),
 )
 
 it.each([

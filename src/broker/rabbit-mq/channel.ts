@@ -39,6 +39,8 @@ export class RabbitChannel {
     readonly amqp: AmqpChannel,
     readonly delayed: Load,
     readonly onClosed: () => void,
+    /** Gets each claimed message that goes back without a settlement. */
+    readonly onLost: (message: AmqpMessage) => void,
   ) {
     amqp.on('error', (error) => this.#forgetAll(error))
     amqp.on('close', () => this.#forgetAll())
@@ -155,7 +157,10 @@ export class RabbitChannel {
     const now = clock.now()
     for (const [message, endsAt] of this.#leases) {
       if (endsAt > now) this.#alarm.setTo(endsAt)
-      else this.requeue(message, 0, 'retry')
+      else {
+        this.onLost(message)
+        this.requeue(message, 0, 'retry')
+      }
     }
   }
 
@@ -168,6 +173,7 @@ export class RabbitChannel {
   #forgetAll(error = new Error('the channel to RabbitMQ has closed')): void {
     this.#closedBy ??= error
     for (const message of this.#delays.keys()) this.#endDelay(message)
+    for (const message of this.#leases.keys()) this.onLost(message)
     this.#unsettled.clear()
     this.#leases.clear()
     this.#alarm.stop()

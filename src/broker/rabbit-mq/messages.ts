@@ -30,10 +30,14 @@ export function countInHeader({ properties }: AmqpMessage): number {
   return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : 0
 }
 
-/** A classic queue only marks a message as redelivered. Without a count, no backoff would grow and no limit would be reached. */
+/**
+ * A classic queue only marks a message as redelivered, and RabbitMQ 4.3 counts no consumer timeout. Without a count, no backoff would grow
+ * and no limit would be reached.
+ */
 export class DeliveryCounts {
   /** Messages with the same id and body share an entry. */
-  readonly #released = new Map<string, { count: number; inHeader: number }[]>()
+  readonly #released = new Map<string, { count: number; inHeader: number; hasFailed: boolean }[]>()
+  readonly #claimed = new WeakMap<AmqpMessage, number>()
   #hasHeaderRisen = false
   #isQuorum = false
 
@@ -42,17 +46,26 @@ export class DeliveryCounts {
     return this.#isQuorum
   }
 
-  keep(message: AmqpMessage, count: number): void {
+  /** The message goes back to its queue. Only the first call for a delivery counts. */
+  keep(message: AmqpMessage, hasFailed: boolean): void {
+    const count = this.#claimed.get(message)
+    if (count === undefined) return
+    this.#claimed.delete(message)
     const digest = digestOf(message)
     const counts = this.#released.get(digest) ?? []
-    if (counts.push({ count, inHeader: countInHeader(message) }) > MAX_WAITING) counts.shift()
+    if (counts.push({ count, inHeader: countInHeader(message), hasFailed }) > MAX_WAITING) counts.shift()
     this.#released.set(digest, counts)
     const [oldest = ''] = this.#released.keys()
     if (this.#released.size > 2 * MAX_WAITING) this.#released.delete(oldest)
   }
 
   take(message: AmqpMessage): number {
-    if (!message.fields.redelivered) return 1
+    const count = message.fields.redelivered ? this.#countRedelivery(message) : 1
+    this.#claimed.set(message, count)
+    return count
+  }
+
+  #countRedelivery(message: AmqpMessage): number {
     const digest = digestOf(message)
     const counts = this.#released.get(digest) ?? []
     const [last, inHeader] = [counts.shift(), countInHeader(message)]
@@ -61,6 +74,7 @@ export class DeliveryCounts {
     // A header that never rises is one that a producer has copied.
     if (last && !this.#hasHeaderRisen) return 1 + last.count
     this.#isQuorum ||= inHeader > 0
+    if (last?.hasFailed && inHeader === last.inHeader) return 1 + last.count
     return 1 + (inHeader || (last?.count ?? 1))
   }
 }

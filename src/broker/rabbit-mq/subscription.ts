@@ -57,6 +57,7 @@ export class Subscription {
     amqp: AmqpChannel,
     readonly queue: string,
     readonly demand: Demand,
+    readonly onLost: RabbitChannel['onLost'],
   ) {
     this.channel = this.#own(amqp)
     this.#pushes = this.#newPushes()
@@ -126,7 +127,7 @@ export class Subscription {
       const reason = explainTimeout(error)
       if (reason) this.#terms?.onTimeout?.(reason)
     })
-    return new RabbitChannel(amqp, this.#delayed, () => this.#onChange())
+    return new RabbitChannel(amqp, this.#delayed, () => this.#onChange(), this.onLost)
   }
 
   #leave(consumer: AbortSignal): void {

@@ -26,6 +26,8 @@ describe('the options', () => {
     [{ max: Number.POSITIVE_INFINITY }, 'adaptive.max'],
     [{ max: adaptive({ max: 1 }) }, 'adaptive.max'],
     [{ max: 8, min: 9 }, 'adaptive.min'],
+    [{ max: 1e9, initial: 1e9 }, 'adaptive.initial'],
+    [{ max: 1e9, min: 1e9 }, 'adaptive.min'],
     [{ max: 8, initial: 9 }, 'adaptive.initial'],
     [{ max: 8, min: 3, initial: 2 }, 'adaptive.initial'],
     [{ max: 8, start: 2 }, 'start'],

@@ -36,7 +36,7 @@ export interface SqliteBackendOptions {
   readonly durability?: Durability
   /**
    * How long one try waits, in milliseconds, while another connection holds the lock of the file. Default 5,000. Then a
-   * source emits `reconnecting`, and the request is tried again: for up to 10 s, or 5 s for a settlement. A request that has
+   * source emits `reconnecting`, and the request is tried again: for up to 10 s, or for a worker's lease. A request that has
    * rejected may still take effect, because its last try goes on waiting.
    */
   readonly busyTimeoutMs?: number

@@ -152,4 +152,9 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The tests expect parts to wait although they fit into the queue.',
     line: 'stores the parts that fit',
   },
+  {
+    tests: { d6b27d38: [', all rows run again', 'whose work changes its rows at their source'] },
+    reason: 'The tests expect a split to start over after a stop, which made a mailing send all its mails again.',
+    line: 'only a requeued dead letter starts from its beginning',
+  },
 ]

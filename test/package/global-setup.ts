@@ -14,6 +14,7 @@
  *   rxjs.system.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
+ *   orms/outage.system.test.ts  Prisma and Sequelize, while their PostgreSQL stops
  *
  * Only `npm run test:release` runs these:
  *
@@ -21,7 +22,7 @@
  *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
  *   rxjs.release.test.ts    the earlier versions of RxJS
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
- *   orms/                   the manual's transactions, in the real ORMs
+ *   orms/orms.release.test.ts  the manual's transactions, in the real ORMs
  */
 
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'

@@ -30,7 +30,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     unclear: [{ code: /^(ECONN(RESET|ABORTED)|EPIPE|UND_ERR_SOCKET)$/ }],
     downTexts: [/\bconnect E(CONNREFUSED|(HOST|NET)UNREACH|TIMEDOUT)\b/],
     unclearTexts: [
-      /\b(ECONNRESET|UND_ERR_SOCKET)\b|socket (hang up|closed)/i,
+      /\b(ECONNRESET|UND_ERR_SOCKET)\b|socket (hang up|closed)|other side closed/i,
       /connection (terminated|is closed|error)|stream has been aborted/i,
     ],
   },
@@ -55,16 +55,16 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     down: [{ code: /^503$/ }],
     unclear: [
       { code: /^(408|429|5\d\d)$/ },
-      // AWS throttles with the status 400, and GitHub with 403.
-      { code: /Throttl(ed|ing)|ThroughputExceeded/ },
+      // AWS throttles with the status 400, GitHub with 403, and Slack's client drops its 429.
+      { code: /Throttl(ed|ing)|ThroughputExceeded|_rate_limited_error$/ },
       { code: /^403$/, message: /rate limit/ },
     ],
     rejected: [{ code: /^4\d\d$/ }],
     downTexts: [/^curl: \([67]\) /m],
     unclearTexts: [
       /service unavailable|bad gateway|gateway time-?out|internal server error|too many requests/i,
-      // The error page of a proxy.
-      /<title>5\d\d /,
+      // The error page of a proxy. Stripe's client drops the status of such a page.
+      /<title>5\d\d |^Invalid JSON received from the Stripe API/,
       // Users of `fetch` put the status into a text.
       /\b(HTTP|status)[^\d/]{0,10}(408|429|5\d\d)\b/i,
       /^curl: \((52\)|56\)|22\) \D+(408|429|5\d\d))/m,
@@ -85,11 +85,11 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     rejected: [{ responseCode: /^5\d\d$/, command: /./ }],
   },
   PostgreSQL: {
-    // The server stops, starts or has too many clients. PostgREST cannot reach the server.
-    down: [{ code: /^(57P0[13]|53300|PGRST00[012])$/ }],
+    // The server stops, starts or has too many clients. PostgREST or postgres.js cannot reach the server.
+    down: [{ code: /^(57P0[13]|53300|PGRST00[012]|CONNECT_TIMEOUT)$/ }],
     unclear: [
       // The server has crashed, has timed out, is read-only, or lacks disk space or memory.
-      { code: /^(57P02|57014|55P03|25006|53[12]00)$/ },
+      { code: /^(57P02|57014|55P03|25006|53[12]00|CONNECTION_CLOSED)$/ },
       // PgBouncer gives all its errors the code 08P01. So does PostgreSQL for a query with too many values, but it names a `routine`.
       { code: /^08\w{3}$/, routine: /^$/ },
     ],

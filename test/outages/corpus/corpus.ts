@@ -17,6 +17,9 @@ export interface Entry {
   readonly error: unknown
 }
 
+/** The payload of each call whose `what` ends with 'the payload says "timed out"'. */
+export const PAYLOAD = { note: 'Login timed out' }
+
 const BUILT_IN = { Error, TypeError, SyntaxError, RangeError, AggregateError }
 
 export const CORPUS: readonly Entry[] = readFileSync(new URL('errors.jsonl', import.meta.url), 'utf8')

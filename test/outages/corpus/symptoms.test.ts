@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { namesAddress } from '../../../src/engine/reporting/addresses.js'
 import { symptomOf } from '../../../src/engine/reporting/symptoms.js'
-import { CORPUS, type Entry } from './corpus.js'
+import { CORPUS, type Entry, PAYLOAD } from './corpus.js'
 
 const titleOf = ({ client, what }: Entry) => `${client}: ${what}`
 const errorWith = (message: string, fields: object) => Object.assign(new Error(message), fields)
@@ -15,7 +15,7 @@ it.each([
 ])('under each client, %s', (_, isChosen, expected) => {
   const chosen = CORPUS.filter(isChosen)
   expect(chosen.length).toBeGreaterThan(10)
-  expect(chosen.filter(({ error }) => symptomOf(error) !== expected).map(titleOf)).toEqual([])
+  expect(chosen.filter(({ error }) => symptomOf(error, PAYLOAD) !== expected).map(titleOf)).toEqual([])
 })
 
 it('a crash or an internal error never clears the message, which may have caused it', () => {
@@ -33,7 +33,8 @@ describe('the words of a payload', () => {
   })
 
   it('hide no recorded outage', () => {
-    expect(CORPUS.filter(({ error }) => symptomOf(error, WORDS) !== symptomOf(error)).map(titleOf)).toEqual([])
+    const outages = CORPUS.filter(({ truth }) => truth !== 'bad')
+    expect(outages.filter(({ error }) => symptomOf(error, WORDS) !== symptomOf(error)).map(titleOf)).toEqual([])
   })
 
   it('hide no error that a handler has noted in the payload', () => {

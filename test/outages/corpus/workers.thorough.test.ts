@@ -3,7 +3,7 @@ import { mergeMap, runWorker } from 'millrace'
 import { expect, it } from 'vitest'
 import { quiet, stopAt } from '../../support/pipelines.js'
 import { downUntil, inHours, MINUTE, orders, SECOND } from '../kit.js'
-import { CORPUS, type Entry } from './corpus.js'
+import { CORPUS, type Entry, PAYLOAD } from './corpus.js'
 
 const MESSAGES = 3
 /** A bad message can cause the very same errors. */
@@ -25,7 +25,8 @@ async function exceptions(entries: readonly Entry[], expected: 'acked' | 'deadLe
   const found: string[] = []
   for (const { client, what, error } of entries)
     await inHours(async (helpers) => {
-      const { queue } = await orders(helpers, MESSAGES)
+      const { queue } = await orders(helpers, 0)
+      await queue.enqueueAll(Array(MESSAGES).fill({ payload: PAYLOAD }))
       const call = downUntil(2 * SECOND, () => Promise.reject(error))
       const options = { signal: stopAt(MINUTE), handleSignals: false, publishReports: false, ...quiet }
       const summary = await runWorker(queue.source({ until: 'idle' }).pipe(mergeMap(call, 2)), options)

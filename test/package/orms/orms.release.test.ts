@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, inject, it } from 'vitest'
 import { HANG_MS } from '../../support/real-time.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
-import { installCopy } from '../frameworks/application.system.js'
 import type { Project } from '../project.js'
 import { ROOT } from '../run.js'
+import { installOrms } from './install.system.js'
 
 const page = readFileSync(join(ROOT, 'docs/manual/transactions.md'), 'utf8')
 const blocks = Object.fromEntries(
@@ -44,11 +44,8 @@ afterAll(() => server.stop())
 let project: Project
 
 beforeAll(async () => {
-  project = await installCopy('test/package/orms/project')
+  project = await installOrms()
   for (const [file, code] of Object.entries({ ...blocks, ...RECIPES })) project.write(file, code)
-  // Prisma would download its engine for migrations, which `generate` does not need.
-  const offline = ['CHECKPOINT_DISABLE=1', `PRISMA_SCHEMA_ENGINE_BINARY=${node}`]
-  await project.run('env', ...offline, node, 'node_modules/.bin/prisma', 'generate')
 })
 
 it.each(Object.keys(RECIPES))('%s commits and rolls back an enqueue and three acks with its rows', async (file) => {

@@ -4,7 +4,6 @@
 import type { Finding } from './contract/finding.js'
 import { deferred } from './engine/async/deferred.js'
 import { cancelled, onAbort } from './engine/async/signals.js'
-import { MIN_HOARD } from './engine/reporting/hoard.js'
 import type { OpenQueue } from './engine/store/open-queue.js'
 
 let loading: Promise<typeof import('./diagnosis/sampling.js')> | undefined
@@ -24,9 +23,8 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
       const { findings } = await diagnoseQueue(queue.name, (read) => queue.call(read, signal), {
         clock: queue.clock,
         signal,
-        // Only the findings about a backlog use the reports.
-        readReports: ({ ready, claimed }) =>
-          ready > 0 || claimed >= MIN_HOARD ? readPipelines(queue.backend, queue.name) : undefined,
+        readReports: ({ ready, claimed, delayed, dead }) =>
+          ready + claimed + delayed + dead > 0 ? readPipelines(queue.backend, queue.name) : undefined,
       })
       return withStoreFindings(queue.backend, findings)
     })

@@ -2,13 +2,17 @@
  * Reads the facts for a diagnosis. Each read is bounded, and the counts decide which are needed. So an idle queue costs one
  * read of its settings.
  */
+
 import { isDeepStrictEqual } from 'node:util'
+import { hasKeyQueues } from '../contract/checks.js'
 import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
 import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
 import { outageOf, waitEndOf } from '../engine/store/stored-wait.js'
 import { groupOf, headlineOf, looksLikeOutage } from './errors.js'
+import { type FailingKeyList, listSampledKeys, readStoredKeys } from './failing-keys.js'
 import { type OutageWait, outageWaitOf } from './outage.js'
 import type { Pipeline } from './pipelines.js'
+import { MINUTE_MS } from './words.js'
 
 /** A dead letter counts as a present trouble for so long. */
 export const LATELY_MS = 3_600_000
@@ -20,6 +24,8 @@ const MAX_KEYS_TRIED = 5
 export interface Sample {
   readonly at: number
   readonly stats: QueueStats
+  /** The part of `stats.ready` that belongs to failing keys. */
+  readonly failingBacklog?: number | undefined
 }
 
 export interface Details {
@@ -34,6 +40,7 @@ export interface Details {
   readonly deaths: Failures | undefined
   readonly retries: Failures | undefined
   readonly outageWaits: readonly OutageWait[]
+  readonly failingKeys: FailingKeyList | undefined
   readonly pipelines: readonly Pipeline[]
 }
 
@@ -63,6 +70,8 @@ export interface Failures {
   readonly isPartial: boolean
   /** The last death, or the next retry. */
   readonly at: number
+  /** How many of them lie within a minute of `at`. */
+  readonly countInMinute: number
   readonly maxAttempts: number
   /** The most frequent error: its group, one example, and the message of that example. */
   readonly group: string
@@ -110,8 +119,20 @@ export async function readDetails(
     deaths,
     retries: retriesOf(delayed),
     outageWaits,
+    failingKeys: await readFailingKeys(driver, stats, { settings, outageWaits, pipelines }),
     pipelines,
   }
+}
+
+async function readFailingKeys(
+  driver: WholeDriver,
+  { ready, delayed, claimed }: QueueStats,
+  { settings, outageWaits: waits, pipelines }: Pick<Details, 'settings' | 'outageWaits' | 'pipelines'>,
+): Promise<FailingKeyList | undefined> {
+  if (!hasKeyQueues(settings) || ready + delayed + claimed === 0) return listSampledKeys(waits)
+  // If the key of a marked message has no record, that key has succeeded since, unless the store lacks a migration.
+  const isReported = pipelines.some(({ details }) => details.some(({ outage }) => outage))
+  return (await readStoredKeys(driver)) ?? listSampledKeys(waits.filter(({ isMarked }) => isReported || !isMarked))
 }
 
 /** Reads the oldest claims, the next delayed messages, and the first limit. Keep no listed message, because it has its payload. */
@@ -143,7 +164,7 @@ function withQuietTime(claim: SeenClaim, now: number, before: Details | undefine
   return { ...claim, quietSince: isSame ? seen.quietSince : now }
 }
 
-/** A limit may hold back only some keys, so this tries the first message of a few. */
+/** A limit may hold back only some keys, so this tries the first message of a few. Failing keys have a list of their own. */
 async function readHold(driver: WholeDriver): Promise<Hold | undefined> {
   const { items } = await driver.list('ready', { limit: PROBE })
   const firsts = items.filter(({ key }, index) => items.findIndex((each) => each.key === key) === index)
@@ -151,7 +172,7 @@ async function readHold(driver: WholeDriver): Promise<Hold | undefined> {
     const { id, key } = message
     const why = await driver.explain(id)
     if (why.state === 'paused') return { limit: 'pause', id, key, until: undefined, outageWaits: [] }
-    if (why.state !== 'limited') continue
+    if (why.state !== 'limited' || why.isKeyFailing) continue
     const outageWaits = why.limit === 'retryAfter' ? outageWaitOf(message) : []
     return { limit: why.limit, id, key, until: why.until, outageWaits }
   }
@@ -169,9 +190,11 @@ async function readDeaths(driver: WholeDriver, now: number): Promise<Failures | 
 }
 
 function retriesOf(delayed: readonly StoredMessage[]): Failures | undefined {
-  const all = delayed.map(({ id, key, lastError = '', dueAt = 0, attempt, log }) => {
-    return { id, key, error: lastError, at: dueAt, attempts: attempt - 1, log }
-  })
+  const all = delayed
+    .filter((message) => !outageOf(message))
+    .map(({ id, key, lastError = '', dueAt = 0, attempt, log }) => {
+      return { id, key, error: lastError, at: dueAt, attempts: attempt - 1, log }
+    })
   return summarize(all.filter(({ attempts }) => attempts > 0))
 }
 
@@ -185,6 +208,7 @@ function summarize(failed: readonly Failed[]): Failures | undefined {
     count: failed.length,
     isPartial: failed.length === PROBE,
     at: first.at,
+    countInMinute: failed.filter(({ at }) => Math.abs(at - first.at) < MINUTE_MS).length,
     maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),
     group,
     error: headlineOf(example.error),

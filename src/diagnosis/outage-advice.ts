@@ -1,11 +1,13 @@
 /**
  * The advice on a message that waits out an outage, or waits behind messages that do.
  */
+
 import type { Explanation, InspectedMessage, QueueStats, StoredMessage } from '../contract/driver.js'
 import type { Advice } from '../contract/finding.js'
 import { describeName, stepTitle } from '../contract/safe-text.js'
 import type { WholeDriver } from '../contract/whole-driver.js'
 import { readWaiting } from './evidence.js'
+import { readStoredKeys } from './failing-keys.js'
 import {
   describeCause,
   describeOutage,
@@ -29,6 +31,7 @@ interface Subject {
 export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Promise<Advice | undefined> {
   const { stats, message, explanation } = subject
   if (message.state === 'dead' || explanation.state === 'paused' || message.cancelRequested) return undefined
+  if (explanation.state === 'limited' && explanation.isKeyFailing) return adviseOnKey(driver, subject)
   const [own] = message.state !== 'ready' || isCooling(explanation) ? outageWaitOf(message) : []
   if (message.state === 'delayed' && (!own || stats.paused)) return undefined
   if (own?.place === 'call') return adviseOnCall(own, message)
@@ -39,8 +42,20 @@ export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Pro
   return leading && adviseOnWait(subject, leading, own)
 }
 
+async function adviseOnKey(
+  driver: WholeDriver,
+  { queue, stats, message: { id, key }, explanation }: Subject,
+): Promise<Advice> {
+  const listed = (await readStoredKeys(driver))?.items.find((each) => each.key === key)
+  return {
+    reason: `is ready, but the calls of its key fail, so it waits for a probe to succeed.${nextStartOf(explanation)}`,
+    notes: listed ? [`The key has failed for ${age(listed.since)}.`, describeCause(listed)] : [],
+    remedy: outageRemedy(queue, { place: 'cooldown', id, key }, stats),
+  }
+}
+
 /** `own` is absent if the message's log has no line. Behind a cooldown, only the first messages have one. */
-function adviseOnWait({ queue, message, explanation }: Subject, leading: OutageWait, own?: OutageWait): Advice {
+function adviseOnWait({ queue, stats, message, explanation }: Subject, leading: OutageWait, own?: OutageWait): Advice {
   const wait = isCooling(explanation) ? { ...leading, place: 'cooldown' as const } : leading
   const shown = own ? { ...own, since: Math.min(own.since, wait.since) } : wait
   const reason =
@@ -50,7 +65,7 @@ function adviseOnWait({ queue, message, explanation }: Subject, leading: OutageW
   return {
     reason: `${reason}.${nextStartOf(explanation)}`,
     notes: [describeOutage(shown, Date.now()), describeCause(shown)],
-    remedy: outageRemedy(queue, own?.place === 'lane' && wait.place === 'lane' ? own : wait),
+    remedy: outageRemedy(queue, own?.place === 'lane' && wait.place === 'lane' ? own : wait, stats),
   }
 }
 
@@ -61,7 +76,7 @@ function adviseOnCall(wait: OutageWait, { claimedAt = 0 }: StoredMessage): Advic
       `Before this call, it has waited out an outage in step ${describeName(stepTitle(wait.step))}.`,
       describeCause(wait),
     ],
-    remedy: { text: 'Wait. If the service is still down, the message loses no attempt. To give it up, cancel it.' },
+    remedy: { text: 'Wait. If the service is still down, the message loses no attempt.' },
   }
 }
 

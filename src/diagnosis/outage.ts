@@ -3,7 +3,7 @@
  *
  * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
  */
-import type { StoredMessage } from '../contract/driver.js'
+import type { QueueStats, StoredMessage } from '../contract/driver.js'
 import type { Remedy } from '../contract/finding.js'
 import { describeName, stepTitle } from '../contract/safe-text.js'
 import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
@@ -19,6 +19,8 @@ export interface OutageWait extends StoredOutage {
   readonly id: string
   readonly key: string | undefined
   readonly consumer: string | undefined
+  /** The store has marked the message. It does not for a worker of version 0.9.0. */
+  readonly isMarked: boolean
 }
 
 /** Pass a ready message only if a cooldown holds it back. */
@@ -26,7 +28,17 @@ export function outageWaitOf(message: StoredMessage): OutageWait[] {
   const outage = outageOf(message)
   if (!outage) return []
   const { id, key, consumer } = message
-  return [{ ...outage, error: headlineOf(outage.error), place: placeOf(message), id, key, consumer }]
+  return [
+    {
+      ...outage,
+      error: headlineOf(outage.error),
+      place: placeOf(message),
+      id,
+      key,
+      consumer,
+      isMarked: message.outageSince !== undefined,
+    },
+  ]
 }
 
 function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): OutageWait['place'] {
@@ -50,7 +62,7 @@ export function describeOutage({ step, since }: StoredOutage, now: number): stri
 }
 
 /** Put it last, because `hidePayloads` cuts a text where an error begins to quote. */
-export function describeCause({ error }: StoredOutage): string {
+export function describeCause({ error }: Pick<StoredOutage, 'error'>): string {
   return `Cause: ${error || 'no reason was given'}`
 }
 
@@ -64,17 +76,23 @@ export function describePlace({ place, consumer = '' }: OutageWait): string {
   }[place]
 }
 
-/** Only a message that has not failed itself starts a cooldown, so nothing suggests that it is bad. */
-export function outageRemedy(queue: string, { place, id, key }: OutageWait): Remedy {
-  const mend = 'Bring the service back, and the work goes on.'
+export const MEND_SERVICE = 'Bring the service back, and the work goes on.'
+
+/** A retry puts its message behind the backlog, and then makes no probe. */
+export function outageRemedy(
+  queue: string,
+  { place, id, key }: Pick<OutageWait, 'place' | 'id' | 'key'>,
+  { ready, limited }: QueueStats,
+): Remedy {
   if (place === 'cooldown')
     return {
-      text: `${mend} To give up a message, cancel it. To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
+      text: `${MEND_SERVICE} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
       action: { verb: 'resume', queue, ...(key !== undefined && { key }) },
     }
+  if (ready > limited) return { text: MEND_SERVICE }
   const cost = place === 'lane' ? ', which repeats its earlier steps' : ''
   return {
-    text: `${mend} If the service is up, message ${describeName(id)} may be bad: cancel it. To probe now, retry that message${cost}.`,
+    text: `${MEND_SERVICE} To end its wait, retry message ${describeName(id)}${cost}.`,
     action: { verb: 'retry', queue, id },
   }
 }

@@ -1,7 +1,9 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
+import { failKeys } from '../diagnosis/failing-keys.js'
 import { outage, shop } from '../diagnosis/shop.js'
+import { upTo } from '../support/pipelines.js'
 import { millrace, openStore, paste } from './in-process.js'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', async () => {
@@ -81,4 +83,22 @@ it('lists the newest runs of all workflows, or those whose id begins with a text
   const runs = async (...words: string[]) => JSON.parse((await millrace('runs', url, '--json', ...words)).out)
   expect(await runs()).toMatchObject([{ workflow: 'zebra', id: 'new' }, { id: 'old' }])
   expect(await runs('--id-prefix', 'ol')).toMatchObject([{ id: 'old' }])
+})
+
+it('lists a bounded number of failing keys, and purges only one key after a yes', async () => {
+  const { url, backend } = await openStore()
+  const hooks = new Queue('hooks', { backend, perKey: {} })
+  await failKeys(
+    hooks,
+    upTo(22).map((n) => `k${n}`),
+    'no \x1b[2Jroute',
+  )
+  const { out } = await millrace('status', url)
+  expect(out).toMatch(/\nFailing keys of hooks\. The oldest 20 of 22:\n.*\n {2}k0 +3 h ago +3 +no .*route\n/)
+  expect([out.match(/^ {2}k\d+ /gm).length, out.includes('\x1b')]).toEqual([20, false])
+  expect(out).toContain('[note] hooks: 22 keys fail: "k0", "k1", "k2" and 19 more.')
+  for (const refused of [['k0'], ['', '--yes']])
+    expect((await millrace('purge', url, 'hooks', '--key', ...refused)).code).toBe(1)
+  expect((await millrace('purge', url, 'hooks', '--key', 'k0', '--yes')).out).toMatch(/^3 purged/)
+  expect(await hooks.stats()).toMatchObject({ ready: 42, delayed: 21 })
 })

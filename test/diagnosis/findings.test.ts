@@ -202,12 +202,22 @@ describe('failing', () => {
       expect(await codes()).toEqual([])
     }))
 
+  it('says that it has read only the latest dead letters, and leads to all of them', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, send, work }) => {
+      await send(40)
+      work(1, fail)
+      await frames(3 * MINUTE)
+      const [{ sentence, remedy }] = await queue.diagnose()
+      expect(sentence).toMatch(/^40 messages are dead.* Most often among the latest 25: /)
+      expect(remedy.action).toEqual({ verb: 'dead', queue: 'jobs' })
+    }))
+
   it('is an alarm while most messages die', () =>
     scene({ maxDeliveries: 1 }, async ({ queue, work, sendEvery }) => {
       work(1, fail)
       void sendEvery(100)
       await frames(10 * SECOND)
-      const sentence = expect.stringMatching(/^1\d\d messages are dead, and the latest died/)
+      const sentence = expect.stringMatching(/^Nearly all calls fail.* 1\d\d messages are dead/)
       expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence }])
     }))
 

@@ -1,9 +1,11 @@
 /** The keys of a queue in Chromium. */
+
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
 import { range } from '../../src/testing/conformance/wait.js'
+import { failKeys } from '../diagnosis/failing-keys.js'
 import { onSqlite } from './stores.js'
-import { serve, useBrowser } from './tab.system.js'
+import { NARROW, serve, useBrowser, WIDE } from './tab.system.js'
 
 const { open } = useBrowser()
 
@@ -18,4 +20,19 @@ it('a queue names its keys with the largest backlogs, as text, and their limit',
     expect.stringMatching(/^ben\s+2\s+25 %$/),
   ])
   await tab.sees('50 messages', tab.get('region', 'Settings'))
+})
+
+it('a queue lists its failing keys as text, and an operator purges one and resumes the other', async () => {
+  const { backend, watched } = onSqlite()
+  const queue = new Queue('orders', { backend, perKey: {} })
+  await failKeys(queue, ['<b>anna</b>', 'ben'], 'Error: <i>no route</i>')
+  const tab = await open(await serve(watched), 'queues/orders')
+  const rowOf = (hasText: string) => tab.get('table', 'Failing keys').getByRole('row').filter({ hasText })
+  await tab.sees(/<b>anna<\/b>\s+Error: <i>no route<\/i>\s+3 h ago\s+3/, rowOf('anna'))
+  expect([...(await tab.flaws(NARROW, 'dark')), ...(await tab.flaws(WIDE, 'light'))]).toEqual([])
+  await rowOf('anna').getByRole('button', { name: 'Purge' }).click()
+  await tab.confirm('Purge key')
+  await expect.poll(() => queue.stats()).toMatchObject({ purgedTotal: 3, ready: 2, limited: 2 })
+  await rowOf('ben').getByRole('button', { name: 'Resume' }).click()
+  await expect.poll(() => queue.stats()).toMatchObject({ ready: 3, limited: 0 })
 })

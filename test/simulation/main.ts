@@ -1,4 +1,5 @@
 /** `npm run simulate` searches for a seed that breaks a rule, or shows the record of one seed. */
+
 import { Command, Option } from 'commander'
 import { NEWEST, TODAY } from '../releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
@@ -8,6 +9,7 @@ import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
 import { printProgram, printSearch } from './releases/print.js'
 import { drawLoad } from './scale/draw-load.js'
+import { printIncidents } from './scale/incidents/judge.js'
 import { printLoads } from './scale/judge.js'
 import { LOAD_NAMES, loadsNamed } from './scale/named-loads.js'
 import { replay, search } from './simulator.js'
@@ -27,7 +29,7 @@ const FAMILIES = {
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
-const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20 }
+const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24 }
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
@@ -66,6 +68,12 @@ command.addOption(
     .choices(LOAD_NAMES)
     .conflicts([...families, 'plant', 'compare', 'adaptive']),
 )
+command.addOption(
+  new Option(
+    '--incidents',
+    'play one incident in a large service, and check the findings, alerts and scaling rules',
+  ).conflicts([...families, 'plant', 'compare', 'adaptive', 'scale']),
+)
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
@@ -76,6 +84,7 @@ const drawn = seed === undefined ? Array.from({ length }, (_, at) => (from ?? 1)
 if (flags.adaptive) end(await printVerdicts(drawn))
 else if (flags.scale === true) end(await printLoads(drawn.map((each) => [`--seed ${each}`, drawLoad(each)])))
 else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
+else if (flags.incidents) end(await printIncidents(drawn))
 else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)

@@ -8,12 +8,14 @@ import { onQueue } from '../store.js'
 
 interface PurgeOptions extends OutputOptions {
   readonly state?: readonly PurgeState[]
+  readonly key?: string
   readonly yes?: true
 }
 
 export function addPurge(program: Command): void {
   queueVerb(program, 'purge', 'delete the ready and delayed messages of a queue for good')
     .option('--state <states>', `these instead, with commas: ${STATES.join(',')}`, moreStates)
+    .option('--key <key>', 'only messages with this key')
     .option(...YES)
     .action((url, name, options) => onQueue(url, name, ({ queue }) => purge(queue, options)))
 }
@@ -25,7 +27,8 @@ function moreStates(text: string, before: readonly PurgeState[] = []): PurgeStat
 }
 
 async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
-  const { state: states = ['ready', 'delayed'] as const } = options
+  const { state: states = ['ready', 'delayed'] as const, key } = options
+  if (key !== undefined) return purgeKey(queue, key, states, options)
   const stats = await queue.stats()
   const count = states.reduce((sum, state) => sum + stats[state], 0)
   const found = { queue: queue.name, states, count }
@@ -34,4 +37,17 @@ async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
   if (!(await mayGoOn(`purge ${counted}, and those that come meanwhile`, options))) return
   const purged = await queue.purge({ state: states })
   print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
+}
+
+/** No store counts the messages of any key in each state, so the question has no number. */
+async function purgeKey(
+  queue: Queue,
+  key: string,
+  states: readonly PurgeState[],
+  options: PurgeOptions,
+): Promise<void> {
+  const chosen = `the ${states.join(' and ')} messages of key ${shellWord(key)} in ${shellWord(queue.name)}`
+  if (!(await mayGoOn(`purge ${chosen}`, options))) return
+  const purged = await queue.purge({ key, state: states })
+  print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.`)
 }

@@ -19,12 +19,16 @@ const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quo
 export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend } = facts
   if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS) return undefined
+  // A worker that only fails claims rarely.
+  if (isStalledByOutage(facts)) return undefined
   if (isAbandoned(facts, trend)) return noConsumer(facts)
-  if (isHeldOnPurpose(facts, trend) || isStalledByOutage(facts)) return undefined
+  if (isHeldOnPurpose(facts, trend)) return undefined
   const { arrived, finished, lanes } = trend
   const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
   const noise = isLong ? 1 : Math.max(FEW, arrived / 10)
-  if (finished - arrived >= noise) return catchingUp(facts, trend)
+  // Failures shrink a backlog too, but that is no good news.
+  if (finished - arrived >= noise)
+    return findBlocker(facts)?.code === 'failing' || 2 * trend.died > finished ? undefined : catchingUp(facts, trend)
   const isGrowing = arrived - finished >= noise && finished + lanes > 0 && (isLong || isSteady(trend))
   return isGrowing ? fallingBehind(facts, trend) : undefined
 }

@@ -1,10 +1,12 @@
 /**
  * The input of each rule, and the measures that rules share.
  */
+
 import type { QueueStats } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
 import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
+import type { WorkerSetting } from '../../engine/reports/worker-state.js'
 import type { Details, SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'
@@ -14,6 +16,8 @@ import { amount, duration } from '../words.js'
 export const WAIT_MS = 1_000
 /** Fewer events than this may be chance. */
 export const FEW = 3
+/** So many failures with hardly a success are more than a few bad messages. */
+export const MANY = 10
 /** With this share of the messages, one cause explains a trouble. */
 export const MOST = 0.8
 
@@ -22,6 +26,15 @@ export interface Facts extends Details {
   readonly now: number
   readonly stats: QueueStats
   readonly trend: Trend | undefined
+}
+
+/** Only their reports show what the workers use. */
+export function isInUse(setting: WorkerSetting, { pipelines }: Facts): boolean {
+  return pipelines.length > 0 && pipelines.every(({ uses }) => uses.includes(setting))
+}
+
+export function successesOf({ trend }: Facts): number {
+  return trend ? trend.finished - Math.max(0, trend.died) : 0
 }
 
 /** The key that has most of the backlog. Only a queue with `perKey` counts its keys. */

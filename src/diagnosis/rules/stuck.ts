@@ -5,7 +5,7 @@ import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, countIs, MINUTE_MS } from '../words.js'
 import { holdsUpBacklog, isolationAdvice } from './blocker.js'
-import { type Facts, partsOf } from './facts.js'
+import { type Facts, isInUse, partsOf } from './facts.js'
 import { hungClaims } from './outage.js'
 import { limitByOthers } from './quiet-claims.js'
 
@@ -20,12 +20,13 @@ export function stuck(facts: Facts): Finding | undefined {
   const isSure = now - quietSince >= limitByOthers(facts)
   const ifLong = isSure ? '' : ' If the work only takes long, add workers.'
   const forBacklog = holdsUpBacklog(hung, facts) ? isolationAdvice(hung, facts) + ifLong : ''
+  const ifHung = isInUse('timeoutMs', facts) ? 'its time limit will end the call' : 'set a timeoutMs'
   return {
     code: 'stuck',
     severity: stats.oldestReadyAgeMs >= 15 * MINUTE_MS ? 'alarm' : isSure || stats.ready > 0 ? 'warning' : 'note',
     sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest)}${more}`,
     remedy: {
-      text: `If its handler hangs, set a timeoutMs.${forBacklog} To abort this one call, retry the message, which counts no attempt.`,
+      text: `If its handler hangs, ${ifHung}.${forBacklog} To abort this one call, retry the message, which counts no attempt.`,
       action: { verb: 'retry', queue, id },
     },
   }

@@ -4,6 +4,7 @@
  * A record is a delayed message that expires when it is due, so that of a killed worker goes by itself. The flow never waits for a write,
  * and a failed one is not repeated, because the next report replaces it anyway.
  */
+
 import { randomUUID } from 'node:crypto'
 import { inDriverContext } from '../../contract/background.js'
 import { waitAtMost } from '../../contract/clock.js'
@@ -12,13 +13,17 @@ import { InvalidOptionError } from '../../contract/errors.js'
 import { holdsRecords, REPORTS } from '../../contract/names.js'
 import type { FlowReport } from '../../contract/report.js'
 import { describeName } from '../../contract/safe-text.js'
-import type { SourceQueue } from '../consumer/scope.js'
+import type { SourceFacts, SourceQueue } from '../consumer/scope.js'
+import type { Meter } from '../reporting/meter.js'
 import { Session } from '../store/session.js'
+import { nextHealth, type WorkerHealth, type WorkerSetting } from './worker-state.js'
 
 /** A record lasts for so many intervals, so one lost write leaves no gap. */
 const INTERVALS_KEPT = 3
 const MIN_KEEP_MS = 5_000
 const CLOSE_BOUND_MS = 1_000
+/** A step whose calls are shorter needs no `timeoutMs`. */
+const LONG_CALL_MS = 1_000
 
 export class ReportPublisher {
   readonly #id = randomUUID()
@@ -34,17 +39,20 @@ export class ReportPublisher {
     this.#keepMs = Math.max(MIN_KEEP_MS, Math.ceil(INTERVALS_KEPT * everyMs))
   }
 
-  readonly addSource = (queue: SourceQueue): void => {
+  readonly addSource = (queue: SourceQueue, facts: SourceFacts): void => {
     const obstacle = obstacleOf(queue)
     if (obstacle && this.isAskedFor) throw refusal(obstacle)
     if (!obstacle && !this.#isStopped && !this.#records.has(queue))
-      this.#records.set(queue, new StoredReport(queue, this.#id, this.#keepMs))
+      this.#records.set(queue, new StoredReport(queue, this.#id, this.#keepMs, facts))
   }
 
-  publish({ bottleneck: _, ...figures }: FlowReport): void {
+  publish({ bottleneck: _, ...figures }: FlowReport, meters: readonly Meter[]): void {
+    const hasTimeouts = meters.every(
+      ({ runningMs, outcomes }) => runningMs < LONG_CALL_MS || outcomes.timeoutMs !== undefined,
+    )
     const sources = new Set(figures.steps.filter(({ kind }) => kind === 'source').map(({ name }) => name))
     for (const [queue, record] of this.#records) {
-      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures)
+      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures, hasTimeouts)
       else this.#withdraw(queue)
     }
   }
@@ -77,20 +85,26 @@ class StoredReport {
   /** Opens at the first report, so a short flow costs the store nothing. */
   #driver: QueueDriver | undefined
   #writing: Promise<void> | undefined
+  #health: WorkerHealth | undefined
   #hasEnded = false
 
   constructor(
     readonly queue: SourceQueue,
     readonly id: string,
     readonly keepMs: number,
+    readonly facts: SourceFacts,
   ) {
     this.#startedAt = Math.round(queue.clock.now())
   }
 
   /** Skips the report while an earlier one is in flight. */
-  replace(figures: object): void {
+  replace(figures: Omit<FlowReport, 'bottleneck'>, hasTimeouts: boolean): void {
     if (this.#hasEnded) return
-    this.#writing ??= inDriverContext(() => this.#write(figures))
+    const { consumer, ...settings } = this.facts
+    const uses: Record<WorkerSetting, boolean> = { ...settings, timeoutMs: hasTimeouts }
+    this.#health = nextHealth(this.#health, figures.details ?? [], Math.round(this.queue.clock.now()))
+    const worker = { name: consumer, uses, ...this.#health }
+    this.#writing ??= inDriverContext(() => this.#write({ ...figures, worker }))
       .catch((error) => this.#warn(error))
       .finally(() => {
         this.#writing = undefined

@@ -2,7 +2,9 @@
  * Finds the failures, refusals and keys that limit a pipeline. Its times alone would mislead: a step whose calls fail at once looks idle,
  * and one whose calls time out or repeat looks short of lanes.
  */
+
 import { describeName, stepTitle } from '../../contract/safe-text.js'
+import { isDownForAll } from '../reporting/outcomes.js'
 import {
   type Finding,
   highest,
@@ -28,16 +30,11 @@ export function findTrouble(readings: Readings, byTime: Finding): Finding | unde
 
 /** While other messages succeed in the step, the outage of one key or one message is not what limits the pipeline. */
 function findOutage(readings: Readings): Finding | undefined {
-  const at = readings.findLast(({ outage, succeeded }) => outage && succeeded === 0)
+  const at = readings.findLast(isDownForAll)
   if (!at?.outage) return undefined
-  const { step, id, error } = at.outage
+  const { step, error } = at.outage
   const sentence = `Messages wait out an outage in ${describeName(stepTitle(step))}, and lose no attempt: ${error}.`
-  return {
-    kind: 'limit',
-    at,
-    sentence,
-    remedy: `Bring the service back. If it is up, message ${describeName(id)} may be bad.`,
-  }
+  return { kind: 'limit', at, sentence, remedy: 'Bring the service back.' }
 }
 
 /** Backpressure spreads the key to the steps upstream, so the last step is the cause. */

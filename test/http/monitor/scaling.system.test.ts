@@ -1,9 +1,5 @@
 /** Real pipelines run in virtual time. promtool evaluates `scaling.yml` on their scraped metrics, and the test scales as KEDA would. */
-import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { adaptive, batch, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
+import { adaptive, batch, bulkhead, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
 import {
@@ -16,35 +12,17 @@ import {
   withDeployment,
 } from '../../diagnosis/deployment.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { pathOf, SCALING } from './prometheus-files.js'
+import { evaluateRules } from './promtool.js'
 
 const SCRAPES = 20
 /** No multiple of the producers' second, so the scrapes see all phases of the traffic. */
 const SCRAPE_MS = 15_130
 
 /** Scrapes for five minutes. Fulfils with the last values of the two rules. */
-async function wantedBy({ monitor }: Deployment): Promise<{ workers?: number; lanes?: number }> {
-  const series = new Map<string, string[]>()
-  for (const index of upTo(SCRAPES)) {
-    const [{ text }] = await Promise.all([metricsOf(monitor), wait(SCRAPE_MS)])
-    for (const [, name, value] of text.matchAll(/^(millrace.*) (\S+)$/gm))
-      series.set(name, (series.get(name) ?? Array(SCRAPES).fill('stale')).with(index, value))
-  }
-  return evaluate([...series].map(([name, values]) => ({ series: name, values: values.join(' ') })))
-}
-
-/** promtool prints a result only if a test has not expected it. */
-function evaluate(input_series: readonly object[]): Record<string, number> {
-  const [interval, eval_time] = [`${SCRAPE_MS}ms`, `${(SCRAPES - 1) * SCRAPE_MS}ms`]
-  const tests = [{ interval, input_series, promql_expr_test: [{ expr: '{__name__=~"queue:.*"}', eval_time }] }]
-  const folder = mkdtempSync(join(tmpdir(), 'scaling-'))
-  const file = join(folder, 'cases.json')
-  writeFileSync(file, JSON.stringify({ rule_files: [pathOf(SCALING)], evaluation_interval: interval, tests }))
-  const output = spawnSync('promtool', ['test', 'rules', file], { encoding: 'utf8' }).output.join('')
-  rmSync(folder, { recursive: true })
-  expect(output).toContain('got:')
-  const found = [...output.matchAll(/wanted_(\w+):max[^}]*\} ([^,\s]+)/g)]
-  return Object.fromEntries(found.map(([, name, value]) => [name, Number(value)]))
+async function wantedBy({ monitor }: Deployment): Promise<ReturnType<typeof evaluateRules>> {
+  const scrapes: string[] = []
+  for (const _ of upTo(SCRAPES)) scrapes.push((await Promise.all([metricsOf(monitor), wait(SCRAPE_MS)]))[0].text)
+  return evaluateRules(scrapes, SCRAPE_MS)
 }
 
 const WORKER = { sink: 'runWorker' } as const
@@ -123,4 +101,9 @@ it('adds workers for the other keys during the outage of one key', () => {
   return withDeployment({ ...WORKER, ...KEYS, traffic: { acme: 1, ben: 1, cleo: 1 }, call }, async (deployment) =>
     expect((await wantedBy(deployment)).workers).toBeGreaterThan(1),
   )
+})
+
+it('adds workers for a bulkhead, which limits only its own worker', () => {
+  const plan = { ...WORKER, ...KEYS, upstream: () => [bulkhead({ concurrency: 1 })], call: taking(1_500) }
+  return withDeployment(plan, async (deployment) => expect((await wantedBy(deployment)).workers).toBeGreaterThan(1))
 })

@@ -17,7 +17,7 @@ const ALL = [
 ].map(({ action, method, path }) => ({ action, method, path: path.replace(':name', 'orders') }))
 const CHANGES = [
   ...['push', 'receive', 'stream', 'ack', 'fail', 'release', 'extend', 'pause', 'resume', 'cancel', 'retry'],
-  ...['requeue-dead', 'purge-dead', 'cancel-run', 'retry-step', 'retry-runs', 'send', 'run-now'],
+  ...['requeue-dead', 'purge-dead', 'purge-key', 'cancel-run', 'retry-step', 'retry-runs', 'send', 'run-now'],
   ...['pause-schedule', 'resume-schedule', 'retry-run', 'post', 'rerun', 'remove', 'remove-workflow'],
 ]
 

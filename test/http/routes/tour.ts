@@ -110,6 +110,8 @@ async function steer(use: Use): Promise<void> {
   expect(await use('requeue-dead', { ids: ['d0', 'dead'] })).toMatchObject({ count: 1, isDone: true })
   expect(await use('retry', { id: 'claimed' })).toEqual({ state: 'reclaimed' })
   expect(await use('cancel', { id: 'delayed' })).toEqual({ state: 'cancelled' })
+  await use('push', { payload: 'a', key: 'gone' })
+  expect(await use('purge-key', { key: 'gone' })).toEqual({ purged: 1 })
   expect(await use('pause-schedule', { name: 'daily' })).toEqual({ paused: true })
   expect(await use('schedules')).toMatchObject({ schedules: [{ pausedAt: expect.any(Number) }] })
   expect(await use('resume-schedule', { name: 'daily' })).toEqual({ paused: false })

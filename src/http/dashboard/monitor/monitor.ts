@@ -95,9 +95,16 @@ export class Monitor {
     if (!queue?.reading || !queue.checked) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
     const { details } = queue.checked
     const claims = details.claims.map(showClaim)
-    const { settings, pipelines } = details
+    const { settings, pipelines, failingKeys } = details
     const series = queue.history.series()
-    return { ...queue.reading, settings, series, claims, ...(pipelines.length > 0 && { pipelines }) }
+    return {
+      ...queue.reading,
+      settings,
+      series,
+      claims,
+      ...(failingKeys && { failingKeys }),
+      ...(pipelines.length > 0 && { pipelines }),
+    }
   }
 
   /** Waits for a second poll if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */

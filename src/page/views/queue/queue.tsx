@@ -16,7 +16,7 @@ import { queueTitle } from '../../text/names.js'
 import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
-import { LargestKeys } from './keys.js'
+import { FailingKeys, LargestKeys } from './keys.js'
 import { Pipelines } from './pipeline.js'
 import { Settings } from './settings.js'
 
@@ -25,7 +25,9 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
   const fresh = answer.error ? undefined : answer.steady
   const [gravest] = bannersOf(fresh?.findings ?? [])
   const isPaused = fresh?.stats.paused
-  const isResumeOffered = isPaused && fresh?.findings.some(({ remedy }) => remedy.action?.verb === 'resume')
+  const isOffered = fresh?.findings.some(({ remedy }) =>
+    isPaused ? remedy.action?.verb === 'resume' : remedy.pauseFirst,
+  )
   return (
     <>
       <Heading
@@ -36,7 +38,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
         {answer.data && (
           <SearchField label="Find by id" button="Find" onSearch={(id) => id && goTo(links.message(queue, id))} />
         )}
-        {fresh && !isResumeOffered && (
+        {fresh && !isOffered && (
           <Action icon={isPaused ? 'play' : 'pause'} onClick={() => (isPaused ? resume(queue) : pause(queue))}>
             {isPaused ? 'Resume queue' : 'Pause queue'}
           </Action>
@@ -53,6 +55,9 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
             <Counters queue={queue} stats={history.stats} />
             <Pipelines {...history} />
+            {steady.failingKeys && (
+              <FailingKeys queue={queue} list={steady.failingKeys} canResume={!!steady.settings.perKey} />
+            )}
             <Charts series={history.series} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />

@@ -1,0 +1,29 @@
+/**
+ * The table of a queue's failing keys in `status`.
+ */
+import { printable, shellWord } from '../contract/safe-text.js'
+import type { Details } from '../diagnosis/evidence.js'
+import { ago, describeKeyList } from '../diagnosis/words.js'
+import { commandLine, table } from './output.js'
+
+/** The rows are indented, because scripts find the row of a queue by its first word. */
+export function failingKeysText(
+  queue: string,
+  { failingKeys: list, settings }: Pick<Details, 'failingKeys' | 'settings'>,
+  url: string,
+): string {
+  if (!list) return ''
+  const rows = list.items.map(({ key, since, messages, error }) => [
+    shellWord(key),
+    ago(since),
+    messages,
+    printable(error),
+  ])
+  const command = (verb: string): string => printable(commandLine(verb, url, [queue], ['--key', 'KEY']))
+  return [
+    `Failing keys of ${shellWord(queue)}. ${describeKeyList(list)}:`,
+    ...table(['KEY', 'SINCE', 'WAITING', 'ERROR'], rows).split('\n'),
+    ...(settings.perKey ? [`To probe a key now: ${command('resume')}`] : []),
+    `If a key is gone for good: ${command('purge')}`,
+  ].join('\n  ')
+}

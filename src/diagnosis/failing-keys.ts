@@ -1,0 +1,58 @@
+/**
+ * Lists the keys whose messages wait out an outage. Under `perKey`, the store has a record of each. Elsewhere, the logs of the few messages
+ * that a diagnosis reads must do.
+ */
+import type { QueueStats } from '../contract/driver.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
+import { headlineOf } from './errors.js'
+import type { OutageWait } from './outage.js'
+
+/** The failing keys that `status` and the dashboard list. @limit A queue */
+const MAX_FAILING_KEYS = 20
+
+/** The keys whose last call has met an outage. */
+export interface FailingKeyList {
+  readonly count: number
+  /** The ready and the delayed messages of all these keys. */
+  readonly messages: number
+  /** The store keeps no record of these keys, so all numbers are lower bounds. */
+  readonly isSample: boolean
+  /** The 20 keys that have failed longest, in that order. */
+  readonly items: readonly ListedKey[]
+}
+
+export interface ListedKey {
+  readonly key: string
+  readonly since: number
+  readonly error: string
+  readonly messages: number
+}
+
+/** How many ready messages belong to failing keys. Costs a request only if keys have a backlog. */
+export async function readFailingBacklog(driver: WholeDriver, stats: QueueStats): Promise<number | undefined> {
+  return stats.largestKeys && (await driver.failingKeys?.(1))?.ready
+}
+
+export async function readStoredKeys(driver: WholeDriver): Promise<FailingKeyList | undefined> {
+  const stored = await driver.failingKeys?.(MAX_FAILING_KEYS)
+  if (!stored?.keys) return undefined
+  const { keys, ready, waiting, items } = stored
+  const listed = items.map(({ key, since, error, ready, waiting }) => {
+    return { key, since, error: headlineOf(error), messages: ready + waiting }
+  })
+  return { count: keys, messages: ready + waiting, isSample: false, items: listed }
+}
+
+export function listSampledKeys(waits: readonly OutageWait[]): FailingKeyList | undefined {
+  const byKey = new Map<string, ListedKey>()
+  for (const { key, since, error, place } of waits.toSorted((one, other) => one.since - other.since)) {
+    if (key === undefined || place === 'call') continue
+    const listed = byKey.get(key) ?? { key, since, error, messages: 0 }
+    byKey.set(key, { ...listed, messages: listed.messages + 1 })
+  }
+  const items = [...byKey.values()]
+  const messages = items.reduce((sum, each) => sum + each.messages, 0)
+  return messages > 0
+    ? { count: items.length, messages, isSample: true, items: items.slice(0, MAX_FAILING_KEYS) }
+    : undefined
+}

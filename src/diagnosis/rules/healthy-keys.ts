@@ -1,0 +1,39 @@
+/**
+ * Shows a queue as its healthy keys see it. The backlog of a key that fails or cools down is old, and grows however many workers there
+ * are. It would fake an overload, or hide a real one. So here that backlog counts as delayed.
+ */
+import type { Sample } from '../evidence.js'
+import { trendOf } from '../trend.js'
+import type { Facts } from './facts.js'
+
+/** A key opens for each probe, so a backlog counts only if so many samples in a row show it. */
+const STEADY_SAMPLES = 5
+
+export function ofHealthyKeys(facts: Facts): Facts {
+  const { settings, hold, failingKeys, trend } = facts
+  const isKeyCooling = hold?.limit === 'retryAfter' && hold.key !== undefined
+  if (!trend || !settings.perKey || facts.stats.paused || !(failingKeys || isKeyCooling)) return facts
+  const samples = trend.samples.map((sample) => withoutHeldKeys(sample, facts))
+  const { stats } = samples.at(-1) as Sample
+  const backlog = Math.min(...samples.slice(-STEADY_SAMPLES).map((each) => each.stats.ready))
+  // The store knows only the oldest message of all keys. By Little's law, the others wait about so long.
+  const waitMs = (1_000 * backlog * trend.seconds) / Math.max(1, trend.finished)
+  return {
+    ...facts,
+    hold: isKeyCooling ? undefined : hold,
+    stats: { ...stats, oldestReadyAgeMs: Math.min(stats.oldestReadyAgeMs, waitMs) },
+    trend: trendOf(samples),
+  }
+}
+
+function withoutHeldKeys({ at, stats, failingBacklog }: Sample, { settings, hold, failingKeys }: Facts): Sample {
+  const { ready, delayed, limited, largestKeys = [] } = stats
+  const hasOtherLimit =
+    settings.perKey?.concurrency || settings.rate || settings.limits.maxClaimed || hold?.limit === 'pause'
+  const listed = largestKeys.filter((each) => failingKeys?.items.some(({ key }) => key === each.key))
+  const ofFailing = failingBacklog || listed.reduce((sum, each) => sum + each.ready, 0)
+  const held = Math.min(ready, Math.max(ofFailing, hasOtherLimit ? 0 : limited))
+  const counts = { ready: ready - held, delayed: delayed + held, limited: Math.max(0, limited - held) }
+  const healthy = largestKeys.filter((each) => each.ready <= counts.ready && !listed.includes(each))
+  return { at, stats: { ...stats, ...counts, largestKeys: healthy } }
+}

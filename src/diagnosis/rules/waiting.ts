@@ -1,0 +1,101 @@
+/**
+ * Calls meet an outage: all calls, those of one worker, or those of some keys. Each gives a finding with the code `failing`.
+ */
+
+import type { Finding } from '../../contract/finding.js'
+import { describeName } from '../../contract/safe-text.js'
+import { describeCause, describeOutage, describePlace, leadingWait, MEND_SERVICE, outageRemedy } from '../outage.js'
+import { age, amount, count, MINUTE_MS } from '../words.js'
+import { type Facts, FEW, nameOf } from './facts.js'
+import { findMassFailure } from './mass-failure.js'
+import { findOutage, isStalledByOutage, presentWaits } from './outage.js'
+
+/** An outage that stalls a queue for so long is an alarm, as a backlog that old is. */
+const LONG_OUTAGE_MS = 5 * MINUTE_MS
+
+export function outageOfAll(facts: Facts): Finding | undefined {
+  const { queue, now, stats, trend } = facts
+  const outage = findOutage(facts)
+  if (!outage || findMassFailure(facts)) return undefined
+  const isGrave = now - outage.since >= LONG_OUTAGE_MS && !trend?.finished && isStalledByOutage(facts)
+  const isStored = 'place' in outage
+  const example = isStored ? ` ${nameOf(outage)} ${describePlace(outage)}.` : ''
+  return {
+    code: 'failing',
+    severity: isGrave ? 'alarm' : 'warning',
+    sentence: `${describeOutage(outage, now)}${example} ${describeCause(outage)}`,
+    remedy: isStored ? outageRemedy(queue, outage, stats) : { text: MEND_SERVICE },
+  }
+}
+
+export function brokenWorker({ now, pipelines }: Facts): Finding | undefined {
+  const broken = pipelines.flatMap(({ brokenWorkers }) => brokenWorkers)
+  const [first] = broken
+  if (!first) return undefined
+  const names = listOf(
+    broken.map(({ name }) => name),
+    broken.length,
+  )
+  const [noun, target] = broken.length > 1 ? ['workers', 'those workers'] : ['worker', 'that worker']
+  return {
+    code: 'failing',
+    severity: 'warning',
+    sentence: `All calls of ${noun} ${names} have failed for ${age(first.since, now)}, while other workers succeed. ${describeCause(first)}`,
+    remedy: {
+      text: `Check the network and the configuration of ${target}, or replace ${target}. A stop loses no message.`,
+    },
+  }
+}
+
+/** A large service always has some keys that are down, so this is only a note. */
+export function outageOfSome(facts: Facts): Finding | undefined {
+  if (outageOfAll(facts)) return undefined
+  const words = failingKeys(facts) ?? failingMessage(facts)
+  return words && { code: 'failing', severity: 'note', ...words }
+}
+
+type Words = Pick<Finding, 'sentence' | 'remedy'>
+
+function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words | undefined {
+  const first = list?.items[0]
+  if (!list || !first) return undefined
+  const names = listOf(
+    list.items.map(({ key }) => key),
+    list.count,
+  )
+  const subject =
+    list.count === 1
+      ? `Key ${names}`
+      : `${list.isSample ? 'At least ' : ''}${count(list.count, 'key')} fail: ${names}. The first`
+  const waiting = `The queue keeps ${list.isSample ? 'at least ' : ''}${count(list.messages, 'message')} for ${list.count === 1 ? 'that key' : 'these keys'}`
+  const text = 'Tell the owner of a failing key. Its messages go on when its service is back.'
+  return {
+    sentence: `${subject} has failed for ${age(first.since, now)}. ${waiting}. ${describeCause(first)}`,
+    remedy:
+      list.count === 1 && settings.perKey
+        ? { text: `${text} To probe now, resume the key.`, action: { verb: 'resume', queue, key: first.key } }
+        : { text },
+  }
+}
+
+function failingMessage(facts: Facts): Words | undefined {
+  const wait = leadingWait(presentWaits(facts).filter(({ key }) => key === undefined))
+  return (
+    wait && {
+      sentence: `${nameOf(wait)} ${describePlace(wait)}, and loses no attempt. ${describeCause(wait)}`,
+      remedy: {
+        text: 'Wait. Its service may be back already.',
+        action: { verb: 'why', queue: facts.queue, id: wait.id },
+      },
+    }
+  )
+}
+
+function listOf(names: readonly string[], total: number): string {
+  return (
+    names
+      .slice(0, FEW)
+      .map((name) => describeName(name))
+      .join(', ') + (total > FEW ? ` and ${amount(total - FEW)} more` : '')
+  )
+}

@@ -1,0 +1,45 @@
+/**
+ * Compares the reports of single workers, to find those whose calls all fail while the others succeed.
+ */
+import type { StepDetails } from '../contract/report.js'
+import { onlyFails, type WorkerState } from '../engine/reports/worker-state.js'
+
+/** Workers notice the start and the end of an outage at different reports. */
+const MIN_OVERLAP_MS = 10_000
+/** A worker that only fails probes more often than this. */
+const MAX_SILENCE_MS = 60_000
+/** A healthy worker may get only the messages of failing keys for a while. Such bad luck must be less likely than this. */
+const MAX_CHANCE = 1e-6
+
+export interface BrokenWorker {
+  /** The option `consumer` of its queue. By default, its host and its process id. */
+  readonly name: string
+  readonly since: number
+  readonly error: string
+}
+
+interface Reported {
+  readonly details: readonly StepDetails[]
+  readonly worker?: WorkerState
+}
+
+/** All reports must have the same steps. */
+export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] {
+  const healthy = reports.flatMap(({ worker, details }) => (worker && !worker.isFailing ? { ...worker, details } : []))
+  return reports.flatMap(({ worker, details }) => {
+    const index = details.findLastIndex(onlyFails)
+    const step = details[index]
+    if (!worker || !step) return []
+    const { name, since, failedAt, reportedAt } = worker
+    const peers = healthy.filter((peer) => failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS)
+    const chance = failedShareOf(peers.flatMap((peer) => peer.details[index] ?? [])) ** step.failedInARow
+    const isBroken = chance < MAX_CHANCE && reportedAt - failedAt <= MAX_SILENCE_MS
+    return isBroken ? { name, since, error: step.lastError ?? '' } : []
+  })
+}
+
+/** Adds one failure, because a few successes do not prove that no call fails. */
+function failedShareOf(steps: readonly StepDetails[]): number {
+  const failed = steps.reduce((sum, step) => sum + step.failed, 1)
+  return failed / steps.reduce((sum, step) => sum + step.succeeded, failed)
+}

@@ -1,11 +1,10 @@
-/** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, so all plays cost about the same. */
+/** Draws a service whose lanes suffice for its traffic. A longer play has a lower rate, so all plays cost about the same. */
 import { Random } from '../../workload/random.js'
 import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
 import { capacityOf, DAY, HOUR, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
-const MESSAGES = { webhooks: 2_000, import: 600 }
-/** Even an idle worker takes processor time, because it publishes reports. */
-const MAX_WORKER_MS = 25 * HOUR
+const MESSAGES = { webhooks: 1_500, import: 400 }
+const REPORTS = 1_000
 const DOWN_SHARE = 0.02
 /** The first calls of new hanging messages take at most this share of the lanes. No worker can avoid these calls. */
 const MAX_HANGING_SHARE = 0.05
@@ -21,13 +20,14 @@ export function drawLoad(seed: number): Load {
 function drawService(base: Base, random: Random): Load {
   const { program } = base
   const ms = random.pick([HOUR / 2, HOUR / 2, HOUR, 3 * HOUR, 8 * HOUR, DAY, DAY, 2 * DAY])
-  const workers = Math.min(random.pick([1, 2, 3, 10, 50]), Math.round(MAX_WORKER_MS / ms))
-  const perSecond = (MESSAGES[program] * SECOND) / ms
+  const workers = random.pick([1, 1, 2, 3, 3, 10, 50])
+  // Each message wakes all idle workers, so it costs more in a large fleet.
+  const perSecond = (MESSAGES[program] * SECOND) / ms / (1 + workers / 20)
   const drawTime = () => SECOND * random.below((0.9 * ms) / SECOND)
   const symptoms = random.shuffled(['refuses', 'hangs', 'hangs', 500, 429] as const).slice(0, 1 + random.below(2))
   // A busier service would take too long to play. So some plays raise only the traffic of the tenants that are down.
   const downPerSecond = Math.min(
-    DOWN_SHARE * perSecond * random.pick([1, 1, 5]),
+    DOWN_SHARE * perSecond * random.pick([1, 3, 5]),
     (MAX_HANGING_SHARE * workers * LANES[program] * SECOND) / (ROWS[program] * TIMEOUT_MS),
   )
   const troubles = symptoms.map((how): Trouble => {
@@ -47,7 +47,18 @@ function drawService(base: Base, random: Random): Load {
   const [deploys, kills] = [random.below(5), random.pick([0, 0, 1, 3])].map((length) =>
     Array.from({ length }, drawTime),
   )
-  return { ...base, ms, workers, perSecond: rounded(perSecond), troubles, deploys, kills }
+  const reportEveryMs = Math.max(5 * SECOND, (workers * ms) / REPORTS)
+  return {
+    ...base,
+    ms,
+    workers,
+    perSecond: rounded(perSecond),
+    troubles,
+    deploys,
+    kills,
+    afterDeploy: 15,
+    reportEveryMs,
+  }
 }
 
 function drawDeepBacklog(base: Base, random: Random): Load {
@@ -55,11 +66,11 @@ function drawDeepBacklog(base: Base, random: Random): Load {
   const how = random.pick(['refuses', 'hangs', 500, 503, 429] as const)
   return {
     ...base,
-    ms: 2 * HOUR,
+    ms: HOUR,
     workers: 1 + random.below(3),
     perSecond: 0.05,
     troubles: [{ of: 'tenants', how, tenants, backlog: tenants * (20 + random.below(40)) }],
-    deploys: [MINUTE * (10 + random.below(100))],
+    deploys: [MINUTE * (10 + random.below(40))],
     warmUpMs: 2 * MINUTE,
     isTenfoldToo: true,
   }
@@ -67,7 +78,7 @@ function drawDeepBacklog(base: Base, random: Random): Load {
 
 /** The backlog outlasts the play, so the fleet works at its full rate. */
 function drawBrokenWorker(base: Base, random: Random): Load {
-  const fleet = { ...base, ms: 2 * MINUTE, workers: 2 + random.below(5), callMs: 4 * SECOND }
+  const fleet = { ...base, ms: 2 * MINUTE, workers: 2 + random.below(5), callMs: 6 * SECOND }
   const how = random.pick(['unknown host', 'refuses', 'hangs'] as const)
   return {
     ...fleet,

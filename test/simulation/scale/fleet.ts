@@ -74,11 +74,12 @@ export class Fleet {
 
   async #work(connection: ReturnType<Fleet['connect']>, isFirst: boolean, signal: AbortSignal): Promise<void> {
     const { ledger, endpoints } = this
-    const { program, isPlain, maxMs } = ledger.load
+    const { program, isPlain, maxMs, reportEveryMs } = ledger.load
+    const changes = { ...(maxMs && { outlastOutages: { maxMs } }), ...(reportEveryMs && { reportEveryMs }) }
     await runProgram(program, {
       ...connection,
       isPlain,
-      options: isPlain ? { signal } : { signal, handleSignals: false, outlastOutages: maxMs ? { maxMs } : true },
+      options: isPlain ? { signal } : { signal, handleSignals: false, ...changes },
       async call(row, signal) {
         await endpoints.call(row, signal, isFirst)
         if (program === 'webhooks') ledger.finish(row)

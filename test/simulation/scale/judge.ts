@@ -10,6 +10,12 @@ import type { Violation } from '../../workload/checker/check.js'
 import { runBundled } from '../simulator.js'
 import { type Figures, type Load, MINUTE, SECOND } from './load.js'
 
+export interface Order {
+  readonly load: Load
+  /** Also plays `work` where no rule needs that play. */
+  readonly showsWork: boolean
+}
+
 export interface Verdict {
   /** The first hour, the middle and the last hour, or the thirds of a short play. Then the last period of each variant. */
   readonly periods: readonly (Figures & { readonly play: string; readonly endMs: number })[]
@@ -20,15 +26,15 @@ export interface Verdict {
   readonly violations: readonly Violation[]
 }
 
-export function judge(load: Load): Promise<Verdict> {
-  return runBundled('scale/program.ts', load, {})
+export function judge(load: Load, { showsWork = false } = {}): Promise<Verdict> {
+  return runBundled('scale/program.ts', { load, showsWork } satisfies Order, {})
 }
 
 /** Returns the number of loads that break a rule. */
 export async function printLoads(loads: readonly (readonly [name: string, Load])[]): Promise<number> {
   const broken: string[] = []
   for (const [name, load] of loads) {
-    const { periods, messages, mostEffects, processorMs, violations } = await judge(load)
+    const { periods, messages, mostEffects, processorMs, violations } = await judge(load, { showsWork: true })
     const cost = `${(processorMs / SECOND).toFixed(1)} s of processor time`
     console.log(`${name}: ${messages} messages, at most ${mostEffects} repeated effects of one, ${cost}`)
     console.log(JSON.stringify(load).replaceAll('"', ''))

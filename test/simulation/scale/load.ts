@@ -37,6 +37,8 @@ export interface Load extends Traffic {
   /** At these times, new workers replace all old ones. */
   readonly deploys?: readonly number[]
   readonly kills?: readonly number[]
+  /** So many further healthy messages come in the minute after each deploy. A quiet service would hide what a deploy does. */
+  readonly afterDeploy?: number
   /** The mean time of a call. Default `CALL_MS`. */
   readonly callMs?: number
   /** With more calls in flight, the service falls over for some seconds. */
@@ -46,6 +48,8 @@ export interface Load extends Traffic {
   readonly setsAside?: boolean
   readonly ttlMs?: number
   readonly maxMs?: number
+  /** At their default interval, reports would take most of the processor time of a long play. */
+  readonly reportEveryMs?: number
   /** Earlier messages may be late, because only a call shows a worker which messages of a backlog hang. */
   readonly warmUpMs?: number
   /** Also plays ten times the backlog of the troubles, and compares the costs. */

@@ -23,7 +23,12 @@ const LOADS: Record<string, Named> = {
     atMost: { writes: 5_000 },
   },
   /** An endpoint does the work, and then answers 500. */
-  effects: { ms: DAY + HOUR, perSecond: 0.002, troubles: [{ of: 'tenants', how: 500, tenants: 1, backlog: 1 }] },
+  effects: {
+    ms: DAY + HOUR,
+    perSecond: 0.002,
+    reportEveryMs: 5 * MINUTE,
+    troubles: [{ of: 'tenants', how: 500, tenants: 1, backlog: 1 }],
+  },
   /** The messages of hanging tenants pile up from an empty queue. */
   'pile-up': {
     ms: HOUR,
@@ -39,6 +44,7 @@ const LOADS: Record<string, Named> = {
     troubles: [{ of: 'tenants', how: 'refuses', tenants: 200, backlog: 400 }],
     warmUpMs: 2 * MINUTE,
     atMost: { failed: 2_000, writes: 5_000 },
+    import: { troubles: [{ of: 'tenants', how: 'refuses', tenants: 50, backlog: 100 }] },
   },
   /** New workers have not seen which tenants hang. */
   deploy: {
@@ -97,7 +103,7 @@ const LOADS: Record<string, Named> = {
     bears: 20,
     troubles: [{ of: 'all', how: 'refuses', untilMs: MINUTE }],
     atMost: { open: 0 },
-    import: { backlog: 400 },
+    import: { backlog: 200, callMs: SECOND },
   },
   /** Login codes are worthless after five minutes. */
   ttl: {

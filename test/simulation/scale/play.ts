@@ -6,7 +6,7 @@ import { world } from '../world.js'
 import { Endpoints } from './endpoints.js'
 import { Fleet, workerName } from './fleet.js'
 import { Ledger, type Message } from './ledger.js'
-import { HOUR, isActive, type Load, SECOND, type Trouble } from './load.js'
+import { HOUR, isActive, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
 /** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. */
 const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1 }
@@ -66,7 +66,9 @@ export class Play {
   async #direct(): Promise<void> {
     const { seed, troubles, deploys = [], kills = [], ms } = this.load
     const random = new Random(-seed)
-    for (const trouble of [...troubles, undefined]) await this.#startTraffic(trouble, random.split())
+    const ofHealthy = random.split()
+    for (const trouble of troubles) await this.#startTraffic(trouble, random.split())
+    await this.#startTraffic(undefined, ofHealthy)
     this.#fleet.start()
     for (const atMs of deploys) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('stop'), atMs)
     for (const atMs of kills) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('kill'), atMs)
@@ -91,14 +93,18 @@ export class Play {
       const { id, key } = this.#ledger.add(`${prefix}-${tenant}`, trouble)
       return { id: String(id), payload: id, ...(!load.isKeyless && { key }) }
     }
-    const sendLater = () => setTimeout(send, Math.ceil((-Math.log(1 - random.next()) * SECOND) / perSecond))
-    const send = () => {
-      if (this.#isEnding) return
-      void this.#client.queue.enqueueAll([entryOf(random.span(tenants - 1))])
-      sendLater()
+    const sendAfter = async (ms: number) => {
+      await sleep(Math.ceil(ms))
+      if (!this.#isEnding) void this.#client.queue.enqueueAll([entryOf(random.span(tenants - 1))])
+    }
+    const keepSending = async () => {
+      while (!this.#isEnding) await sendAfter((-Math.log(1 - random.next()) * SECOND) / perSecond)
     }
     await this.#client.queue.enqueueAll(Array.from({ length: backlog }, (_, n) => entryOf(n % tenants)))
-    if (perSecond > 0) sendLater()
+    if (perSecond > 0) void keepSending()
+    if (trouble) return
+    const { deploys = [], afterDeploy = 0 } = load
+    for (const atMs of deploys) for (let n = 0; n < afterDeploy; n++) void sendAfter(atMs + (n * MINUTE) / afterDeploy)
   }
 
   #isChurning(): boolean {

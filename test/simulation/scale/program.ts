@@ -1,12 +1,12 @@
 /** The program that `judge.ts` bundles and starts. It plays one load, and the variants with which the rules compare that load. */
 import '../world.js'
-import type { Verdict } from './judge.js'
+import type { Order, Verdict } from './judge.js'
 import { type Load, MINUTE } from './load.js'
 import { Play, type Watcher } from './play.js'
 import { mostEffectsIn, RULES } from './rules.js'
 
 Error.stackTraceLimit = 0
-const load: Load = JSON.parse(process.argv[2] as string)
+const { load, showsWork }: Order = JSON.parse(process.argv[2] as string)
 const playWith = (changes: Partial<Load>) => new Play({ ...load, ...changes }).run()
 
 const findings: string[] = []
@@ -18,10 +18,11 @@ const operator: Watcher = {
 }
 const otherTroubles = load.troubles.filter(({ of }) => of !== 'worker')
 const hasBrokenWorker = otherTroubles.length < load.troubles.length
+const hasPoison = load.troubles.some(({ how }) => how === 400)
 const deepTroubles = load.troubles.map((trouble) => ({ ...trouble, backlog: 10 * (trouble.backlog ?? 0) }))
 
 const main = await new Play(load, hasBrokenWorker ? operator : undefined).run()
-const plain = await playWith({ isPlain: true })
+const plain = showsWork || hasPoison ? await playWith({ isPlain: true }) : undefined
 const tenfold = load.isTenfoldToo ? await playWith({ troubles: deepTroubles }) : undefined
 const withoutBrokenWorker = hasBrokenWorker
   ? await playWith({ workers: load.workers - 1, troubles: otherTroubles })

@@ -13,7 +13,7 @@ const HEAP_GROWTH_MB = { base: 10, perMessage: 0.004, perWorker: 0.1 }
 export interface Plays {
   readonly main: Ledger
   /** With `work` or `run` in place of `runWorker`. */
-  readonly plain: Ledger
+  readonly plain: Ledger | undefined
   readonly tenfold: Ledger | undefined
   readonly withoutBrokenWorker: Ledger | undefined
   /** The findings of the main play, while a worker was broken. */
@@ -51,9 +51,10 @@ export const RULES: Record<string, (plays: Plays, load: Load) => string[]> = {
   'a message gets at most 100 calls that may have had an effect': ({ main }) =>
     mostEffectsIn(main) > 100 ? [`one got ${mostEffectsIn(main)}`] : [],
 
-  'a broken worker leaves the fleet 0.9 of its rate': ({ main, withoutBrokenWorker }) => {
+  'a broken worker leaves the fleet 0.9 of its rate': ({ main, withoutBrokenWorker }, { troubles }) => {
+    const fromMs = troubles.find(({ of }) => of === 'worker')?.fromMs ?? 0
     const [done, alone] = [main, withoutBrokenWorker ?? main].map(
-      ({ healthy }) => healthy.filter(({ doneMs }) => doneMs).length,
+      ({ healthy }) => healthy.filter(({ doneMs = 0 }) => doneMs > fromMs).length,
     )
     return done < 0.9 * alone ? [`the fleet finished ${done}, and the others alone ${alone}`] : []
   },
@@ -79,7 +80,7 @@ export const RULES: Record<string, (plays: Plays, load: Load) => string[]> = {
   },
 
   'poison dies as fast as under work': ({ main, plain }) => {
-    const [ms, plainMs] = [main, plain].map((play) => {
+    const [ms, plainMs] = [main, plain ?? main].map((play) => {
       const poison = undisturbed(play).filter(({ trouble }) => trouble?.how === 400)
       return quantile(
         poison.map((each) => ageOf(each, play)),

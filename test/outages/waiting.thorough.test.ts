@@ -77,7 +77,8 @@ describe.each(QUEUES)('ten minutes of refused connections on %s', (_, options, k
       const [{ queue }, paid, call] = [await orders(helpers, 200, options, keyOf), paidStage(), downUntil(10 * MINUTE)]
       const summary = await runFor(11 * MINUTE, queue.source().pipe(paid, outlastOutages(), ...stepsOf(call)))
       expect(summary).toMatchObject({ acked: 200, deadLettered: 0 })
-      expect(paid.calls).toBeLessThanOrEqual(220)
+      // The work in flight may run again, and so may one message for each probe of the two keys.
+      expect(paid.calls).toBeLessThanOrEqual(options.perKey || options.broker?.key ? 300 : 220)
       expect(call.failures).toBeLessThan(200)
     }),
   )
@@ -152,17 +153,21 @@ describe('a split', () => {
     }))
 
   it.each([
-    ['no stage', () => [], MINUTE],
-    ['a stage', () => [paidStage()], 20 * MINUTE],
-  ])('that can resume, with %s upstream of the service, waits out a long outage in its store', (_, upstream, longMs) =>
+    ['no stage', 'its store', () => []],
+    ['a stage', 'its lanes', () => [paidStage()]],
+  ])('that can resume, with %s upstream of the service, waits out a long outage in %s', (_, place, upstream) =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 1), service(() => now() > 25 && now() < HOUR)]
-      const claimed = claimedAt(queue, 2 * SECOND, longMs)
+      const claimed = claimedAt(queue, 2 * SECOND, MINUTE)
       const flow = queue
         .source()
         .pipe(outlastOutages(), rows(40, { resumable: true }), ...upstream(), mergeMap(call, 4))
       await runFor(HOUR + 3 * MINUTE, flow)
-      expect([await claimed, call.doneAt.size, call.doneAt.get('0.0') < 25]).toEqual([[1, 0], 40, true])
+      expect([await claimed, call.doneAt.size, call.doneAt.get('0.0') < 25]).toEqual([
+        [1, Number(place === 'its lanes')],
+        40,
+        true,
+      ])
     }),
   )
 
@@ -295,12 +300,16 @@ it.each([{ maxMs: 0 }, { when: async () => true }, { by: 'key' }, { limit: 3 }])
   },
 )
 
-it('a step gives way to untried keys ever more rarely while all keys fail', () =>
-  inHours(async (helpers) => {
-    const [{ queue }, paid] = [await orders(helpers, 40, { perKey: {} }, String), paidStage(1)]
-    await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), paid, mergeMap(downUntil(HOUR), 1)))
-    expect(paid.calls).toBeLessThan(8)
-  }))
+it('the repeats of a stage do not grow with the backlog while all keys fail', async () => {
+  const calls: number[] = []
+  for (const backlog of [200, 2_000])
+    await inHours(async (helpers) => {
+      const [{ queue }, paid] = [await orders(helpers, backlog, { perKey: {} }, String), paidStage(1)]
+      await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), paid, mergeMap(downUntil(HOUR), 1)))
+      calls.push(paid.calls)
+    })
+  expect(calls[1]).toBe(calls[0])
+})
 
 it('a new message for a service that is down does not delay one for another service', () =>
   inHours(async (helpers) => {

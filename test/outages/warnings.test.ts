@@ -65,5 +65,6 @@ it('the warning and the report give a handler the same name', () =>
     const reports: FlowReport[] = []
     const onReport = (report) => reports.push(report)
     const { warnings } = await play(helpers, 6 * SECOND, [mergeMap(downUntil(MINUTE), 8)], { onReport })
-    expect(warnings.at(-1).message).toContain(`outage in "${reports[0].steps.at(-1).name}"`)
+    for (const text of [warnings.at(-1).message, reports.at(-1).bottleneck.sentence])
+      expect(text).toContain('outage in "handler"')
   }))

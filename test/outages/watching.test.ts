@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { onDriver } from '../../src/diagnosis/open.js'
 import { outageOf } from '../../src/engine/store/stored-wait.js'
 import { wait } from '../support/pipelines.js'
-import { downUntil, inHours, lastOf, MINUTE, now, orders, paidStage, runFor, SECOND } from './kit.js'
+import { downUntil, HOUR, inHours, lastOf, MINUTE, now, orders, paidStage, runFor, SECOND } from './kit.js'
 
 const PLACES = [
   ['its store', () => []],
@@ -42,8 +42,8 @@ async function afterLateProbe(call, state): Promise<void> {
   state.isDown = false
 }
 
-async function play(helpers, count, upstream, verb) {
-  const [{ queue }, state] = [await orders(helpers, count), { isDown: true }]
+async function play(helpers, count, upstream, verb, ...keys) {
+  const [{ queue }, state] = [await orders(helpers, count, ...keys), { isDown: true }]
   const call = Object.assign((each) => (state.isDown ? down : up)(each), { failures: 0 })
   const [up, down] = [downUntil(0), downUntil(Number.POSITIVE_INFINITY)]
   const working = runFor(7 * MINUTE, shipping(queue, upstream, call))
@@ -67,13 +67,30 @@ it.each(PLACES)('cancel() gives up a message that waits in %s', (_, upstream) =>
   }),
 )
 
-it('resume() ends the cooldown of a backlog', () =>
+it.each(PLACES)('resume({ key }) ends the waits of a key whose messages wait in %s', (_, upstream) =>
   inHours(async (helpers) => {
-    let ready = 0
+    let acked = 0
     const resume = async (queue) => {
-      await queue.resume()
+      await queue.resume({ key: 'anna' })
       await wait(3 * SECOND)
-      ready = queue.inspect().stats.ready
+      acked = queue.inspect().stats.ackedTotal
     }
-    expect([(await play(helpers, 900, () => [], resume)).summary.acked, ready]).toEqual([900, 0])
+    await play(helpers, 200, upstream, resume, { perKey: {} }, () => 'anna')
+    expect(acked).toBe(200)
+  }),
+)
+
+it('onFailure learns that a failure is an outage, and since when, also after a deploy', () =>
+  inHours(async (helpers) => {
+    const [{ queue }, failures] = [await orders(helpers, 1), []]
+    const options = { onFailure: (failure) => failures.push(failure) }
+    await wait(MINUTE)
+    for (const call of [downUntil(HOUR), downUntil(HOUR), () => JSON.parse('{')])
+      await runFor(
+        MINUTE,
+        shipping(queue, () => [], call),
+        options,
+      )
+    expect(failures.pop()).not.toHaveProperty('outage')
+    expect(new Set(failures.map(({ outage }) => outage.since))).toEqual(new Set([MINUTE + 10]))
   }))

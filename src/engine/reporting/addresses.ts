@@ -9,18 +9,24 @@ const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'https:
 
 /**
  * Whether the payload names the unknown host or the unreachable port of this error. In doubt the answer is no, because a wrong yes can
- * cost a good message its attempts. Throws if a getter of the error does.
+ * cost a good message its attempts. With `mayGuess`, any URL with the port of the error counts. Throws if a getter of the error does.
  */
-export function namesAddress(error: unknown, payload: unknown): boolean {
+export function namesAddress(error: unknown, payload: unknown, mayGuess = false): boolean {
   const errors = errorsIn(error, payload).filter(({ hostname, port }) => hostname ?? port)
   if (errors.length === 0) return false
   const texts = textsIn(payload)
-  return texts.flatMap(urlsIn).some((url) => errors.some((each) => isUnknown(url, each) || isClosed(url, each, texts)))
+  const fits = (url: URL, each: Fields): boolean =>
+    isUnknown(url, each) || isClosed(url, each, texts) || (mayGuess && portOf(url) === String(each['port']))
+  return texts.flatMap(urlsIn).some((url) => errors.some((each) => fits(url, each)))
 }
 
 function urlsIn(text: string): URL[] {
   const origins = BARE_HOST.test(text) ? [`tcp://${text.toLowerCase()}`] : (text.match(ORIGIN) ?? [])
   return origins.filter((origin) => URL.canParse(origin)).map((origin) => new URL(origin))
+}
+
+function portOf({ port, protocol }: URL): string | undefined {
+  return port || DEFAULT_PORTS[protocol]
 }
 
 function isUnknown(url: URL, { code, hostname }: Fields): boolean {
@@ -30,6 +36,6 @@ function isUnknown(url: URL, { code, hostname }: Fields): boolean {
 function isClosed(url: URL, { address, port }: Fields, texts: readonly string[]): boolean {
   // The error has only the IP address of a name. So a name needs a port of its own: any link in the payload would fit port 443.
   if (!IP_ADDRESS.test(url.hostname)) return url.port === String(port)
-  const ownPort = url.port || DEFAULT_PORTS[url.protocol]
+  const ownPort = portOf(url)
   return [address, `[${address}]`].includes(url.hostname) && (ownPort ? [ownPort] : texts).includes(String(port))
 }

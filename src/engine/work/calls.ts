@@ -10,7 +10,7 @@
  */
 import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
-import { type Decision, fail, isExcused } from '../claims/failure.js'
+import { type Decision, fail, isOutage } from '../claims/failure.js'
 import { PartClaim } from '../claims/part-claim.js'
 import type { Refusal } from '../cooldowns/rules.js'
 import type { LaneTimer } from '../reporting/meter.js'
@@ -65,7 +65,7 @@ export abstract class Calls<R> {
     const isTroubled = this.#guard !== undefined && members.some(isTroubledMember)
     const admitted = isTroubled ? this.#guardLane().admit(members) : members
     if (isTroubled && admitted.length === 0) return undefined
-    const pacing = isTroubled ? this.#guard?.waitFor?.(admitted, this.step) : undefined
+    const pacing = isTroubled ? this.#guard?.waitFor(admitted, this.step) : undefined
     const cooling = pacing ?? this.step.cooldowns.waitFor(admitted)
     if (cooling !== undefined) {
       // The other members of a batch may still need the lane.
@@ -88,8 +88,8 @@ export abstract class Calls<R> {
 
   /** Ends a member as the policies have decided. In an outage, the guard may keep the member for `outlast` instead. */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
-    if (isExcused(decision) && this.#inputs.tryRestore(member, 'outage'))
-      return void this.#guardLane().onExcused(member, error, decision)
+    if (isOutage(decision) && this.#inputs.tryRestore(member, 'outage'))
+      return void this.#guardLane().onOutage(member, error)
     return this.settle([member], () => fail(member, error, decision), error)
   }
 

@@ -1,0 +1,53 @@
+/**
+ * The failures of one message or part in one step. They tell a bad payload from an outage, if the error fits both.
+ */
+import { type Service, STREAK } from './service.js'
+
+/** If half of all calls fail, one good message in a million fails so often. */
+const MAX_LONE_FAILURES = 20
+
+type Counts = Service['counts']
+
+export class FailureHistory {
+  failedAt: number
+  /** Other messages have succeeded between its last two failures. */
+  failsAlone = false
+  /** How many of its calls may have had an effect. */
+  effects = 0
+  #failures = 0
+  #loneFailures = 0
+  /** Its very first failure was followed by a streak of successes. So it needs no new evidence, which a lone file could not give. */
+  #stoodOut = false
+  /** The counts of its service when the evidence began, and at its last failure. */
+  #first: Counts
+  #last: Counts
+
+  constructor(
+    readonly since: number,
+    counts: Counts,
+    wasOvertaken: boolean,
+  ) {
+    this.failedAt = since
+    this.#last = { ...counts }
+    this.#first = { ...counts, successes: counts.successes - (wasOvertaken ? STREAK : 0) }
+  }
+
+  /** Returns whether the evidence blames the message: it keeps failing while others succeed, and no other failure has healed. */
+  onFailure(now: number, { ...counts }: Counts): boolean {
+    const last = this.#last
+    const hasCollapsed = counts.collapses !== last.collapses
+    this.failsAlone = counts.successes > last.successes
+    this.failedAt = now
+    this.#last = counts
+    this.#failures += 1
+    this.#loneFailures = hasCollapsed ? 0 : this.#loneFailures + Number(this.failsAlone)
+    if (hasCollapsed || counts.recoveries !== last.recoveries) {
+      this.#first = counts
+      this.#stoodOut = false
+    }
+    const hasStreak = counts.successes - this.#first.successes >= STREAK
+    if (this.#failures === 2) this.#stoodOut = hasStreak
+    if (this.#failures <= 2) return false
+    return this.#stoodOut || (this.failsAlone && (hasStreak || this.#loneFailures >= MAX_LONE_FAILURES))
+  }
+}

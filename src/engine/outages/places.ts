@@ -1,0 +1,49 @@
+/**
+ * Decides where work waits out an outage. It waits in its store, unless a release would repeat finished stages.
+ *
+ * After `delivery.fail`, in a loop and in `through`, Millrace cannot repeat the call, so the message always goes back.
+ */
+import type { AnyDelivery } from '../claims/delivery.js'
+import { PartClaim } from '../claims/part-claim.js'
+import { cursorKeepsParts, MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
+
+/** One message or part whose service fails. */
+export interface OutageCase {
+  readonly delivery: AnyDelivery
+  /** At its next call: how long the outage will have lasted, and how long this claim will have waited in its lane. */
+  readonly outageMs: number
+  readonly inLaneMs: number
+  /** Its payload may be at fault, and only a call for another message can show that. */
+  readonly needsEvidence: boolean
+  /** Its lane is of no use to other messages, or is lent to them. */
+  readonly blocksNobody: boolean
+  /** At most half of the lanes would wait. */
+  readonly hasSpareLane: boolean
+}
+
+export function staysInLane({
+  delivery,
+  outageMs,
+  inLaneMs,
+  needsEvidence,
+  blocksNobody,
+  hasSpareLane,
+}: OutageCase): boolean {
+  if (isFresh(delivery) || inLaneMs >= delivery.held.options.maxLeaseMs) return false
+  if (outageMs <= MAX_SHORT_WAIT_MS) return true
+  return repeatsStages(delivery) && !needsEvidence && (blocksNobody || hasSpareLane)
+}
+
+/** A whole message that has passed no stage and no async function, or the split of such a message. Its release repeats nothing. */
+export function isFresh({ held, root }: AnyDelivery): boolean {
+  const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
+  return isWhole && root.callsPassed === 0
+}
+
+/** A release repeats a stage, an async function or finished parts. The split of a resumable message does not count. */
+export function repeatsStages(delivery: AnyDelivery): boolean {
+  const { held, root } = delivery
+  if (held === root || !cursorKeepsParts(delivery)) return !isFresh(delivery)
+  // The split counts as the first call of each part.
+  return held.callsPassed > 1 || root.stagesPassed > 0
+}

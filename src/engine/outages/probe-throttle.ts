@@ -1,0 +1,45 @@
+/**
+ * While nothing succeeds in a step, its consumer claims one message at a time. The backlog stays in the store, for workers that succeed.
+ */
+import type { Timer } from '../../contract/clock.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
+import type { Service } from './service.js'
+import { FIRST_WAIT_MS } from './waits.js'
+
+export class ProbeThrottle implements ClaimThrottle {
+  /** The time from one claim to the next. */
+  gapMs = 0
+  #claimedAt = Number.NEGATIVE_INFINITY
+  #probe: HeldClaim | undefined
+  #waiting: { readonly claimant: Claimant; readonly timer: Timer } | undefined
+
+  constructor(readonly all: Service) {
+    all.sleepers.add(this.#resume)
+  }
+
+  admit(claimant: Claimant, wanted: number): number {
+    this.#waiting?.timer.stop()
+    this.#waiting = undefined
+    if (!this.all.isDown || wanted === 0) return wanted
+    const { clock } = claimant
+    const ms = this.#claimedAt + Math.max(this.gapMs, this.#probe ? FIRST_WAIT_MS : 0) - clock.now()
+    if (ms <= 0) return 1
+    this.#waiting = { claimant, timer: clock.after(Math.ceil(ms), this.#resume) }
+    return 0
+  }
+
+  onAnswer(_requested: number, [probe]: readonly HeldClaim[]): void {
+    if (!probe || !this.all.isDown) return
+    this.#probe = probe
+    this.#claimedAt = probe.queue.clock.now()
+    void probe.whenOver().then(() => {
+      if (this.#probe === probe) this.#probe = undefined
+      // A `filter` may have dropped the message, so that it has made no probe.
+      if (probe.endedAs === 'acked') this.#claimedAt = Number.NEGATIVE_INFINITY
+      this.#resume()
+    })
+  }
+
+  readonly #resume = (): void => this.#waiting?.claimant.resume()
+}

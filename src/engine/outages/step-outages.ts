@@ -1,0 +1,269 @@
+/**
+ * The failures of one step, for the messages of one consumer. Each failure asks who is at fault, and only that party waits:
+ *
+ *     one message fails                 the message is delayed
+ *     five messages of a key fail       the key closes in the store, and one message probes for all workers
+ *     five keys fail, none succeeds     the worker claims one message at a time
+ *
+ * A message without a key counts as a key of its own. If the store cannot close a key, this worker holds that key's calls back.
+ */
+import type { MessageOutage } from '../../contract/stored-outages.js'
+import { RecentMap } from '../async/recent-map.js'
+import type { AnyDelivery } from '../claims/delivery.js'
+import type { OutageDelay } from '../claims/failure.js'
+import { PartClaim } from '../claims/part-claim.js'
+import { indexesOf } from '../claims/place.js'
+import type { CallingStep } from '../claims/step-name.js'
+import type { StoreClaim } from '../claims/store-claim.js'
+import { cooldownKeyOf } from '../cooldowns/claim-groups.js'
+import { Announcer } from './announce.js'
+import { ProbeBudget } from './budget.js'
+import { FailureHistory } from './failure-history.js'
+import { repeatsStages } from './places.js'
+import { ProbeThrottle } from './probe-throttle.js'
+import { Service } from './service.js'
+import {
+  type Facts,
+  FIRST_WAIT_MS,
+  keyWaitMs,
+  MAX_WAIT_MS,
+  messageWaitMs,
+  probeWaitMs,
+  spread,
+  workerWaitMs,
+} from './waits.js'
+
+export interface FailedCall {
+  readonly delivery: AnyDelivery
+  /** The name of the service. */
+  readonly name: string | undefined
+  readonly error: string
+  readonly symptom: Facts['symptom']
+  /** A batch or a retry in place makes several calls for one failure. */
+  readonly calls: number
+  readonly wasOvertaken: boolean
+}
+
+/** A message or a part that must wait. */
+export interface Wait {
+  readonly outages: StepOutages
+  readonly service: Service
+  /** When its next call is due, if it stays in its lane. */
+  readonly until: number
+  /** How it goes back to its store otherwise. */
+  readonly delay: OutageDelay
+}
+
+export class StepOutages {
+  /** Stands for all services of the step. It counts the services that fail, and not their messages. */
+  readonly all = new Service(() => this.lanes)
+  readonly throttle = new ProbeThrottle(this.all)
+  readonly announcer: Announcer
+  /** The lanes that keep finished stages, each with the service that it waits for. */
+  readonly waitingLanes = new Map<object, Service>()
+  readonly #services = new RecentMap<string | undefined, Service>()
+  readonly #histories = new RecentMap<string, FailureHistory>()
+  readonly #budget = new ProbeBudget()
+
+  /** Without `isForWholeKeys`, other messages of a key may not need the service: the option `by` is set, or the step is in a branch. */
+  constructor(
+    readonly step: CallingStep,
+    readonly isForWholeKeys: boolean,
+  ) {
+    this.announcer = new Announcer(step, this.all)
+  }
+
+  get lanes(): number {
+    return this.step.site?.lanes() || 1
+  }
+
+  serviceOf(name: string | undefined): Service | undefined {
+    return this.#services.get(name)
+  }
+
+  /** For a whole message, it also finds the latest failure of one of its parts. */
+  historyOf(delivery: AnyDelivery): FailureHistory | undefined {
+    return this.#histories.get(placeOf(delivery))
+  }
+
+  /** Whether the store closes the key of this message. */
+  isInStore(root: StoreClaim): boolean {
+    return this.isForWholeKeys && root.queue.backend.features.keyOutages === true && cooldownKeyOf(root) !== undefined
+  }
+
+  /** Returns `undefined` if the evidence blames the message. Such a failure says nothing about the service. */
+  onFailure(call: FailedCall): Wait | undefined {
+    const { delivery, name, symptom } = call
+    const now = delivery.held.queue.clock.now()
+    const service = this.#serviceFor(delivery.root, name)
+    const known = this.historyOf(delivery)
+    const history = known ?? new FailureHistory(now, service.counts, call.wasOvertaken)
+    this.#histories.set(delivery.id, history).set(placeOf(delivery), history)
+    if (history.onFailure(now, service.counts) && mayBlame(call)) return undefined
+    const isNew = !known && !(this.isInStore(delivery.root) && markOf(delivery.root))
+    const isNewService = name === undefined ? isNew : service.failingSince === undefined
+    Object.assign(service, { error: call.error, mayBeUp: symptom !== 'down' })
+    service.onFailure(now, isNew)
+    this.all.onFailure(now, isNewService || now < this.all.recoveredAt)
+    const facts = this.#factsOf(call, service, isNew)
+    this.#slowWorker(facts)
+    return this.#delayMessage(call, service, history, facts)
+  }
+
+  onSuccess(delivery: AnyDelivery, name: string | undefined): void {
+    const now = delivery.held.queue.clock.now()
+    const beganAt = beginOfCall(delivery)
+    const service = this.#services.get(name)
+    if (service) service.counts[this.#histories.delete(placeOf(delivery)) ? 'recoveries' : 'successes'] += 1
+    service?.onSuccess(beganAt, now)
+    this.all.onSuccess(beganAt, now)
+    this.announcer.onSuccess(delivery, service)
+  }
+
+  /** Returns a wait if a call in this step would probably fail. `isUpstream`: the message would first run the stages upstream. */
+  holdBack(delivery: AnyDelivery, name: string | undefined, isUpstream: boolean): Wait | undefined {
+    const { root } = delivery
+    const service = this.#services.has(name) ? this.#serviceFor(root, name) : undefined
+    if (service?.failingSince === undefined) return undefined
+    // Only a call can tell a good message from a run of bad ones.
+    if (service.mayBeUp && !this.historyOf(delivery)) return undefined
+    const now = root.queue.clock.now()
+    // The store or the throttle has let this message through as a probe.
+    const isProbe = this.isForWholeKeys && (name === undefined || this.isInStore(root))
+    if (isProbe && root.sentAt >= service.failedAt + (this.#hasWaitingLane(service) ? FIRST_WAIT_MS : 0)) service.open()
+    const until = isUpstream ? this.#closedUpstreamUntil(service, now) : service.closedUntil
+    if (until <= now) return undefined
+    const delayMs = this.#closesInStore(root, service) ? FIRST_WAIT_MS : until - now
+    return { ...this.#wait(delivery, service, delayMs, { keyMs: until - now }), until }
+  }
+
+  /** The services at which a call needs a turn. A key that has not failed need not wait for the probes of other keys. */
+  pacersOf(name: string | undefined, isUpstream: boolean): Service[] {
+    const own = this.#services.get(name)
+    if (isUpstream) return own?.isDown ? [own] : []
+    return [...(own ? [own] : []), ...(this.all.isDown ? [] : [this.all])]
+  }
+
+  /** The store knows better than this worker, unless the worker has met a failure since that claim. */
+  #serviceFor(root: StoreClaim, name: string | undefined): Service {
+    const service = this.#services.get(name) ?? new Service(this.all.lanes)
+    const { claim, sentAt } = root
+    this.#services.set(name, service)
+    if (sentAt <= Math.max(service.failedAt, service.provenAt) || this.#hasWaitingLane(service)) return service
+    if (this.isInStore(root))
+      service.restart(claim.keyOutage && sentAt - claim.keyOutage.ms, claim.keyOutage?.failures ?? 0)
+    // Another worker may have seen the end of the outage.
+    else if (sentAt - service.failedAt > MAX_WAIT_MS) service.restart(undefined, 0)
+    return service
+  }
+
+  #factsOf({ delivery, name, symptom }: FailedCall, service: Service, isNew: boolean): Facts {
+    const { all, lanes } = this
+    const beganAt = beginOfCall(delivery)
+    return {
+      symptom,
+      isNew,
+      lanes,
+      hasKey: name !== undefined,
+      repeatsStages: repeatsStages(delivery),
+      othersSucceed: all.provenAt > this.#sinceOf(delivery, service) && beganAt >= all.recoveredAt,
+      callMs: service.failedAt - beganAt,
+    }
+  }
+
+  #slowWorker(facts: Facts): void {
+    const { all } = this
+    if (!all.isDown) return
+    this.throttle.gapMs = workerWaitMs(all.failingMs, all.failures, facts)
+    if (facts.repeatsStages && !facts.othersSucceed) all.closedUntil = all.failedAt + probeWaitMs(all.failingMs)
+  }
+
+  /** Returns for how long the key closes. */
+  #closeKey(service: Service, facts: Facts, random: number): number {
+    const { isDown, failingMs, failures, failedAt } = service
+    if (!isDown) return 0
+    const budgetMs = facts.hasKey ? this.#budget.book(service, failedAt, failingMs, facts) : 0
+    const ms = spread(Math.min(MAX_WAIT_MS, Math.max(budgetMs, keyWaitMs(failingMs, failures, facts))), random)
+    service.closedUntil = failedAt + ms
+    return ms
+  }
+
+  #delayMessage({ delivery, calls }: FailedCall, service: Service, history: FailureHistory, facts: Facts): Wait {
+    const [now, random] = [service.failedAt, delivery.held.queue.clock.random()]
+    const keyMs = this.#closeKey(service, facts, random)
+    const failingMs = now - this.#sinceOf(delivery)
+    const isUnclear = facts.symptom === 'unclear'
+    history.effects = Math.max(history.effects, markOf(delivery.root)?.calls ?? 0) + (isUnclear ? calls : 0)
+    const inLane = isUnclear ? history.effects : 0
+    // A stage that runs again is an effect too. But after an outage for all, work must go on soon.
+    const inStore = inLane || (facts.repeatsStages && facts.othersSucceed ? history.effects + 1 : 0)
+    const budgetMs = keyMs > 0 && facts.hasKey ? 0 : this.#budget.book(delivery.id, now, failingMs, facts)
+    const delayMs = spread(Math.max(budgetMs, messageWaitMs(failingMs, inStore)), random)
+    const until = now + Math.max(keyMs, spread(messageWaitMs(failingMs, inLane), random))
+    return { ...this.#wait(delivery, service, delayMs, { keyMs, calls: inStore }), until }
+  }
+
+  #wait(delivery: AnyDelivery, service: Service, delayMs: number, { keyMs = 0, calls = 0 }): Wait {
+    const { root } = delivery
+    const outage = markOf(root)
+    const now = root.queue.clock.now()
+    const since = this.#sinceOf(delivery, service)
+    const probeMs = this.#closesInStore(root, service) ? Math.ceil(keyMs) : 0
+    const key = this.isInStore(root) && { key: { error: service.error, isNew: !outage, probeMs } }
+    const stored = { ms: Math.round(now - this.#sinceOf(delivery)), calls: Math.max(calls, outage?.calls ?? 0), ...key }
+    return {
+      outages: this,
+      service,
+      until: now + delayMs,
+      delay: { kind: 'requeue', delayMs: Math.ceil(delayMs), outage: { since, stored } },
+    }
+  }
+
+  /** A probe from upstream repeats stages. So a waiting lane probes instead, and keys that have failed together share their probes. */
+  #closedUpstreamUntil(service: Service, now: number): number {
+    const hasProber = service.isDown && !service.mayBeUp && this.#hasWaitingLane(service)
+    if (hasProber) return now + probeWaitMs(service.failingMs)
+    const failsAlone = this.all.provenAt > Number(service.failingSince)
+    return failsAlone ? service.closedUntil : Math.max(service.closedUntil, this.all.closedUntil)
+  }
+
+  /** Any ack deletes the store's record of a key. So a broken worker closes no key that another worker serves. */
+  #closesInStore(root: StoreClaim, { isDown }: Service): boolean {
+    return isDown && root.claim.keyOutage !== undefined && this.isInStore(root)
+  }
+
+  #hasWaitingLane(service: Service): boolean {
+    return [...this.waitingLanes.values()].includes(service)
+  }
+
+  /** Since when the delivery fails, or else its service. */
+  #sinceOf(delivery: AnyDelivery, service?: Service): number {
+    const { root } = delivery
+    const now = root.queue.clock.now()
+    const mark = markOf(root)
+    // Without a mark, a failure under an earlier claim may belong to an outage that has ended since.
+    const seen = this.historyOf(delivery)?.since ?? now
+    const own = root.queue.backend.features.outageMarks ? Math.max(seen, root.sentAt) : seen
+    return Math.min(mark ? root.sentAt - mark.ms : own, service?.failingSince ?? now)
+  }
+}
+
+/** The outage that the store has noted for a message. A job that has advanced since has left that outage behind. */
+function markOf({ claim: { outage }, lease }: StoreClaim): MessageOutage | undefined {
+  return outage && !lease.cursor.hasAdvanced && !lease.cursor.hasSplitAdvanced ? outage : undefined
+}
+
+/** A dead address costs a whole message no attempt, because that host may come back. But a row that can be set aside must not hold its file. */
+function mayBlame({ symptom, delivery: { held } }: FailedCall): boolean {
+  return symptom === 'unclear' || (symptom === 'address' && held instanceof PartClaim && held.aside !== undefined)
+}
+
+/** A loop has no step that notes its calls. */
+function beginOfCall({ held, root }: AnyDelivery): number {
+  return held.handlers.callBeganAt ?? root.sentAt
+}
+
+/** The id of a message, and for a part also its indexes. No id has a line feed. */
+function placeOf({ id, held }: AnyDelivery): string {
+  return [id, ...indexesOf(held)].join('\n')
+}

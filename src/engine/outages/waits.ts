@@ -1,0 +1,73 @@
+/**
+ * How long each party waits after a failure. These functions only compute.
+ */
+
+/** The first wait, and the time that a probe gets before the next one may begin. */
+export const FIRST_WAIT_MS = 1_000
+/**
+ * The longest time between two probes of a service that is down, unless many keys fail at once.
+ * @limit A message
+ */
+export const MAX_PROBE_WAIT_MS = 30_000
+/**
+ * The longest wait of a failing key. Also that of a message whose calls may have had an effect, unless many keys fail at once.
+ * @limit A message
+ */
+export const MAX_WAIT_MS = 3_600_000
+/** With each wait a fifth longer than the last, a message gets about 70 calls in a day. */
+const GROWTH = 1.2
+/** Only a call can find a good message behind bad ones. That search begins quickly, and slows by so much with each failure. */
+const SEARCH_STEP_MS = 20
+/** A key whose calls may have effects waits for this share of its outage, so that a day has a few hundred probes. */
+const SHARE_OF_OUTAGE = 0.01
+
+/** The facts of one failed call. */
+export interface Facts {
+  /** `'address'`: the service took no call, and the payload has named its address. */
+  readonly symptom: 'down' | 'address' | 'unclear'
+  /** It is the first failure of its message. */
+  readonly isNew: boolean
+  readonly hasKey: boolean
+  /** A release of the message repeats finished stages. */
+  readonly repeatsStages: boolean
+  /** The step has had a success since the trouble began. */
+  readonly othersSucceed: boolean
+  readonly callMs: number
+  readonly lanes: number
+}
+
+/** The wait after so long a failure: 1 s at first, 11 s after half a minute, and 30 s from four minutes on. */
+export function probeWaitMs(failingMs: number): number {
+  return Math.min(MAX_PROBE_WAIT_MS, Math.max(FIRST_WAIT_MS, 2 * Math.sqrt(FIRST_WAIT_MS * failingMs)))
+}
+
+/** `effects` counts the calls of the message that may have had an effect. Pass 0 if the last call had none. */
+export function messageWaitMs(failingMs: number, effects: number): number {
+  return Math.max(probeWaitMs(failingMs), Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * GROWTH ** (effects - 1)))
+}
+
+/** The time between the probes of a key, after so many of its messages have failed in a row. */
+export function keyWaitMs(
+  failingMs: number,
+  failures: number,
+  { symptom, isNew, othersSucceed, callMs }: Facts,
+): number {
+  if (symptom === 'down') return probeWaitMs(failingMs)
+  // A few bad messages must not close their key for long. But with many, a second call for one of them finds nothing new.
+  const searchMs = Math.max(callMs, SEARCH_STEP_MS * failures ** (isNew ? 1 : 2))
+  return Math.min(searchMs, Math.max(probeWaitMs(failingMs), othersSucceed ? SHARE_OF_OUTAGE * failingMs : 0))
+}
+
+/** The time between the claims of a worker, after so many keys have failed in a row. */
+export function workerWaitMs(failingMs: number, failures: number, facts: Facts): number {
+  const lanes = facts.repeatsStages ? 1 : facts.lanes
+  if (!facts.hasKey && facts.symptom === 'address') return SEARCH_STEP_MS
+  // Messages without a key share their service, so no search could find a good one.
+  if (!facts.hasKey && facts.symptom === 'down') return Math.max(FIRST_WAIT_MS, probeWaitMs(failingMs) / lanes)
+  return Math.min(probeWaitMs(failingMs), (SEARCH_STEP_MS * failures) / lanes)
+}
+
+/** Shortens a wait a little, so that messages which have failed together do not return together. */
+export function spread(ms: number, random: number): number {
+  return Math.ceil(ms / GROWTH ** random)
+}

@@ -23,6 +23,7 @@ const FAMILIES = {
   chains: 'as --pipelines, but only those whose rate and reports can be checked',
   isolation: 'play a pipeline for many tenants with and without a troubled key, and compare the other keys',
   advice: 'change a pipeline as its report advises, and compare the rates of its acks',
+  changes: 'let the steps of a pipeline change their rows in place, make their calls fail, and check each saved row',
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
   workers: 'play a pipeline that has only runWorker through two troubles at once, and compare the other keys',

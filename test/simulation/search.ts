@@ -5,6 +5,8 @@ import type { Violation } from '../workload/checker/check.js'
 import { withoutAccepted } from './accepted.js'
 import { playAdvice } from './advice/play.js'
 import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
+import { ChangePlay } from './changes/play.js'
+import { CHANGE_SCENARIOS, type ChangeScenario } from './changes/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
 import { ImportPlay } from './imports/play.js'
 import type { ImportScenario } from './imports/scenario.js'
@@ -37,6 +39,7 @@ const FAMILIES = {
   chains: CHAIN_SCENARIOS,
   isolation: ISOLATION_SCENARIOS,
   advice: ADVICE_SCENARIOS,
+  changes: CHANGE_SCENARIOS,
   imports: IMPORT_SCENARIOS,
   outages: OUTAGE_SCENARIOS,
   workers: WORKER_SCENARIOS,
@@ -50,6 +53,7 @@ type AnyScenario =
   | PipelineScenario
   | IsolationScenario
   | AdviceScenario
+  | ChangeScenario
   | ImportScenario
   | OutageScenario
   | WorkerScenario
@@ -95,6 +99,7 @@ function playByKind(scenario: AnyScenario): Promise<Played> {
   if ('troubles' in scenario) return playWorkers(scenario)
   if ('outlast' in scenario) return playOutage(scenario)
   if ('handlers' in scenario) return playAdvice(scenario)
+  if ('changingSteps' in scenario) return new ChangePlay(scenario).run()
   if ('shifts' in scenario) return new ImportPlay(scenario).run()
   if ('trouble' in scenario) return playPair(scenario)
   if ('pipeline' in scenario) return new PipelinePlay(scenario).run()

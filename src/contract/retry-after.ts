@@ -1,7 +1,7 @@
 /**
  * Reads the arguments of a `RetryAfter`. Nothing here throws: a header comes from outside, and an error would count as a failed attempt.
  */
-const DEFAULT_WAIT_MS = 1_000
+export const DEFAULT_WAIT_MS = 1_000
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const YEAR_MS = 365 * UNIT_MS.d
 /** As a wait, this number means 31 years. As an epoch time, it means a day in 2001. */
@@ -11,8 +11,11 @@ const DURATION_PART = /(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:econd|ec|inute|in|our|
 /** `Headers.get` joins repeated headers with commas, but a date has commas too. So a value must end in a zone, or be one word with a digit first. */
 const BETWEEN_VALUES = /,(?<=(?:GMT|\dZ|(?:^|, ?)\d[\w.]*),)(?! \d+:)/
 
-/** Returns the longest wait if there are several. Returns an invalid number unchanged. */
-export function waitMsOf(wait: unknown): number {
+/** The errors without a readable wait. */
+export const withGuessedWait = new WeakSet<object>()
+
+/** Returns the longest wait if there are several, and `undefined` if none is readable. Returns an invalid number unchanged. */
+export function waitMsOf(wait: unknown): number | undefined {
   // Any other large number may mean "until an operator resumes the queue".
   if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait
   const isHeader = typeof wait === 'string' || Array.isArray(wait)
@@ -20,7 +23,7 @@ export function waitMsOf(wait: unknown): number {
     ? String(wait).split(BETWEEN_VALUES).map(headerMsOf)
     : [Number(wait ?? Number.NaN) - Date.now()]
   const readable = waits.filter(Number.isFinite)
-  return readable.length > 0 ? readable.reduce((longest, ms) => Math.max(longest, ms), 0) : DEFAULT_WAIT_MS
+  return readable.length > 0 ? readable.reduce((longest, ms) => Math.max(longest, ms), 0) : undefined
 }
 
 /** Also reads `inplace` and `in_place`. Ignoring them would repeat the work that the caller wants to keep. */

@@ -1,5 +1,5 @@
 /** User code changes a payload in place, and Millrace needs that payload again. */
-import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } from 'millrace'
+import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, outlastOutages, pipe, RetryAfter, retryInPlace, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { fileOf, listed, sorted } from '../splits/kit.js'
@@ -119,7 +119,7 @@ describe('after a RetryAfter', () => {
       expect([sent, warnings]).toEqual([upTo(4), inPlace])
     }))
 
-  it('a batch gets its rows as they were', () =>
+  it.each([1, 2])('a batch of %i gets its rows as they were', (size) =>
     marbles(async (helpers) => {
       const { work } = await fileOf(helpers, 4)
       const [saved, refusals] = [[], [false, true]]
@@ -128,9 +128,42 @@ describe('after a RetryAfter', () => {
         if (refusals.shift()) throw new RetryAfter(100)
         saved.push(...prices)
       }
-      await work([flatMapPayload(pricesOf), batch({ size: 2, withinMs: 5 }), mergeMap(save, 1)])
+      await work([flatMapPayload(pricesOf), batch({ size, withinMs: 5 }), mergeMap(save, 1)])
       expect(saved).toEqual(inCents(4))
     }))
+})
+
+describe('in an outage', () => {
+  /** Converts the rows that `rowOf` finds, and fails at the first three of them. */
+  function convert(saved, rowOf) {
+    let failures = 3
+    return mergeMap(({ payload }) => {
+      const row = rowOf(payload)
+      if (!row) return
+      row.price *= 100
+      if (failures-- > 0) throw Object.assign(new Error('refused'), { code: 'ECONNREFUSED' })
+      saved.push(row.price)
+    }, 1)
+  }
+
+  it('the only row that a step changes is restored, after thousands of others', () =>
+    marbles(async (helpers) => {
+      const [{ work }, saved] = [await fileOf(helpers, 2_050), []]
+      await work([outlastOutages(), flatMapPayload(pricesOf), convert(saved, (row) => row.price > 2_048 && row)])
+      expect(saved).toEqual([204_900])
+    }))
+
+  it.each([
+    ['a message goes back each time', (read) => mapPayload(read, { concurrency: 1 }), 4],
+    ['a part goes back once, and then gets a record', (read) => flatMapPayload((count) => [read(count)]), 2],
+  ])('a huge payload has no record, so %s', (_, stepOf, expectedReads) =>
+    marbles(async (helpers) => {
+      const [{ work }, saved] = [await fileOf(helpers, 25_000), []]
+      let reads = 0
+      await work([outlastOutages(), stepOf((count) => ++reads && pricesOf(count)), convert(saved, (rows) => rows[5])])
+      expect([saved, reads]).toEqual([[500], expectedReads])
+    }),
+  )
 })
 
 it('a payload keeps its state across retryInPlace, and the process warns', () =>

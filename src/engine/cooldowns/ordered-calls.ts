@@ -8,7 +8,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import { cooldownKeyOf, sharesCooldown } from './claim-groups.js'
 
 /** How many calls of a key have got a result. */
-interface Quota {
+interface LearnedQuota {
   /** Between the starts of its last two cooldowns. */
   readonly last: number
   /** Since the start of the last one. */
@@ -24,7 +24,7 @@ export class OrderedCalls {
   readonly #open = new Set<Deliveries>()
   /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */
   readonly #waiting = new Set<HeldClaim>()
-  readonly #quotas = new Map<string, Quota>()
+  readonly #quotas = new Map<string, LearnedQuota>()
   /** The ids of refused messages, until the service refuses one of them again. */
   #refusedOnce: Set<string> | undefined = new Set()
   #nextChange: Deferred<void> | undefined
@@ -124,7 +124,7 @@ export class OrderedCalls {
     return held.isSeen ? held.isWaiting : this.#waiting.has(held)
   }
 
-  #find(held: HeldClaim): Quota | undefined {
+  #find(held: HeldClaim): LearnedQuota | undefined {
     return this.#quotas.size > 0 ? this.#quotas.get(groupOf(held)) : undefined
   }
 }

@@ -3,24 +3,41 @@
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import { RetryAfter } from '../../contract/errors.js'
+import { withGuessedWait } from '../../contract/retry-after.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { Decision, Policies } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { cooldownsOf } from './consumer-cooldowns.js'
+import { limitsOf } from './passed-limits.js'
 import { limitsToCool, type Refusal, wayBack, withoutLimits } from './rules.js'
+import { type StepWithStreaks, Streaks } from './streaks.js'
 
 /** Tells the limits and the report. Returns `undefined` if the error is a failure. */
-export function meetRefusal(members: Deliveries, error: unknown, { isFromLane = false } = {}): Refusal | undefined {
-  const ms = cooldownMsOf(error)
+export function meetRefusal(
+  members: Deliveries,
+  error: unknown,
+  { isFromLane = false, step = members[0]?.held.step as StepWithStreaks | undefined } = {},
+): Refusal | undefined {
+  const askedMs = cooldownMsOf(error)
   const [first] = members
-  if (ms === undefined || !first) return undefined
+  if (askedMs === undefined || !first) return undefined
   const { held } = first
+  if (step) step.streaks ??= new Streaks()
+  const streak = error instanceof RetryAfter && step?.streaks?.onRefused(first, askedMs, withGuessedWait.has(error))
+  const { ms, closedMs } = streak || { ms: askedMs, closedMs: 0 }
   // The outage of a codec says nothing about the service of a limit.
   const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace, isFromLane) : withoutLimits(ms)
   for (const limit of refusal.limits) limit.coolDown(refusal.limitMs)
+  if (refusal.limits.length === 0) closeSharedLimits(members, closedMs)
   if (!refusal.isForLimitOnly) for (const { root } of members) cooldownsOf(root).resumes.expect(root, refusal.limits)
   held.step?.outcomes?.onRefused(members.length, held.queue.clock.now() + ms)
   return refusal
+}
+
+/** `isolateKeys` leaves a shared limit open for the refusal of one key. But several keys in a row show that their common quota is used up. */
+function closeSharedLimits(members: Deliveries, ms: number): void {
+  if (ms === 0 || !members[0]?.held.options.isolateKeys) return
+  for (const limit of limitsOf(members).keys()) if (limit.isShared) limit.coolDown(ms)
 }
 
 /** How a refused delivery ends that does not stay in its lane. */

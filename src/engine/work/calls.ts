@@ -31,6 +31,7 @@ export type Called<R> = R | undefined | Promise<R | undefined>
 
 /** The calls of one step for one value. */
 export abstract class Calls<R> {
+  protected isBatch = false
   readonly #inputs: Inputs
   readonly #guard: Guard | undefined
   /** Only after a failure in this consumer. */
@@ -80,7 +81,7 @@ export abstract class Calls<R> {
 
   /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user's own word on that. */
   tryStay(members: Deliveries, refusal: Refusal, isAsked: boolean | undefined): Repeat | undefined {
-    const isKnown = this.deliveries.length === 1 && (isAsked ?? members[0]?.held instanceof PartClaim)
+    const isKnown = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
     const repeat = isKnown ? 'asked' : 'needed'
     const mayRepeat = (): boolean => members.every((member) => this.#inputs.tryRestore(member, repeat))
     return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
@@ -109,7 +110,7 @@ export abstract class Calls<R> {
   /** Only the first end of a call counts. */
   protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
     if (limit?.isGraceOver) this.#inputs.areInUse = true
-    if (this.#isInCall && (this.#listeners || this.#guard)) this.#tell(endOfCall(members, thrown))
+    if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks)) this.#tell(endOfCall(members, thrown))
     this.#isInCall = false
   }
 
@@ -132,6 +133,7 @@ export abstract class Calls<R> {
     this.#listeners = undefined
     this.#isInCall = false
     for (const listener of listeners) listener(end)
+    this.step.streaks?.onSuccess(end.succeeded)
     if (this.#guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
   }
 

@@ -140,7 +140,7 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     const mayStay = held.isHeld && !held.abortReason
     held.handlers.isInLoneCall = false
     this.endCall(this.deliveries, { error })
-    const refusal = meetRefusal([delivery], error)
+    const refusal = meetRefusal([delivery], error, { step })
     if (refusal) return this.#onRefusal(refusal, mayStay)
     const judged = withPolicies(delivery, step.policiesBehind)
     if (!mayStay || !guardOf(judged)?.symptomOf(judged, error)) return failed(delivery, error)

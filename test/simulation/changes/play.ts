@@ -81,7 +81,10 @@ export class ChangePlay {
     const batching = kind === 'batch' ? [batch({ size: batchSize, withinMs: 50 })] : []
     const callOne = (row: Row): Promise<Row> => this.#call(step, [row]).then(() => row)
     if (step === this.scenario.changingSteps.at(-1))
-      return [...batching, mergeMap((value: Delivery<Row> | Delivery<Row>[]) => this.#save(step, [value].flat()), lanes)]
+      return [
+        ...batching,
+        mergeMap((value: Delivery<Row> | Delivery<Row>[]) => this.#save(step, [value].flat()), lanes),
+      ]
     if (kind === 'batch') return [...batching, mapBatch((rows: Row[]) => this.#call(step, rows), stage)]
     if (kind === 'filter') return [filter<Row>(({ payload }) => callOne(payload).then(Boolean), { otherwise: 'ack' })]
     return [kind === 'single' ? mapPayload(callOne, stage) : mapPayload(callOne)]
@@ -125,7 +128,10 @@ export class ChangePlay {
       for (const each of this.scenario.changingSteps) this.#change(each, right)
       this.#saved.add(row.id)
       if (describeRow(row) !== describeRow(right))
-        this.#violations.push({ rule: 'no wrong row is saved', detail: `${describeRow(row)}, not ${describeRow(right)}` })
+        this.#violations.push({
+          rule: 'no wrong row is saved',
+          detail: `${describeRow(row)}, not ${describeRow(right)}`,
+        })
     }
   }
 }

@@ -1,0 +1,74 @@
+/**
+ * The refusals of one step that no success has followed. One `RetryAfter` cannot show that a credit has run out, or that a quota holds
+ * for all keys.
+ */
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import { cooldownKeyOf } from './claim-groups.js'
+import type { PassedLimit } from './passed-limits.js'
+
+/** A guessed wait is this share of the waits so far. So the work goes on soon after a short refusal has ended. */
+const GROWTH = 0.1
+const MAX_GUESS_MS = 60_000
+/** A streak warns when it has lasted so long, and for so many waits. After so long without a refusal, another worker has seen its end. */
+const LASTING_MS = 600_000
+const LASTING_WAITS = 10
+/** So many keys in a row close a shared limit for a second, and each further key doubles that time. */
+const SEVERAL_KEYS = 3
+const MAX_CLOSED_MS = 30_000
+const MAX_KEYS = 10_000
+
+interface Streak {
+  waits: number
+  /** The waits of calls that were refused together count once. */
+  waitedMs: number
+  until: number
+}
+
+export interface StepWithStreaks {
+  /** Made at its first refusal. */
+  streaks: Streaks | undefined
+}
+
+export class Streaks {
+  readonly #ofKeys = new Map<string | undefined, Streak>()
+  /** The keys whose streak has begun since the last success. */
+  #keysInARow = 0
+
+  /**
+   * Returns the wait, which grows if the service has named none, and how long a limit of all keys should close. Only a key's first refusal
+   * closes that limit. Otherwise a few tenants without credit would keep it closed for all.
+   */
+  onRefused(member: AnyDelivery, askedMs: number, isGuess: boolean): { ms: number; closedMs: number } {
+    const { queue, reporter } = member.held
+    const now = queue.clock.now()
+    const doublings = this.#ofKeys.has(keyOf(member)) ? -1 : ++this.#keysInARow - SEVERAL_KEYS
+    const streak = this.#streakOf(keyOf(member), now)
+    const pastMs = streak.waitedMs - Math.max(0, streak.until - now)
+    const ms = isGuess ? Math.max(askedMs, Math.min(MAX_GUESS_MS, Math.round(GROWTH * pastMs))) : askedMs
+    if (now >= streak.until) streak.waits += 1
+    streak.waitedMs = pastMs + ms
+    streak.until = now + ms
+    if (pastMs >= LASTING_MS && streak.waits >= LASTING_WAITS)
+      reporter.warn('lasting-refusal', { id: member.id, key: keyOf(member), ms: pastMs })
+    return { ms, closedMs: doublings < 0 ? 0 : Math.min(ms, MAX_CLOSED_MS, 1_000 * 2 ** doublings) }
+  }
+
+  onSuccess(members: Deliveries): void {
+    if (members.length > 0) this.#keysInARow = 0
+    for (const member of members) this.#ofKeys.delete(keyOf(member))
+  }
+
+  #streakOf(key: string | undefined, now: number): Streak {
+    const known = this.#ofKeys.get(key)
+    if (known && now < known.until + LASTING_MS) return known
+    if (this.#ofKeys.size >= MAX_KEYS) this.#ofKeys.clear()
+    const streak = { waits: 0, waitedMs: 0, until: now }
+    this.#ofKeys.set(key, streak)
+    return streak
+  }
+}
+
+/** The key that a `RetryAfter` of this member cools down. */
+function keyOf({ passage, root }: AnyDelivery): string | undefined {
+  return (passage.charges?.at(-1) as PassedLimit | undefined)?.key ?? cooldownKeyOf(root)
+}

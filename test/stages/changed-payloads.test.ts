@@ -1,5 +1,16 @@
 /** User code changes a payload in place, and Millrace needs that payload again. */
-import { batch, flatMapPayload, mapBatch, mapPayload, mergeMap, outlastOutages, pipe, RetryAfter, retryInPlace, run } from 'millrace'
+import {
+  batch,
+  flatMapPayload,
+  mapBatch,
+  mapPayload,
+  mergeMap,
+  outlastOutages,
+  pipe,
+  RetryAfter,
+  retryInPlace,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { fileOf, listed, sorted } from '../splits/kit.js'
@@ -130,7 +141,8 @@ describe('after a RetryAfter', () => {
       }
       await work([flatMapPayload(pricesOf), batch({ size, withinMs: 5 }), mergeMap(save, 1)])
       expect(saved).toEqual(inCents(4))
-    }))
+    }),
+  )
 })
 
 describe('in an outage', () => {

@@ -1,11 +1,13 @@
 /** The program that `judge.ts` bundles and starts. It plays one load, and the variants with which the rules compare that load. */
 import '../world.js'
+import { exitIfFrozen } from './freeze-guard.js'
 import type { Order, Verdict } from './judge.js'
 import { type Load, MINUTE } from './load.js'
 import { Play, type Watcher } from './play.js'
 import { mostEffectsIn, RULES } from './rules.js'
 
 Error.stackTraceLimit = 0
+exitIfFrozen()
 const { load, showsWork }: Order = JSON.parse(process.argv[2] as string)
 const playWith = (changes: Partial<Load>) => new Play({ ...load, ...changes }).run()
 

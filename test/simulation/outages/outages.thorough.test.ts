@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { search } from '../simulator.js'
 import { OUTAGE_FAULTS } from './planted-faults.js'
 
-/** Some other seeds miss a goal, which docs/manual/how-it-is-tested.md lists. So these seeds are not scaled. */
 const SEEDS = { from: 31, seeds: 30, family: 'outages' } as const
 
 it('30 plays with outages, deploys and poison break no rule', async () => {

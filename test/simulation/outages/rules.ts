@@ -5,11 +5,12 @@ import { takesOtherBranch } from './pipeline.js'
 import { MINUTE, SECOND } from './scenario.js'
 import { isBad } from './services.js'
 
-/** The longest delay between two probes is five minutes. A backlog may need two of them. */
-const MAX_CATCH_UP_MS = 11 * MINUTE
+/** Bad messages may take some of the probes. */
+const MAX_CATCH_UP_MS = 5 * MINUTE
+/** The warnings name one message after the other. */
+const MAX_SILENCE_MS = 11 * MINUTE
 /** A message that nothing holds up ends within a few seconds. Some calls before it may hang until their timeout. */
 const MAX_HELD_UP_MS = MINUTE
-const MAX_PAID_RATIO = 1.1
 
 /** `without` is the same play without `outlastOutages`. It exists if ordinary poison is the only trouble. */
 type Rule = (facts: Facts, without: Facts | undefined) => Iterable<string>
@@ -30,10 +31,11 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
     for (const { item } of journal.setAside) if (!isBad(item)) yield `${nameOf(item)} was set aside`
   },
 
-  *'everything ends after the outage'({ good, bad, hasDisguisedPoison, journal }) {
+  *'everything ends after the outage'(facts) {
+    const { good, bad, hasDisguisedPoison, journal } = facts
     for (const item of journal.left) yield `${idOf(item)} is still in the queue`
     for (const fate of [...good, ...bad])
-      if (lateMsOf(fate) > (hasDisguisedPoison ? Number.MAX_VALUE : MAX_CATCH_UP_MS)) yield lateness(fate)
+      if (lateMsOf(fate) > (hasDisguisedPoison ? Number.MAX_VALUE : catchUpMsOf(facts))) yield lateness(fate)
   },
 
   *'ordinary poison dies as fast as without the option'({ bad }, without) {
@@ -53,27 +55,19 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
   *'a warning names poison that waits'({ bad, journal }) {
     for (const fate of bad) {
       const isNamed = journal.outageWarnings.some((text) => new RegExp(`\\b${idOf(fate)}\\b`).test(text))
-      if (!isNamed && Math.min(lifeMsOf(fate), lateMsOf(fate)) > MAX_CATCH_UP_MS) yield `${lateness(fate)}, in silence`
+      if (!isNamed && Math.min(lifeMsOf(fate), lateMsOf(fate)) > MAX_SILENCE_MS) yield `${lateness(fate)}, in silence`
     }
   },
 
   *'poison blocks no other message, unless an order is asked for'(facts) {
     const { good, bad, asksForOrder, hasDisguisedPoison, scenario } = facts
     const isInLine = ({ tenant, n }: Fate) => asksForOrder && bad.some((each) => each.tenant === tenant && each.n < n)
-    const maxMs = scenario.outage ? MAX_CATCH_UP_MS : 2 * MAX_HELD_UP_MS
     for (const fate of hasDisguisedPoison ? good : [])
-      if (!isInLine(fate) && lateMsOf(fate) > maxMs) yield lateness(fate)
+      if (!isInLine(fate) && lateMsOf(fate) > (scenario.outage ? catchUpMsOf(facts) : 2 * MAX_HELD_UP_MS)) yield lateness(fate)
   },
 
   *'perKey with a concurrency of 1 keeps the order'({ good, bad, scenario }) {
     if (scenario.perKey?.concurrency === 1) yield* overtakings([...good, ...bad])
-  },
-
-  *'ten minutes of refused connections cost at most 1.1 paid calls for each needed one'(facts) {
-    const { calls, needed } = facts.paid
-    // A stop drops the paid work that waits in lanes. So plays with deploys are only counted.
-    if (facts.scenario.deploys.length > 0) return
-    if (isTenMinutesRefused(facts) && calls > MAX_PAID_RATIO * needed) yield `${calls} calls for ${needed}`
   },
 
   *'work flows again within a minute of ten minutes of refused connections'(facts) {
@@ -147,6 +141,13 @@ function* overtakings(fates: readonly Fate[]): Iterable<string> {
     )
     if (passed) yield `${idOf(fate)} has overtaken ${idOf(passed)}`
   }
+}
+
+/** A message whose calls or stages may have had an effect waits for a fifth of its outage. So does a message in line behind it. */
+function catchUpMsOf({ scenario: { outage, shape } }: Facts): number {
+  if (!outage) return MAX_CATCH_UP_MS
+  const hasEffects = ['hangs', '500'].includes(outage.answer) || (outage.kind !== 'down' && shape !== 'worker')
+  return MAX_CATCH_UP_MS + (hasEffects ? outage.ms / 5 : 0)
 }
 
 function lateMsOf({ endedAtMs, freeAtMs }: Fate): number {

@@ -3,7 +3,7 @@ import { RetryAfter } from 'millrace'
 import type { Random } from '../../workload/random.js'
 import type { Row } from '../../workload/readme-programs.js'
 import { world } from '../world.js'
-import type { Ledger, Message } from './ledger.js'
+import { idIn, type Ledger, type Message, PORT } from './ledger.js'
 import { CALL_MS, isActive, mayHaveEffect, SECOND, type Symptom } from './load.js'
 
 const CONNECT_MS = 20
@@ -23,10 +23,10 @@ export class Endpoints {
     return world.elapsedMs < this.#fallenUntilMs
   }
 
-  async call({ of, index }: Row<number>, signal: AbortSignal, isFirstWorker: boolean): Promise<void> {
+  async call({ of, index }: Row<string>, signal: AbortSignal, isFirstWorker: boolean): Promise<void> {
     signal.throwIfAborted()
     const { ledger } = this
-    const message = ledger.messages[of]
+    const message = ledger.messages[idIn(of)]
     const startMs = world.elapsedMs
     message.lastCallMs = startMs
     const how = this.#symptomOf(message, index, isFirstWorker) ?? (await this.#serve(signal))
@@ -74,6 +74,6 @@ function wait(ms: number, signal: AbortSignal): Promise<void> {
 function errorOf(how: Symptom, key: string): Error {
   const code = NETWORK_CODES[how]
   if (code)
-    return new TypeError('fetch failed', { cause: Object.assign(new Error(`${code} ${key}.example`), { code }) })
+    return new TypeError('fetch failed', { cause: Object.assign(new Error(`${code} ${key}.example`), { code, port: PORT }) })
   return how === 429 ? new RetryAfter('60') : new Error(`${key} has answered ${how}`, { cause: { status: how } })
 }

@@ -50,8 +50,8 @@ export class Fleet {
     const options = { backend, consumer: process.name, onWarning: () => void this.ledger.costs.warnings++ }
     return {
       backend,
-      queue: new Queue<number>(QUEUE, { ...options, ...(!isKeyless && { perKey: {} }), ...(ttlMs && { ttlMs }) }),
-      badRows: setsAside ? new Queue<Row<number>>('bad-rows', options) : undefined,
+      queue: new Queue<string>(QUEUE, { ...options, ...(!isKeyless && { perKey: {} }), ...(ttlMs && { ttlMs }) }),
+      badRows: setsAside ? new Queue<Row<string>>('bad-rows', options) : undefined,
     }
   }
 

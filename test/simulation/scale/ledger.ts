@@ -11,7 +11,7 @@ setFlagsFromString('--expose-gc')
 const collectGarbage: () => void = runInNewContext('gc')
 
 export interface Message {
-  /** The index in the ledger. It is also the payload. */
+  /** The index in the ledger. */
   readonly id: number
   readonly key: string
   /** Absent for a healthy message. */
@@ -30,6 +30,17 @@ export interface Message {
 }
 
 const NO_COSTS = { failed: 0, failingMs: 0, writes: 0, warnings: 0 }
+
+export const PORT = 8_443
+
+/** The payload of a message names its endpoint, as that of a webhook does. */
+export function urlOf({ id, key }: Pick<Message, 'id' | 'key'>): string {
+  return `https://${key}.example:${PORT}/${id}`
+}
+
+export function idIn(url = ''): number {
+  return Number(url.slice(url.lastIndexOf('/') + 1))
+}
 
 export class Ledger {
   readonly messages: Message[] = []
@@ -57,8 +68,8 @@ export class Ledger {
     return message
   }
 
-  finish({ of, index }: Row<number>): void {
-    const message = this.messages[of]
+  finish({ of, index }: Row<string>): void {
+    const message = this.messages[idIn(of)]
     message.rowsLeft = message.rowsLeft.filter((each) => each !== index)
     if (message.rowsLeft.length === 0) message.doneMs ??= world.elapsedMs
   }

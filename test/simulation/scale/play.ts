@@ -5,7 +5,7 @@ import { Random } from '../../workload/random.js'
 import { world } from '../world.js'
 import { Endpoints } from './endpoints.js'
 import { Fleet, workerName } from './fleet.js'
-import { Ledger, type Message } from './ledger.js'
+import { idIn, urlOf, Ledger, type Message } from './ledger.js'
 import { HOUR, isActive, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
 /** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. */
@@ -27,7 +27,7 @@ export interface Truth {
 /** Looks at the queue from another process, while the play goes on. */
 export interface Watcher {
   readonly everyMs: number
-  look(queue: Queue<number>, truth: Truth): Promise<void>
+  look(queue: Queue<string>, truth: Truth): Promise<void>
 }
 
 export class Play {
@@ -91,7 +91,7 @@ export class Play {
     const prefix = trouble?.of === 'tenants' ? `down${load.troubles.indexOf(trouble)}` : 'tenant'
     const entryOf = (tenant: number) => {
       const { id, key } = this.#ledger.add(`${prefix}-${tenant}`, trouble)
-      return { id: String(id), payload: id, ...(!load.isKeyless && { key }) }
+      return { id: String(id), payload: urlOf({ id, key }), ...(!load.isKeyless && { key }) }
     }
     const sendAfter = async (ms: number) => {
       await sleep(Math.ceil(ms))
@@ -142,6 +142,6 @@ export class Play {
       for await (const { id } of queue.peek({ state })) messages[Number(id)].isQueued = true
     for await (const { id, deadAt } of queue.deadLetters) messages[Number(id)].deadMs = deadAt - this.#epoch
     for await (const { payload, enqueuedAt } of badRows?.peek() ?? [])
-      messages[Number(payload?.of)].deadMs = enqueuedAt - this.#epoch
+      messages[idIn(payload?.of)].deadMs = enqueuedAt - this.#epoch
   }
 }

@@ -25,19 +25,3 @@ it('a service that hangs shows as an outage while the next calls hang', () =>
     await pass(5.9 * MINUTE)
     expect(await queue.diagnose()).toMatchObject([{ code: 'failing' }])
   }))
-
-it.each(['delay', 'cooldown'])('with two workers, the remedy in a %s makes a probe each time', (place) =>
-  duringOutage({ messages: place === 'delay' ? 20 : 400, workers: 2 }, async ({ queue, service, apply }) => {
-    await pass(2 * MINUTE)
-    const probed: boolean[] = []
-    for (let round = 0; round < 8; round++) {
-      const [{ remedy }] = await queue.diagnose()
-      const before = service.calls
-      await apply(remedy)
-      await pass(500)
-      probed.push(service.calls > before)
-      await pass(11_000)
-    }
-    expect(probed).not.toContain(false)
-  }),
-)

@@ -16,6 +16,7 @@ import { indexesOf } from '../claims/place.js'
 import type { CallingStep } from '../claims/step-name.js'
 import type { StoreClaim } from '../claims/store-claim.js'
 import { cooldownKeyOf } from '../cooldowns/claim-groups.js'
+import { shortError } from '../reporting/outcomes.js'
 import { Announcer } from './announce.js'
 import { ProbeBudget } from './budget.js'
 import { FailureHistory } from './failure-history.js'
@@ -63,6 +64,7 @@ export class StepOutages {
   readonly waitingLanes = new Map<object, Service>()
   readonly #services = new RecentMap<string | undefined, Service>()
   readonly #histories = new RecentMap<string, FailureHistory>()
+  readonly #probes = new WeakSet<StoreClaim>()
   readonly #budget = new ProbeBudget()
 
   /** Without `isForWholeKeys`, other messages of a key may not need the service: the option `by` is set, or the step is in a branch. */
@@ -103,6 +105,7 @@ export class StepOutages {
     const isNew = !known && !(this.isInStore(delivery.root) && markOf(delivery.root))
     const isNewService = name === undefined ? isNew : service.failingSince === undefined
     Object.assign(service, { error: call.error, mayBeUp: symptom !== 'down' })
+    this.all.error = call.error
     service.onFailure(now, isNew)
     this.all.onFailure(now, isNewService || now < this.all.recoveredAt)
     const facts = this.#factsOf(call, service, isNew)
@@ -128,9 +131,7 @@ export class StepOutages {
     // Only a call can tell a good message from a run of bad ones.
     if (service.mayBeUp && !this.historyOf(delivery)) return undefined
     const now = root.queue.clock.now()
-    // The store or the throttle has let this message through as a probe.
-    const isProbe = this.isForWholeKeys && (name === undefined || this.isInStore(root))
-    if (isProbe && root.sentAt >= service.failedAt + (this.#hasWaitingLane(service) ? FIRST_WAIT_MS : 0)) service.open()
+    if (this.isForWholeKeys && (name === undefined || this.isInStore(root))) this.#onProbe(root, service)
     const until = isUpstream ? this.#closedUpstreamUntil(service, now) : service.closedUntil
     if (until <= now) return undefined
     const delayMs = this.#closesInStore(root, service) ? FIRST_WAIT_MS : until - now
@@ -142,6 +143,13 @@ export class StepOutages {
     const own = this.#services.get(name)
     if (isUpstream) return own?.isDown ? [own] : []
     return [...(own ? [own] : []), ...(this.all.isDown ? [] : [this.all])]
+  }
+
+  /** The store or the throttle has let this message through, so the next probe is due. An operator may have asked for it. */
+  #onProbe(root: StoreClaim, service: Service): void {
+    if (this.#probes.has(root)) return
+    this.#probes.add(root)
+    if (root.sentAt >= service.failedAt + (this.#hasWaitingLane(service) ? FIRST_WAIT_MS : 0)) service.open()
   }
 
   /** The store knows better than this worker, unless the worker has met a failure since that claim. */
@@ -198,7 +206,9 @@ export class StepOutages {
     // A stage that runs again is an effect too. But after an outage for all, work must go on soon.
     const inStore = inLane || (facts.repeatsStages && facts.othersSucceed ? history.effects + 1 : 0)
     const budgetMs = keyMs > 0 && facts.hasKey ? 0 : this.#budget.book(delivery.id, now, failingMs, facts)
-    const delayMs = spread(Math.max(budgetMs, messageWaitMs(failingMs, inStore)), random)
+    const ownMs = keepsPlace(delivery) ? probeWaitMs(failingMs) : Math.max(budgetMs, messageWaitMs(failingMs, inStore))
+    // Between two probes, only this delay tells a diagnosis that the queue has a worker.
+    const delayMs = Math.max(spread(ownMs, random), this.all.isDown ? this.throttle.gapMs : 0)
     const until = now + Math.max(keyMs, spread(messageWaitMs(failingMs, inLane), random))
     return { ...this.#wait(delivery, service, delayMs, { keyMs, calls: inStore }), until }
   }
@@ -209,7 +219,7 @@ export class StepOutages {
     const now = root.queue.clock.now()
     const since = this.#sinceOf(delivery, service)
     const probeMs = this.#closesInStore(root, service) ? Math.ceil(keyMs) : 0
-    const key = this.isInStore(root) && { key: { error: service.error, isNew: !outage, probeMs } }
+    const key = this.isInStore(root) && { key: { error: shortError(service.error), isNew: !outage, probeMs } }
     const stored = { ms: Math.round(now - this.#sinceOf(delivery)), calls: Math.max(calls, outage?.calls ?? 0), ...key }
     return {
       outages: this,
@@ -256,6 +266,11 @@ function markOf({ claim: { outage }, lease }: StoreClaim): MessageOutage | undef
 /** A dead address costs a whole message no attempt, because that host may come back. But a row that can be set aside must not hold its file. */
 function mayBlame({ symptom, delivery: { held } }: FailedCall): boolean {
   return symptom === 'unclear' || (symptom === 'address' && held instanceof PartClaim && held.aside !== undefined)
+}
+
+/** In such a store, a few bad messages with long delays would take all places of their key. */
+function keepsPlace({ held: { queue } }: AnyDelivery): boolean {
+  return !queue.backend.features.keyOutages && Number(queue.settings?.perKey?.concurrency) > 1
 }
 
 /** A loop has no step that notes its calls. */

@@ -1,0 +1,87 @@
+/** Only the party at fault waits: the message, its key or the worker. `npm run simulate -- --scale` plays these rules at full size. */
+import { flatMapPayload, mergeMap, outlastOutages } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { upTo, wait } from '../support/pipelines.js'
+import { downUntil, FAILURES, HOUR, inHours, lastOf, MINUTE, now, orders, runFor, SECOND, service } from './kit.js'
+
+const KEYS = { perKey: {} }
+const work = (ms: number, queue, call, upstream = []) =>
+  runFor(ms, queue.source().pipe(outlastOutages(), ...upstream, mergeMap(call, 16)), { isolateKeys: true })
+
+describe('a message', () => {
+  it('gets at most 100 calls that may have had an effect in its day, despite deploys', () =>
+    marbles(
+      async (helpers) => {
+        const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
+        for (const _ of upTo(25)) await work(HOUR, queue, call)
+        expect([queue.inspect().stats.dead, call.failures > 50, call.failures <= 100]).toEqual([1, true, true])
+      },
+      { maxFrames: 26 * HOUR },
+    ))
+
+  it('with a refused connection goes on within half a minute, even after hours', () =>
+    inHours(async (helpers) => {
+      const [{ queue }, call] = [await orders(helpers, 1), downUntil(2 * HOUR)]
+      await work(2 * HOUR + 31 * SECOND, queue, call)
+      expect(call.doneAt.size).toBe(1)
+    }))
+})
+
+describe('a key that is down', () => {
+  it('gets one probe for all workers, also after a deploy', () =>
+    inHours(async (helpers) => {
+      const [{ queue }, call] = [await orders(helpers, 300, KEYS, () => 'anna'), downUntil(HOUR)]
+      await work(5 * MINUTE, queue, downUntil(HOUR))
+      await Promise.all(upTo(4).map(() => work(5 * MINUTE, queue, call)))
+      expect([call.failures >= 9, call.failures <= 13]).toEqual([true, true])
+    }))
+
+  it('does not delay the first call of another key in a quiet worker', () =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 100, KEYS, (n) => (n < 100 ? 'anna' : 'ben'))
+      const call = service(({ key }) => key === 'anna')
+      void wait(5 * MINUTE).then(() => send(100))
+      await work(6 * MINUTE, queue, call)
+      expect(lastOf(call)).toBe(5 * MINUTE + 10)
+    }))
+})
+
+it.each([
+  ['a key', KEYS, () => 'anna'],
+  ['a queue without keys', {}, undefined],
+])('a good message is found behind 50 that get a 500 in %s', (_, options, keyOf) =>
+  inHours(async (helpers) => {
+    const call = service(({ payload }) => payload < 50, FAILURES['answers 500'])
+    await work(30 * SECOND, (await orders(helpers, 51, options, keyOf)).queue, call)
+    expect(call.doneAt.size).toBe(1)
+  }),
+)
+
+describe('a worker for which nothing succeeds', () => {
+  it.each([
+    ['with keys', KEYS, (n) => `tenant ${n % 3}`],
+    ['without keys', {}, undefined],
+  ])('leaves a queue %s to a worker that succeeds', (_, options, keyOf) =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 400, options, keyOf)
+      const [{ acked }] = await Promise.all([
+        work(20 * SECOND, queue, () => wait(SECOND)),
+        work(20 * SECOND, queue, downUntil(HOUR)),
+      ])
+      expect(acked).toBeGreaterThan(0.85 * 20 * 16)
+    }),
+  )
+
+  it.each([
+    ['messages', 400, []],
+    ['rows', 40, [flatMapPayload(() => upTo(10), { resumable: true })]],
+  ])('opens its lanes step by step for %s when the service is back', (_, count, upstream) =>
+    inHours(async (helpers) => {
+      const [{ queue }, starts] = [await orders(helpers, count, KEYS, (n) => `tenant ${n % 20}`), []]
+      const call = () => (now() < MINUTE ? FAILURES['refuses connections']() : starts.push(now()) && wait(200))
+      expect(await work(2 * MINUTE, queue, call, upstream)).toMatchObject({ acked: count })
+      expect(starts.filter((at) => at < starts[0] + SECOND).length).toBeLessThan(16)
+    }),
+  )
+})

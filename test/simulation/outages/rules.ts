@@ -63,7 +63,8 @@ export const OUTAGE_RULES: Readonly<Record<string, Rule>> = {
     const { good, bad, asksForOrder, hasDisguisedPoison, scenario } = facts
     const isInLine = ({ tenant, n }: Fate) => asksForOrder && bad.some((each) => each.tenant === tenant && each.n < n)
     for (const fate of hasDisguisedPoison ? good : [])
-      if (!isInLine(fate) && lateMsOf(fate) > (scenario.outage ? catchUpMsOf(facts) : 2 * MAX_HELD_UP_MS)) yield lateness(fate)
+      if (!isInLine(fate) && lateMsOf(fate) > (scenario.outage ? catchUpMsOf(facts) : 2 * MAX_HELD_UP_MS))
+        yield lateness(fate)
   },
 
   *'perKey with a concurrency of 1 keeps the order'({ good, bad, scenario }) {

@@ -74,6 +74,8 @@ function wait(ms: number, signal: AbortSignal): Promise<void> {
 function errorOf(how: Symptom, key: string): Error {
   const code = NETWORK_CODES[how]
   if (code)
-    return new TypeError('fetch failed', { cause: Object.assign(new Error(`${code} ${key}.example`), { code, port: PORT }) })
+    return new TypeError('fetch failed', {
+      cause: Object.assign(new Error(`${code} ${key}.example`), { code, port: PORT }),
+    })
   return how === 429 ? new RetryAfter('60') : new Error(`${key} has answered ${how}`, { cause: { status: how } })
 }

@@ -5,7 +5,7 @@ import { Random } from '../../workload/random.js'
 import { world } from '../world.js'
 import { Endpoints } from './endpoints.js'
 import { Fleet, workerName } from './fleet.js'
-import { idIn, urlOf, Ledger, type Message } from './ledger.js'
+import { idIn, Ledger, type Message, urlOf } from './ledger.js'
 import { HOUR, isActive, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
 /** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. */

@@ -13,6 +13,8 @@ import { isStalledByOutage } from './outage.js'
 
 /** A shorter wait may be a burst, or a deploy. */
 const LONG_WAIT_MS = 10_000
+/** Random arrivals vary by the root of their number. A lull within so many deviations does not mean that a backlog shrinks. */
+const DEVIATIONS = 3
 /** The store cannot see the limits inside a worker. */
 const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quota, which publishReports shows.'
 
@@ -27,7 +29,7 @@ export function backlog(facts: Facts): Finding | undefined {
   const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
   const noise = isLong ? 1 : Math.max(FEW, arrived / 10)
   // Failures shrink a backlog too, but that is no good news.
-  if (finished - arrived >= noise)
+  if (finished - arrived >= Math.max(noise, DEVIATIONS * Math.sqrt(arrived)))
     return findBlocker(facts)?.code === 'failing' || 2 * trend.died > finished ? undefined : catchingUp(facts, trend)
   const isGrowing = arrived - finished >= noise && finished + lanes > 0 && (isLong || isSteady(trend))
   return isGrowing ? fallingBehind(facts, trend) : undefined

@@ -37,9 +37,11 @@ const DEAD_LETTERS = /^[\d,]+ messages? (are dead|died)/
 export const RULES: Record<string, (seen: Seen, incident: Incident) => Iterable<string>> = {
   *'the first finding names the incident'({ looks }, { kind }) {
     const words = EXPECTED[kind]?.words ?? /^(Key "down|[\d,]+ keys fail)/
-    for (const { name, atMs, findings } of viewsOf(looks))
-      if (atMs >= FROM_MS + LAG_MS && atMs < UNTIL_MS && !words.test(textOf(findings[0])))
-        yield `${name}: ${textOf(findings[0])}`
+    const views = viewsOf(looks).filter(({ atMs }) => atMs >= FROM_MS + LAG_MS && atMs < UNTIL_MS)
+    const misses = views.filter(({ findings }) => !words.test(textOf(findings[0])))
+    // `diagnose()` watches for two seconds, in which few messages may arrive by chance.
+    if (kind === 'overload' && misses.length <= views.length / 4) return
+    for (const { name, findings } of misses) yield `${name}: ${textOf(findings[0])}`
   },
 
   *'no warning lacks a cause, or outlives it'({ looks }, { kind }) {

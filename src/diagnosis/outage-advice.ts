@@ -36,7 +36,7 @@ export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Pro
   if (message.state === 'delayed' && (!own || stats.paused)) return undefined
   if (own?.place === 'call') return adviseOnCall(own, message)
   const ahead = (await readWaiting(driver, stats)).outageWaits.filter((wait) =>
-    isAhead(wait, message, explanation, own !== undefined),
+    isAhead(wait, subject, own !== undefined),
   )
   const leading = leadingWait(own ? [own, ...ahead] : ahead)
   return leading && adviseOnWait(subject, leading, own)
@@ -91,12 +91,8 @@ function nextStartOf(explanation: Explanation): string {
 }
 
 /** Whether the message must wait until that other wait has ended. A message that `isWaiting` itself would meet a cooldown after a retry. */
-function isAhead(
-  wait: OutageWait,
-  { key, consumer }: StoredMessage,
-  explanation: Explanation,
-  isWaiting: boolean,
-): boolean {
+function isAhead(wait: OutageWait, { stats, message, explanation }: Subject, isWaiting: boolean): boolean {
+  const { key, consumer } = message as StoredMessage
   if (wait.place === 'call') return false
   switch (explanation.state) {
     case 'limited':
@@ -106,6 +102,7 @@ function isAhead(
     case 'delayed':
       return wait.place !== 'delay' && wait.key === key
     default:
-      return wait.place === 'lane'
+      // A worker for which nothing succeeds claims no message until its next probe.
+      return wait.place === 'lane' || (wait.key === key && stats.claimed === 0)
   }
 }

@@ -17,7 +17,7 @@ export const refuse = () =>
 /** The scenes in which messages wait in each place. */
 export const PLACES = {
   delay: { messages: 2 },
-  cooldown: { messages: 400 },
+  backlog: { messages: 400 },
   lane: { messages: 40, upstream: [mapPayload((n) => pass(5).then(() => n), { concurrency: 2 })] },
   'lane, as parts': { messages: 1, upstream: [flatMapPayload(() => upTo(999))] },
 }

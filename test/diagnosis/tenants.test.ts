@@ -66,7 +66,7 @@ it('an outage of all tenants names its own error, and goes with its cause', () =
 })
 
 it('a finding names the one worker whose calls fail', () =>
-  withDeployment(service(taking(100)), async ({ queue, backend }) => {
+  withDeployment(service(taking(1_500)), async ({ queue, backend }) => {
     const broken = new Queue('jobs', { backend, consumer: 'pod-4', onWarning: () => {} })
     const stop = new AbortController()
     const working = broken.runWorker(refuse, {

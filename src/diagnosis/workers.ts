@@ -1,5 +1,7 @@
 /**
  * Compares the reports of single workers, to find those whose calls all fail while the others succeed.
+ *
+ * Only new messages count. A quicker worker may win all of those, and leave only the probes of failing keys to a healthy one.
  */
 import type { StepDetails } from '../contract/report.js'
 import { onlyFails, type WorkerState } from '../engine/reports/worker-state.js'
@@ -8,7 +10,7 @@ import { onlyFails, type WorkerState } from '../engine/reports/worker-state.js'
 const MIN_OVERLAP_MS = 10_000
 /** A worker that only fails probes more often than this. */
 const MAX_SILENCE_MS = 60_000
-/** A healthy worker may get only the messages of failing keys for a while. Such bad luck must be less likely than this. */
+/** A healthy worker may get several bad messages in a row. Such bad luck must be less likely than this. */
 const MAX_CHANCE = 1e-6
 
 export interface BrokenWorker {
@@ -29,10 +31,10 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
   return reports.flatMap(({ worker, details }) => {
     const index = details.findLastIndex(onlyFails)
     const step = details[index]
-    if (!worker || !step) return []
-    const { name, since, failedAt, reportedAt } = worker
+    if (!worker?.isFailing || !step) return []
+    const { name, since, failures, failedAt, reportedAt } = worker
     const peers = healthy.filter((peer) => failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS)
-    const chance = failedShareOf(peers.flatMap((peer) => peer.details[index] ?? [])) ** step.failedInARow
+    const chance = failedShareOf(peers.flatMap((peer) => peer.details[index] ?? [])) ** failures
     const isBroken = chance < MAX_CHANCE && reportedAt - failedAt <= MAX_SILENCE_MS
     return isBroken ? { name, since, error: step.lastError ?? '' } : []
   })

@@ -81,6 +81,21 @@ it('a finding names the one worker whose calls fail', () =>
     await working
   }))
 
+it('no finding names a healthy worker that gets only probes', () =>
+  withDeployment(service(taking(100), { workers: 3, backlog: {} }), async ({ queue }) => {
+    for (const _ of upTo(4)) expect(await wait(30_300).then(() => queue.diagnose())).toMatchObject([NOTE])
+  }))
+
+it('a dead tenant does not pass for the cause of a bad deploy', () =>
+  withDeployment(service(taking(100)), async (deployment) => {
+    await wait(10_000)
+    await deployment.deploy(service(() => Promise.reject(new TypeError('no address'))))
+    await wait(20_000)
+    await deployment.queue.pause()
+    await wait(6_000)
+    expect(await deployment.queue.diagnose()).toMatchObject([{ code: 'paused' }, saying(/no address$/), NOTE])
+  }))
+
 it('a remedy names no setting that the workers have', () => {
   const plan = service(hang, { backlog: { ben: 9 }, traffic: { cleo: 1 }, lanes: 1, timeoutMs: 600_000 })
   return withDeployment(plan, async ({ queue }) => {

@@ -162,6 +162,12 @@ function starved(sources: Readings, readings: Readings): Finding {
     const limits = new Set(at.limits)
     const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
     if (isCooling && !limits.has('pause')) limits.add('retryAfter')
+    if (!isCooling && at.limits.join() === 'retryAfter' && readings.some(({ outage }) => outage))
+      return {
+        kind: 'no-messages',
+        at,
+        sentence: `The queue ${nameOf(at)} has only messages of failing or paused keys ${percent(limited)} of the time.`,
+      }
     // The answer to a claim does not tell a cooldown from the pause of a key.
     if (!isCooling && limits.has('retryAfter')) limits.add('keyPause')
     const causes = [...limits].map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')

@@ -47,12 +47,9 @@ export class ReportPublisher {
   }
 
   publish({ bottleneck: _, ...figures }: FlowReport, meters: readonly Meter[]): void {
-    const hasTimeouts = meters.every(
-      ({ runningMs, outcomes }) => runningMs < LONG_CALL_MS || outcomes.timeoutMs !== undefined,
-    )
     const sources = new Set(figures.steps.filter(({ kind }) => kind === 'source').map(({ name }) => name))
     for (const [queue, record] of this.#records) {
-      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures, hasTimeouts)
+      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures, meters)
       else this.#withdraw(queue)
     }
   }
@@ -98,11 +95,15 @@ class StoredReport {
   }
 
   /** Skips the report while an earlier one is in flight. */
-  replace(figures: Omit<FlowReport, 'bottleneck'>, hasTimeouts: boolean): void {
+  replace(figures: Omit<FlowReport, 'bottleneck'>, meters: readonly Meter[]): void {
     if (this.#hasEnded) return
+    const hasTimeouts = meters.every(
+      ({ runningMs, outcomes }) => runningMs < LONG_CALL_MS || outcomes.timeoutMs !== undefined,
+    )
+    const failures = Math.max(...meters.map(({ outcomes }) => outcomes.newFailures))
     const { consumer, ...settings } = this.facts
     const uses: Record<WorkerSetting, boolean> = { ...settings, timeoutMs: hasTimeouts }
-    this.#health = nextHealth(this.#health, figures.details ?? [], Math.round(this.queue.clock.now()))
+    this.#health = nextHealth(this.#health, failures, Math.round(this.queue.clock.now()))
     const worker = { name: consumer, uses, ...this.#health }
     this.#writing ??= inDriverContext(() => this.#write({ ...figures, worker }))
       .catch((error) => this.#warn(error))

@@ -16,8 +16,9 @@ export interface WorkerState extends WorkerHealth {
 /** Instants are those of reports. */
 export interface WorkerHealth {
   readonly reportedAt: number
+  /** How many new messages have failed in a row, and when the last did. */
+  readonly failures: number
   readonly failedAt: number
-  /** All recent calls of one step have failed. */
   readonly isFailing: boolean
   /** When `isFailing` last changed. */
   readonly since: number
@@ -27,11 +28,12 @@ export function onlyFails({ succeeded, failedInARow }: StepDetails): boolean {
   return succeeded === 0 && failedInARow >= MANY_FAILURES
 }
 
-export function nextHealth(before: WorkerHealth | undefined, steps: readonly StepDetails[], now: number): WorkerHealth {
-  const isFailing = steps.some(onlyFails)
+export function nextHealth(before: WorkerHealth | undefined, failures: number, now: number): WorkerHealth {
+  const isFailing = failures >= MANY_FAILURES
   return {
     reportedAt: now,
-    failedAt: steps.some(({ failed }) => failed > 0) ? now : (before?.failedAt ?? 0),
+    failures,
+    failedAt: failures > (before?.failures ?? 0) ? now : (before?.failedAt ?? 0),
     isFailing,
     since: before?.isFailing === isFailing ? before.since : now,
   }

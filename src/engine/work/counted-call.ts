@@ -28,7 +28,8 @@ export function countCall(
   return ({ as, succeeded, errors }) => {
     // `../cooldowns/refusal.ts` counts a `RetryAfter`.
     for (const error of errors)
-      if (cooldownMsOf(error) === undefined) outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined })
+      if (cooldownMsOf(error) === undefined)
+        outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined, claim: members[0]?.held.claim })
     const count = members.length > 0 ? succeeded.length : Number(as === 'succeeded')
     outcomes.onSucceeded(count)
     if (count > 0) outcomes.onTimed(count, timer.callMs)

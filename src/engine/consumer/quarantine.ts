@@ -3,6 +3,9 @@
  *
  * A message that kills its process ends the leases of all its neighbours too, and each of them counts an attempt. Nobody can tell
  * which one it was. When each suspect runs alone, only the message at fault becomes a dead letter.
+ *
+ * A call that ends with its process alive clears the suspicion: see `StoreClaim.onSurvived`. Otherwise a message that waits out an
+ * outage would empty all lanes at each return, for a day.
  */
 
 import { waitAtMost } from '../../contract/clock.js'

@@ -110,6 +110,7 @@ export abstract class Calls<R> {
   /** Only the first end of a call counts. */
   protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
     if (limit?.isGraceOver) this.#inputs.areInUse = true
+    if (thrown) for (const { root } of members) root.onSurvived()
     if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks)) this.#tell(endOfCall(members, thrown))
     this.#isInCall = false
   }

@@ -1,8 +1,13 @@
 /** A message that kills its process must not take its neighbours along. */
-import { batch, consume, type Delivery, drain, mergeMap, pipe, retryLater } from 'millrace'
+import { batch, consume, type Delivery, drain, mergeMap, pipe, RetryAfter, retryLater } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { range } from '../../../src/testing/conformance/wait.js'
 import { crash, frames } from '../../marbles/handlers.js'
+import { DriverClient } from '../../support/driver-client.js'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
+import { wait } from '../../support/pipelines.js'
+import { memoryQueue } from '../../support/queues.js'
 
 /** A handler that takes 5 frames, and notes how many claims the store holds in the middle of its work. */
 function watching(queue: TestQueue<string>) {
@@ -116,3 +121,66 @@ it('messages run side by side after one lost lease, and after any number of fail
     )
     expect(held).toEqual(['a2', 'b2', 'a2', 'b2', 'a2', 'b2'])
   }))
+
+it.each<[string, (delivery: Delivery<string>) => unknown]>([
+  ['a failure', () => Promise.reject(new Error('no'))],
+  ['a RetryAfter', () => Promise.reject(new RetryAfter(10))],
+  ['its own requeue', (delivery) => delivery.requeue({ countAttempt: false })],
+])('a message runs alone only once, if that call ends with %s', (_, end) =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('a')
+    await crash(queue, 1)
+    await queue.enqueue('long', { id: 'long' })
+    const { held, work: watch } = watching(queue)
+    const work = (delivery: Delivery<string>) => {
+      if (delivery.id === 'long') return frames(10_000)
+      return delivery.deliveryCount === 3 ? end(delivery) : watch(delivery)
+    }
+    expect(await drain(pipe(queue.source(), mergeMap(work, 2)))).toMatchObject({ acked: 2 })
+    expect(held).toEqual(['a2'])
+  }),
+)
+
+it('a message stays a suspect if a stop cuts its call short', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('a')
+    await crash(queue, 1)
+    const source = queue.source()
+    const working = consume(source, ({ signal }) => hang(signal))
+    await frames(5)
+    await source.stop()
+    await working
+    expect(await queue.explain('a')).toMatchObject({ lastError: 'the lease ended on attempt 2 of 5' })
+  }))
+
+it('after two kills, hanging tenants hold up the others only for one call each', () =>
+  onFakeClock(async () => {
+    const { queue, backend } = memoryQueue({ perKey: {} })
+    await queue.enqueueAll([...'abcdef'].map((key) => ({ payload: 'hangs', key })))
+    const killed = new DriverClient(backend, queue.name)
+    for (const _ of range(2)) {
+      await killed.claim(6, { leaseMs: 10 })
+      await wait(20)
+    }
+    const stop = new AbortController()
+    const call = ({ payload, signal }: Delivery<string>) => (payload === 'hangs' ? hang(signal) : undefined)
+    const working = queue.runWorker(call, { concurrency: 32, timeoutMs: 10_000, signal: stop.signal })
+    await wait(61_000)
+    const waits: number[] = []
+    for (const n of range(40)) {
+      const elapsed = stopwatch()
+      await queue.enqueue('healthy', { id: `m${n}`, key: 'healthy' })
+      await queue.outcome(`m${n}`)
+      waits.push(elapsed())
+      await wait(7_000)
+    }
+    stop.abort()
+    await working
+    expect(await queue.stats()).toMatchObject({ ackedTotal: 40, dead: 0 })
+    // Until its first success, the worker paces its claims as in an outage for all.
+    expect(Math.max(...waits.slice(1))).toBeLessThan(2_000)
+  }))
+
+function hang(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
+}

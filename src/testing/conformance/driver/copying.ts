@@ -67,6 +67,7 @@ function keepsEveryField(bench: Bench): Promise<void> {
     ...{ bytes: Buffer.from([0, 255, 10]), priority: 7, key: 'kü', headers: { trace: '1' }, enqueuedAt: LONG_AGO - 9 },
     ...{ ttlMs: 60_000, whenExpired: 'dead-letter', attempt: 3, deliveryCount: 4, returns: 1, errors: ['one', 'two'] },
     ...{ log: [{ at: LONG_AGO, attempt: 1, text: 'begun' }], cursor: Buffer.from('{"page":2}') },
+    ...(bench.features.outageMarks && { outage: { since: LONG_AGO, calls: 9, delivery: 3, expiresAt: FAR_AHEAD } }),
   }
   const messages = [
     exported('claimed', { ...tried, ...CLAIMED, claim: { isAtMostOnce: true, isCancelRequested: true } }),

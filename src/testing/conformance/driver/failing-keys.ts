@@ -3,8 +3,11 @@
  */
 import assert from 'node:assert/strict'
 import type { Claim, KeyFailure } from '../../../contract/driver.js'
+import { Queue } from '../../../queue.js'
+import { withoutPolls } from '../hinted.js'
 import { type Concern, having, waitingScenario } from '../kit.js'
-import { isAboutNow, until } from '../time.js'
+import { isAboutNow, soon, until } from '../time.js'
+import { roundTrips } from '../wait.js'
 import { IN_ORDER, limited, put, TURNS } from './claim-limits.js'
 import { type End, onStage, type Stage } from './lifecycle-stage.js'
 import { ADVANCE, HOUR_MS, hoursOf, outage, RELEASE, RETRY } from './outage-marks.js'
@@ -35,10 +38,10 @@ async function countFailing({ driver }: Stage): Promise<number | undefined> {
 
 /** Lets `a1` fail, and claims `a2` as the probe. `a3` and `a4` are ready. */
 async function startProbe(stage: Stage): Promise<Claim> {
-  await put(stage, ['a1', 'a2', 'a3', 'a4'])
-  await stage.settle(await stage.one(), keyFails())
+  await put(stage, ['a1', 'a2', 'a3', 'a4'], { bytes: Buffer.from('1') })
+  await stage.settle(await stage.one({ leaseMs: HOUR_MS }), keyFails())
   await stage.driver.resume('a')
-  const [probe, ...others] = await stage.claim(100)
+  const [probe, ...others] = await stage.claim(100, { leaseMs: HOUR_MS })
   assert.deepEqual([probe?.id, hoursOf(probe?.keyOutage?.ms), probe?.keyOutage?.failures, others], ['a2', 1, 1, []])
   return probe as Claim
 }
@@ -54,6 +57,19 @@ async function assertHealthy(stage: Stage): Promise<void> {
 async function endsWithAck(stage: Stage): Promise<void> {
   await stage.settle(await startProbe(stage), { kind: 'ack' })
   await assertHealthy(stage)
+}
+
+/** Fulfils with the id that a consumer gets, which has waited since before `act`. Only a hint can wake that consumer. */
+async function receiveAfter({ name, bench }: Stage, act: () => Promise<unknown>): Promise<string> {
+  const queue = new Queue(name, { backend: withoutPolls(bench.backend) })
+  try {
+    const receiving = queue.receive()
+    await roundTrips(queue)
+    await act()
+    return (await soon('the consumer wakes', receiving)).id
+  } finally {
+    await queue.close({ graceMs: 0 })
+  }
 }
 
 export const failingKeys: Concern = {
@@ -77,6 +93,20 @@ export const failingKeys: Concern = {
           await until('the key opens', async () => (await stage.driver.stats()).limited === 0)
           assert.deepEqual(await claimIds(stage), [probe])
         }
+      }),
+    ),
+
+    waitingScenario('a consumer that waits learns of the end of an outage', (bench) =>
+      onStage(bench, TURNS, async (stage) => {
+        const probe = await startProbe(stage)
+        assert.equal(await receiveAfter(stage, () => stage.settle(probe, { kind: 'ack' })), 'a3')
+      }),
+    ),
+
+    waitingScenario('a consumer that waits learns of an earlier probe', (bench) =>
+      onStage(bench, TURNS, async (stage) => {
+        const probe = await startProbe(stage)
+        assert.equal(await receiveAfter(stage, () => stage.settle(probe, keyFails({ probeMs: bench.briefMs }))), 'a3')
       }),
     ),
 

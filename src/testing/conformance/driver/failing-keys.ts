@@ -60,13 +60,13 @@ async function endsWithAck(stage: Stage): Promise<void> {
 }
 
 /** Fulfils with the id that a consumer gets, which has waited since before `act`. Only a hint can wake that consumer. */
-async function receiveAfter({ name, bench }: Stage, act: () => Promise<unknown>): Promise<string> {
+async function receiveAfter({ name, bench }: Stage, act: () => Promise<unknown>): Promise<string | undefined> {
   const queue = new Queue(name, { backend: withoutPolls(bench.backend) })
   try {
     const receiving = queue.receive()
     await roundTrips(queue)
     await act()
-    return (await soon('the consumer wakes', receiving)).id
+    return (await soon('the consumer wakes', receiving))?.id
   } finally {
     await queue.close({ graceMs: 0 })
   }

@@ -3,6 +3,7 @@
  *
  * List a kind only if a cure would cost more than users gain. A lost or changed message is never such a kind.
  */
+import { batchOf } from '../workload/pipelines/pipeline.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
 import type { Played } from './play.js'
 
@@ -28,6 +29,31 @@ const ACCEPTED: readonly Kind[] = [
     fits: (scenario: PipelineScenario, { lines }) =>
       lines().some((line) => line.includes('MILLRACE_STUCK')) &&
       longestPauseMsOf(scenario.pipeline) > Number(scenario.source.maxLeaseMs),
+  },
+  {
+    // Two steps are both busy while a buffer fills, or while batches are small. The reader gets both names.
+    name: 'a report names the slowest step second',
+    families: ['pipelines', 'services', 'chains'],
+    rules: ['a report names the slowest step'],
+    fits: (_, { violations }) =>
+      violations.every(({ detail }) => /(\w+), but a report says: .*"\1" is at \d+ % of its capacity too/.test(detail)),
+  },
+  {
+    // The checker assumes full batches. With small ones, a limit downstream binds as well, and the report names that limit.
+    name: 'the rate of a queue leaves its batches small',
+    families: ['pipelines', 'services', 'chains'],
+    rules: ['a report names the slowest step'],
+    fits: ({ pipeline, settings }: PipelineScenario, { violations }) =>
+      settings?.rate !== undefined &&
+      pipeline.steps.some(batchOf) &&
+      violations.every(({ detail }) => /the limit a, but a report says: "\w+" holds messages back/.test(detail)),
+  },
+  {
+    // That is the price of `isolateKeys`, which `docs/manual/many-tenants.md` states.
+    name: 'a step keeps a lane free for other keys',
+    families: ['services'],
+    rules: ['a chain runs at the rate of its slowest step'],
+    fits: ({ keys }: PipelineScenario, { pace }) => keys !== undefined && Number(pace?.ratio) >= 0.8,
   },
 ]
 

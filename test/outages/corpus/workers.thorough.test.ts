@@ -47,6 +47,6 @@ it('an expired certificate costs no attempt', async () => {
 })
 
 it('no recorded bad message waits as for an outage', async () => {
-  const bad = CORPUS.filter(({ truth, what }) => truth === 'bad' && !what.includes('the payload says'))
+  const bad = CORPUS.filter(({ truth }) => truth === 'bad')
   expect(await exceptions(bad, 'deadLettered')).toEqual([])
 })

@@ -207,8 +207,11 @@ function turnsOf({ entries }: Life, { name, keyCount }: Keyed, behind: Steps): T
   })
   const line = entries.flatMap((entry) => (entry.type === 'lined up' && entry.step === name ? entry.items : []))
   return line.flatMap((item) => {
+    // The name of a copy from an upstream `broadcast` may begin with this payload too, but goes on with an upstream step.
+    const isResult = (payload: string): boolean =>
+      payload.startsWith(`${item.payload}/`) && steps.has(payload.slice(item.payload.length).split(/\W/)[1] as string)
     const isOwn = ({ payload, fence }: Seen): boolean =>
-      fence === item.fence && `${payload}/`.startsWith(`${item.payload}/`)
+      fence === item.fence && (payload === item.payload || isResult(payload))
     if (line.filter(isOwn).length > 1) return []
     const own = calls.filter(({ items }) => items.some(isOwn)).map(({ index }) => index)
     const key = keyOf(item.payload, keyCount)

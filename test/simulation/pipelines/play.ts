@@ -43,7 +43,7 @@ const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed']
 
 /** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
 const MAX_QUIET_MS = 80_000
-/** A play with more events or notes goes round in circles. */
+/** A play with more events or notes since the last end of a message goes round in circles. */
 const MAX_STEPS = 30_000
 /** So does a play in which one call finishes more often. */
 const MAX_REPEATS = 60
@@ -64,6 +64,7 @@ export class PipelinePlay {
   /** How often each call has finished. */
   readonly #repeats = new Map<string, number>()
   #mostRepeats = 0
+  #stepsAtLastEnd = 0
   #beats = 0
   #longestPauseMs: number | undefined
   #busyAt = 0
@@ -132,7 +133,11 @@ export class PipelinePlay {
   }
 
   get #isCircling(): boolean {
-    return this.#mostRepeats > MAX_REPEATS || Math.max(world.steps, this.#journal.entries.length) > MAX_STEPS
+    return this.#mostRepeats > MAX_REPEATS || this.#steps - this.#stepsAtLastEnd > MAX_STEPS
+  }
+
+  get #steps(): number {
+    return Math.max(world.steps, this.#journal.entries.length)
   }
 
   /** A look at the store would wake the workers, and hide a deadlock. So the store is asked only when all hope is gone. */
@@ -152,8 +157,10 @@ export class PipelinePlay {
   #onNote(entry: Entry): void {
     const { type, process } = entry
     if (type === 'granted' || type === 'settled' || type === 'finished') this.#busyAt = world.elapsedMs
-    if (entry.type === 'settled' && entry.isLast && !isTroubled(entry.id))
+    if (entry.type === 'settled' && entry.isLast && !isTroubled(entry.id)) {
       this.#ended.set(entry.id.charAt(0), (this.#ended.get(entry.id.charAt(0)) ?? 0) + 1)
+      this.#stepsAtLastEnd = this.#steps
+    }
     if (entry.type === 'finished') for (const { payload } of entry.items) this.#countRepeat(`${entry.step} ${payload}`)
     const worker = BEATS.has(type) && this.#workers.find(({ name, isWanted }) => isWanted && name === process)
     if (!worker) return

@@ -4,6 +4,7 @@
  * List a kind only if a cure would cost more than users gain. A lost or changed message is never such a kind.
  */
 import { batchOf } from '../workload/pipelines/pipeline.js'
+import type { AdviceScenario } from './advice/scenario.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
 import type { Played } from './play.js'
 
@@ -54,6 +55,13 @@ const ACCEPTED: readonly Kind[] = [
     families: ['services'],
     rules: ['a chain runs at the rate of its slowest step'],
     fits: ({ keys }: PipelineScenario, { pace }) => keys !== undefined && Number(pace?.ratio) >= 0.8,
+  },
+  {
+    // A claim then takes longer than most calls, and any change shifts how many messages each claim brings.
+    name: 'a remedy loses up to a fifth on a store that is 300 ms away',
+    families: ['advice'],
+    rules: ['no remedy lowers the useful rate'],
+    fits: ({ latencyMs }: AdviceScenario, { trial }) => latencyMs >= 300 && Number(trial?.ratio) >= 0.8,
   },
 ]
 

@@ -25,6 +25,8 @@ const LAST_CALL_MS = 45_000
 /** What the remedy of a report has done to the useful rate. */
 export interface Trial {
   readonly remedy: string
+  /** The acks after the change, divided by those before. */
+  readonly ratio: number
   readonly effect: 'raised' | 'kept' | 'lowered'
 }
 

@@ -48,7 +48,7 @@ export async function playAdvice(scenario: AdviceScenario): Promise<Played> {
   return {
     violations: effect === 'lowered' ? [{ rule: 'no remedy lowers the useful rate', detail }] : [],
     counts: { 'with advice': 1 },
-    trial: { remedy: change.kind, effect },
+    trial: { remedy: change.kind, effect, ratio: Number(to) / Number(from) },
     lines: () => [...linesOf(before, after), detail],
   }
 }

@@ -1,10 +1,12 @@
-/** Draws a service whose lanes suffice for its traffic. A longer play has a lower rate, so all plays cost about the same. */
+/** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, to stay cheap. */
 import { Random } from '../../workload/random.js'
 import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
-import { capacityOf, DAY, HOUR, type Load, MINUTE, SECOND, type Trouble } from './load.js'
+import { capacityOf, DAY, HOUR, type Load, MINUTE, mayHaveEffect, SECOND, type Trouble } from './load.js'
 
 const MESSAGES = { webhooks: 1_500, import: 400 }
 const REPORTS = 1_000
+/** A tenant that refuses its calls gets probes all day. So in a long play, fewer such tenants share that traffic. */
+const MAX_PROBED_MS = 2 * DAY
 const DOWN_SHARE = 0.02
 /** The first calls of new hanging messages take at most this share of the lanes. No worker can avoid these calls. */
 const MAX_HANGING_SHARE = 0.05
@@ -20,7 +22,7 @@ export function drawLoad(seed: number): Load {
 function drawService(base: Base, random: Random): Load {
   const { program } = base
   const ms = random.pick([HOUR / 2, HOUR / 2, HOUR, 3 * HOUR, 8 * HOUR, DAY, DAY, 2 * DAY])
-  const workers = random.pick([1, 1, 2, 3, 3, 10, 50])
+  const workers = Math.min(random.pick([1, 1, 2, 3, 3, 10, 50]), ms > 3 * HOUR ? 3 : Infinity)
   // Each message wakes all idle workers, so it costs more in a large fleet.
   const perSecond = (MESSAGES[program] * SECOND) / ms / (1 + workers / 20)
   const drawTime = () => SECOND * random.below((0.9 * ms) / SECOND)
@@ -30,10 +32,14 @@ function drawService(base: Base, random: Random): Load {
     DOWN_SHARE * perSecond * random.pick([1, 3, 5]),
     (MAX_HANGING_SHARE * workers * LANES[program] * SECOND) / (ROWS[program] * TIMEOUT_MS),
   )
+  const maxProbedTenants = Math.ceil(MAX_PROBED_MS / ms / ROWS[program])
   const troubles = symptoms.map((how): Trouble => {
     const [fromMs, untilMs] = [drawTime(), drawTime()].sort((one, other) => one - other)
     const traffic = {
-      tenants: (DOWN_SHARE * base.tenants) / symptoms.length,
+      tenants: Math.min(
+        (DOWN_SHARE * base.tenants) / symptoms.length,
+        mayHaveEffect(how) ? Infinity : maxProbedTenants,
+      ),
       perSecond: rounded(downPerSecond / symptoms.length),
     }
     return { of: 'tenants', how, ...traffic, ...random.maybe(0.3, { fromMs, untilMs }) }
@@ -41,7 +47,7 @@ function drawService(base: Base, random: Random): Load {
   if (random.chance(0.3)) troubles.push({ of: 'messages', how: 400, perSecond: rounded(perSecond / 100) })
   if (random.chance(0.3)) {
     const fromMs = drawTime() / 2
-    const untilMs = fromMs + MINUTE + SECOND * random.below(ms / 8 / SECOND)
+    const untilMs = fromMs + MINUTE + SECOND * random.below(Math.min(ms / 8, 10 * MINUTE) / SECOND)
     troubles.unshift({ of: 'all', how: random.pick(['refuses', 'hangs', 502, 503] as const), fromMs, untilMs })
   }
   const [deploys, kills] = [random.below(5), random.pick([0, 0, 1, 3])].map((length) =>

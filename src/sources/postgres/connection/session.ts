@@ -12,7 +12,7 @@ import { CONNECT_MS, type Target } from './target.js'
 import { TimeLimit } from './time-limit.js'
 
 export const LONG_STATEMENT_MS = 600_000
-/** Leaves an ack, which gives up after 5 s, the time for a new connection. */
+/** Leaves an ack, which may give up after 5 s, the time for a new connection. */
 const SILENCE_MS = 2_500
 const CHECK_MS = 500
 /** The assumed speed at which the server receives and stores a request. */
@@ -35,6 +35,8 @@ export interface SessionContext extends TimerOptions {
 export class Session<C extends Client = Client> {
   /** The session has given up on a silent server. */
   hasTimedOut = false
+  /** About how much `selectLocked` has sent and received. */
+  lockedBytes = 0
   /** Why the connection has ended. The client rejects later statements without the cause. */
   #failure: Error | undefined
   #rejectPending: (error: Error) => void = ignore
@@ -66,9 +68,12 @@ export class Session<C extends Client = Client> {
    *
    * `isLong` allows the function minutes instead of seconds.
    */
-  selectLocked(name: string, json: string, isLong = false): Promise<string[]> {
+  async selectLocked(name: string, json: string, isLong = false): Promise<string[]> {
     const extraMs = isLong ? LONG_STATEMENT_MS : Math.floor(json.length / BYTES_PER_MS)
-    return this.query(`SELECT * FROM ${this.context.schema}.${name}(${this.literalOf(json)})`, [], extraMs)
+    this.lockedBytes += json.length
+    const rows = await this.query(`SELECT * FROM ${this.context.schema}.${name}(${this.literalOf(json)})`, [], extraMs)
+    for (const row of rows) this.lockedBytes += row.length
+    return rows
   }
 
   /** JSON has a dollar sign only inside a string, where an escape can replace it. So the value cannot end its quotes. */

@@ -43,24 +43,55 @@ it('loses and doubles nothing when answers are cut off while two clients work', 
   expect(cuts).toBeGreaterThan(2)
 })
 
-it('a client that freezes while it holds the lock of a queue only delays the others, and gets more time at its next try', async () => {
+it.each([
+  ['small', '2s', 0],
+  ['large', '4s', 1_000_000],
+])(
+  'a client that freezes in a %s call under the lock only delays the others, and gets %s next',
+  async (_, limit, bytes) => {
+    const rig = new Rig(onTestFinished)
+    const queue = rig.client(server.url)
+    await queue.enqueue('a')
+    const clock = new HandClock()
+    const target = new Target(pg, server.url, 'target', clock)
+    const frozen = new Database(target, target, rig.schema, expect.fail)
+    onTestFinished(() => frozen.close())
+    const holding = frozen.transaction(async (session) => {
+      clock.advance(2_000)
+      await session.selectLocked('find_receipt', JSON.stringify({ queue: queue.name }).padEnd(bytes))
+      await queue.enqueue('b')
+    })
+    await expect(holding).rejects.toThrow('idle-in-transaction timeout')
+    await expectStats(queue, { ready: 2 })
+    expect(await frozen.transaction((session) => session.query('SHOW idle_in_transaction_session_timeout'))).toEqual([
+      limit,
+    ])
+  },
+)
+
+it('the search for a lost answer has freed the lock when its result arrives', async () => {
   const rig = new Rig(onTestFinished)
-  const queue = rig.client(server.url)
-  await queue.enqueue('a')
-  const clock = new HandClock()
-  const target = new Target(pg, server.url, 'target', clock)
-  const frozen = new Database(target, target, rig.schema, expect.fail)
-  onTestFinished(() => frozen.close())
-  const holding = frozen.transaction(async (session) => {
-    clock.advance(2_000)
-    await session.select('find_receipt($1)', [JSON.stringify({ queue: queue.name })])
-    await queue.enqueue('b')
+  const locks: unknown[][] = []
+  let losesAnswer = false
+  const pool = rig.pool({ connectionString: server.url }).on('connect', (client) => {
+    const query = client.query.bind(client)
+    client.query = async (statement) => {
+      const answer = await query(statement)
+      if (/[.]find_receipt[(]/.test(statement.text)) {
+        losesAnswer = false
+        locks.push(
+          await server.query(`SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = $1`, [client.processID]),
+        )
+      }
+      if (losesAnswer && /^CALL/.test(statement.text)) throw new Error('Connection terminated unexpectedly')
+      return answer
+    }
   })
-  await expect(holding).rejects.toThrow('idle-in-transaction timeout')
-  await expectStats(queue, { ready: 2 })
-  expect(await frozen.transaction((session) => session.query('SHOW idle_in_transaction_session_timeout'))).toEqual([
-    '4s',
-  ])
+  const queue = rig.client(pool)
+  await queue.enqueue('a')
+  losesAnswer = true
+  expect(await queue.enqueue('b', { id: 'b' })).toMatchObject({ status: 'enqueued' })
+  expect(locks).toEqual([[]])
 })
 
 it('a loop of receive() opens one connection for hints', async () => {

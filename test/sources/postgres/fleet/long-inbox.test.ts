@@ -32,3 +32,20 @@ it('a call waits for a long inbox for as long as the takeover goes on, and keeps
   expect(await queue.enqueue(2, { id: '4000' })).toEqual({ id: '4000', status: 'duplicate' })
   expect(scheduler.now()).toBeGreaterThan(10_000)
 })
+
+it('a takeover reads no more of a large commit than it can store, because each renewal waits for that read', async () => {
+  const rig = new Rig(onTestFinished)
+  const counts: number[] = []
+  const pool = rig.pool({ connectionString: server.url }).on('connect', (client) => {
+    client.connection.on('dataRow', ({ fields }) => counts.push(String(fields).split('base64').length - 1))
+  })
+  const queue = rig.queue(rig.backend(pool), {}, 'jobs')
+  const session = await rig.session(server.url)
+  await session.query('BEGIN')
+  await queue.enqueueAllWithin(
+    session,
+    Array.from({ length: 3_000 }, (_, payload) => ({ payload })),
+  )
+  await session.query('COMMIT')
+  expect([await queue.size(), Math.max(...counts)]).toEqual([3_000, 1_000])
+})

@@ -4,6 +4,7 @@
  */
 import { claimedAtOf } from '../../contract/clock.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import { hasReturnedOften } from '../../engine/claims/repeats.js'
 
 export class Age {
   #since: number | undefined
@@ -19,7 +20,7 @@ export class Age {
 
   onAnswer(requested: number, granted: readonly HeldClaim[], now: number): void {
     this.#wasEmpty = granted.length < requested
-    const last = this.#wasEmpty ? undefined : granted.at(-1)?.claim
+    const last = this.#wasEmpty ? undefined : granted.findLast(showsAge)?.claim
     // A difference, because the store has a clock of its own. It is `NaN` if a broker keeps no times.
     const waitedMs = last ? Math.max(0, claimedAtOf(last) - last.enqueuedAt) || 0 : 0
     this.#since = Math.max(this.#since ?? Number.NEGATIVE_INFINITY, now - waitedMs)
@@ -30,4 +31,9 @@ export class Age {
     if (this.#wasEmpty) this.#since = now
     this.#wasEmpty = false
   }
+}
+
+/** A message that keeps coming back would make its source the oldest for as long as it lives. */
+function showsAge(held: HeldClaim): boolean {
+  return !held.claim.outage && !hasReturnedOften(held)
 }

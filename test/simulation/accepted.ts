@@ -5,6 +5,7 @@
  */
 import { batchOf } from '../workload/pipelines/pipeline.js'
 import type { AdviceScenario } from './advice/scenario.js'
+import type { IsolationScenario } from './isolation/recipe.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
 import type { Played } from './play.js'
 
@@ -62,6 +63,14 @@ const ACCEPTED: readonly Kind[] = [
     families: ['advice'],
     rules: ['no remedy lowers the useful rate'],
     fits: ({ latencyMs }: AdviceScenario, { trial }) => latencyMs >= 300 && Number(trial?.ratio) >= 0.8,
+  },
+  {
+    // A broker has no `perKey`, and `toQueue` has one lane. `docs/manual/many-tenants.md` states both limits.
+    name: "a broker's backlog passes toQueue before the next key arrives",
+    families: ['isolation'],
+    rules: ['a troubled key delays no other'],
+    fits: ({ isBroker, trouble, pipeline }: IsolationScenario, { delay }) =>
+      isBroker === true && trouble === 'a backlog' && pipeline.targets !== undefined && Number(delay?.ms) < 4_000,
   },
 ]
 

@@ -2,6 +2,7 @@
  * The refusals of one step that no success has followed. One `RetryAfter` cannot show that a credit has run out, or that a quota holds
  * for all keys.
  */
+import { RecentMap } from '../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import { cooldownKeyOf } from './claim-groups.js'
 import type { PassedLimit } from './passed-limits.js'
@@ -15,7 +16,6 @@ const LASTING_WAITS = 10
 /** So many keys in a row close a shared limit for a second, and each further key doubles that time. */
 const SEVERAL_KEYS = 3
 const MAX_CLOSED_MS = 30_000
-const MAX_KEYS = 10_000
 
 interface Streak {
   waits: number
@@ -30,7 +30,7 @@ export interface StepWithStreaks {
 }
 
 export class Streaks {
-  readonly #ofKeys = new Map<string | undefined, Streak>()
+  readonly #ofKeys = new RecentMap<string | undefined, Streak>()
   /** The keys whose streak has begun since the last success. */
   #keysInARow = 0
 
@@ -61,7 +61,6 @@ export class Streaks {
   #streakOf(key: string | undefined, now: number): Streak {
     const known = this.#ofKeys.get(key)
     if (known && now < known.until + LASTING_MS) return known
-    if (this.#ofKeys.size >= MAX_KEYS) this.#ofKeys.clear()
     const streak = { waits: 0, waitedMs: 0, until: now }
     this.#ofKeys.set(key, streak)
     return streak

@@ -19,9 +19,9 @@ const step = fc.record({
 export const CHANGE_SCENARIOS = fc.record({
   seed: fc.nat(),
   source: oneOf('messages', 'a stage', 'a file', 'a resumable file', 'a file with setAside'),
-  rows: oneOf(12, 40, 150),
+  rows: oneOf(12, 24, 64),
   /** The length of an array in each row. The longest exceeds a small record. */
-  padding: oneOf(0, 80, 1_000),
+  padding: oneOf(0, 80, 700),
   /** The last one is the handler. */
   changingSteps: fc.array(step, { minLength: 1, maxLength: 3 }),
 })

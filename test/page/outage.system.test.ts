@@ -16,7 +16,7 @@ it('shows one banner whose error is text, hides what the error quotes, and lets 
     queue.source(),
     outlastOutages(),
     mapPayload(async () => ++counts.embedded, { concurrency: 1 }),
-    mergeMap(() => Promise.reject(new Outage(MARKUP, { cause: new SyntaxError('secret') })), 1, { name: 'charge' }),
+    mergeMap(() => Promise.reject(new Outage(MARKUP, { cause: new SyntaxError('secret') })), 2, { name: 'charge' }),
   )
   const running = run(flow, { killSignal: kill.signal, publishReports: true, reportEveryMs: 1_000 })
   onTestFinished(async () => {

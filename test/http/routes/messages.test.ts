@@ -129,6 +129,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     const bodies: Record<string, object> = {
       ids: { all: true },
       id: { id: 'a' },
+      key: { key: 'a' },
       name: { name: 'a' },
       error: { error: 'a' },
     }

@@ -45,7 +45,7 @@ async function play(
 
 describe('a key is named', () => {
   it.each([
-    ['if its calls hang', TURNS, 50, [mergeMap(hang, 8)], /8 lanes of .?mergeMap.*Use runWorker or isolateKeys\.$/],
+    ['if its calls hang', TURNS, 50, [mergeMap(hang, 8)], /8 lanes of .?handler.*Use runWorker or isolateKeys\.$/],
     ['if it has no backlog', TURNS, 4, [mergeMap(hang, 4)], /4 lanes/],
     ['if the others wait in a prefetch', TURNS, 4, [mergeMap(hang, 4, { prefetch: 9 })], /4 lanes/],
     ['if its batches hang', TURNS, 50, [batch({ size: 5, withinMs: 5 }), mergeMap(hang, 2)], /2 lanes.*Batch by key/],

@@ -3,7 +3,8 @@ import { Random } from '../../../workload/random.js'
 import { capacityOf, type Load, MINUTE, SECOND, type Trouble } from '../load.js'
 
 export const KINDS = ['none', 'outage', 'bad deploy', 'broken worker', 'overload', 'tenants'] as const
-export const [FROM_MS, UNTIL_MS, END_MS] = [3 * MINUTE, 11 * MINUTE, 16 * MINUTE]
+export const [FROM_MS, UNTIL_MS] = [3 * MINUTE, 11 * MINUTE]
+const END_MS = 16 * MINUTE
 export const LOOK_MS = 15 * SECOND
 
 /** An overload lasts for the whole play. With `'tenants'`, further tenants are down for a while. */

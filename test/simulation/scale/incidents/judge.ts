@@ -6,7 +6,7 @@ import { drawIncident, type Incident, LOOK_MS, UNTIL_MS } from './draw-incident.
 import { type Evaluated, type Look, RULES } from './rules.js'
 
 /** Fulfils with one line for each broken rule. */
-export async function judgeIncident(incident: Incident): Promise<string[]> {
+async function judgeIncident(incident: Incident): Promise<string[]> {
   const looks: Look[] = await runBundled('scale/incidents/program.ts', incident, {})
   const seen = {
     looks,

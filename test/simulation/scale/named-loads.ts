@@ -13,7 +13,8 @@ const LOADS: Record<string, Named> = {
     ms: 12 * MINUTE,
     troubles: [{ of: 'tenants', how: 'hangs', tenants: 6, backlog: 6 }],
     kills: [5 * SECOND, 35 * SECOND],
-    warmUpMs: 3 * MINUTE,
+    // Each of the six runs alone once.
+    warmUpMs: 4 * MINUTE,
   },
   /** More keys hang than a claim can skip. */
   'full-keys': {
@@ -44,7 +45,8 @@ const LOADS: Record<string, Named> = {
     troubles: [{ of: 'tenants', how: 'refuses', tenants: 200, backlog: 400 }],
     warmUpMs: 2 * MINUTE,
     atMost: { failed: 2_000, writes: 5_000 },
-    import: { troubles: [{ of: 'tenants', how: 'refuses', tenants: 50, backlog: 100 }] },
+    // The probe of a file calls for several rows.
+    import: { troubles: [{ of: 'tenants', how: 'refuses', tenants: 50, backlog: 100 }], atMost: { writes: 2_500 } },
   },
   /** New workers have not seen which tenants hang. */
   deploy: {

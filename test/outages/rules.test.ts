@@ -122,7 +122,15 @@ it('without perKey, a new message gets its call at once, although many of its ke
   inHours(async (helpers) => {
     const { queue, send } = await orders(helpers, 50, {}, () => 'anna')
     const call = service(({ payload }) => payload < 50, FAILURES['answers 500'])
-    void wait(2 * MINUTE).then(() => send(50))
+    void wait(130 * SECOND).then(() => send(50))
     await work(3 * MINUTE, queue, mergeMap(call, 4))
-    expect(lastOf(call)).toBe(2 * MINUTE + 10)
+    expect(lastOf(call)).toBe(130 * SECOND + 10)
+  }))
+
+it('without perKey, a bad message does not make each probe of its key', () =>
+  inHours(async (helpers) => {
+    const { queue } = await orders(helpers, 50, {}, () => 'anna')
+    const call = service(({ payload }) => payload === 0 || now() < MINUTE, FAILURES['answers 500'])
+    await work(2 * MINUTE, queue, mergeMap(call, 4))
+    expect(call.doneAt.size).toBe(49)
   }))

@@ -6,6 +6,7 @@
 import { batchOf } from '../workload/pipelines/pipeline.js'
 import type { AdviceScenario } from './advice/scenario.js'
 import type { IsolationScenario } from './isolation/recipe.js'
+import type { OutageScenario } from './outages/scenario.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
 import type { Played } from './play.js'
 
@@ -18,6 +19,13 @@ interface Kind {
 }
 
 const ACCEPTED: readonly Kind[] = [
+  {
+    // Each message gets its first call, and no step can take a lane back. The search `workers` checks that `runWorker` keeps lanes free.
+    name: 'the calls of one tenant hang in a step of one or two lanes, without isolateKeys',
+    families: ['outages'],
+    rules: ['the outage of one tenant holds up no other'],
+    fits: ({ outage, lanes }: OutageScenario) => outage?.answer === 'hangs' && lanes <= 2,
+  },
   {
     // While one group of a failed batch waits, its other members lose their leases and an attempt. By default that needs a single wait
     // of an hour, and the worker warns.

@@ -9,7 +9,6 @@ const MAX_LONE_FAILURES = 20
 type Counts = Service['counts']
 
 export class FailureHistory {
-  failedAt: number
   /** Other messages have succeeded between its last two failures. */
   failsAlone = false
   /** How many of its calls may have had an effect. */
@@ -27,17 +26,15 @@ export class FailureHistory {
     counts: Counts,
     wasOvertaken: boolean,
   ) {
-    this.failedAt = since
     this.#last = { ...counts }
     this.#first = { ...counts, successes: counts.successes - (wasOvertaken ? STREAK : 0) }
   }
 
   /** Returns whether the evidence blames the message: it keeps failing while others succeed, and no other failure has healed. */
-  onFailure(now: number, { ...counts }: Counts): boolean {
+  onFailure({ ...counts }: Counts): boolean {
     const last = this.#last
     const hasCollapsed = counts.collapses !== last.collapses
     this.failsAlone = counts.successes > last.successes
-    this.failedAt = now
     this.#last = counts
     this.#failures += 1
     this.#loneFailures = hasCollapsed ? 0 : this.#loneFailures + Number(this.failsAlone)

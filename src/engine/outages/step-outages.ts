@@ -101,7 +101,7 @@ export class StepOutages {
     const known = this.historyOf(delivery)
     const history = known ?? new FailureHistory(now, service.counts, call.wasOvertaken)
     this.#histories.set(delivery.id, history).set(placeOf(delivery), history)
-    if (history.onFailure(now, service.counts) && mayBlame(call)) return undefined
+    if (history.onFailure(service.counts) && mayBlame(call)) return undefined
     const isNew = !known && !(this.isInStore(delivery.root) && markOf(delivery.root))
     const isNewService = name === undefined ? isNew : service.failingSince === undefined
     Object.assign(service, { error: call.error, mayBeUp: symptom !== 'down' })
@@ -207,8 +207,10 @@ export class StepOutages {
     const inStore = inLane || (facts.repeatsStages && facts.othersSucceed ? history.effects + 1 : 0)
     const budgetMs = keyMs > 0 && facts.hasKey ? 0 : this.#budget.book(delivery.id, now, failingMs, facts)
     const ownMs = keepsPlace(delivery) ? probeWaitMs(failingMs) : Math.max(budgetMs, messageWaitMs(failingMs, inStore))
+    // A failed probe goes to the back, because it may be bad. A store that closes the key sees to that itself.
+    const behindMs = keyMs > 0 && !this.isInStore(delivery.root) ? keyMs + FIRST_WAIT_MS : 0
     // Between two probes, only this delay tells a diagnosis that the queue has a worker.
-    const delayMs = Math.max(spread(ownMs, random), this.all.isDown ? this.throttle.gapMs : 0)
+    const delayMs = Math.max(spread(ownMs, random), behindMs, this.all.isDown ? this.throttle.gapMs : 0)
     const until = now + Math.max(keyMs, spread(messageWaitMs(failingMs, inLane), random))
     return { ...this.#wait(delivery, service, delayMs, { keyMs, calls: inStore }), until }
   }

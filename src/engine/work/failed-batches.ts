@@ -3,27 +3,21 @@
  *
  * When they come back, they run in groups of half the size. Otherwise the search would start over, and under a tight quota never end.
  */
+import { RecentMap } from '../async/recent-map.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { indexesOf } from '../claims/place.js'
 
 type Member = DeliveryHandle<unknown>
 
-/** Members that go to other workers never come back here. */
-const MAX_MEMBERS = 10_000
-
 export class FailedBatches {
   /** The size of the largest group in which each member may run. */
-  readonly #sizes = new Map<string, number>()
+  readonly #sizes = new RecentMap<string, number>()
 
   /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
   add(members: readonly Member[]): void {
     const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
     const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
     for (const member of members) this.#sizes.set(nameOf(member), maxSize)
-    for (const oldest of this.#sizes.keys()) {
-      if (this.#sizes.size <= MAX_MEMBERS) break
-      this.#sizes.delete(oldest)
-    }
   }
 
   forget(members: readonly Member[]): void {

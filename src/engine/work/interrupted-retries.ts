@@ -4,15 +4,13 @@
  * A message that keeps coming back continues that count. Otherwise its retries would start over each time, and it would never use up an
  * attempt. A batch needs no count, because `failed-batches.ts` narrows it down.
  */
+import { RecentMap } from '../async/recent-map.js'
 import type { Deliveries } from '../claims/delivery.js'
 import { indexesOf } from '../claims/place.js'
 import { hasReturnedOften } from '../claims/repeats.js'
 
-/** Nothing else removes a count, because another worker may finish its message. */
-const MAX_MESSAGES = 10_000
-
 export class InterruptedRetries {
-  readonly #nextCalls = new Map<string, number>()
+  readonly #nextCalls = new RecentMap<string, number>()
   /** The wait of the last `RetryAfter`. */
   #waitMs: number | undefined
   #keepsAgainAt = Number.NEGATIVE_INFINITY
@@ -37,7 +35,6 @@ export class InterruptedRetries {
     if (!first || this.#waitMs === undefined || callNumber <= this.firstCallOf(members)) return
     const [name, now] = [nameOf(members), first.held.queue.clock.now()]
     if (!name || now < this.#keepsAgainAt) return
-    if (this.#nextCalls.size >= MAX_MESSAGES) this.#nextCalls.clear()
     this.#nextCalls.set(name, callNumber)
     this.#keepsAgainAt = now + this.#waitMs
   }

@@ -2,7 +2,7 @@
 import { type Facts, type Fate, maxMsOf } from './facts.js'
 import { idOf, nameOf } from './journal.js'
 import { takesOtherBranch } from './pipeline.js'
-import { MINUTE, SECOND } from './scenario.js'
+import { HOUR, MINUTE, SECOND } from './scenario.js'
 import { isBad } from './services.js'
 
 /** Bad messages may take some of the probes. */
@@ -145,10 +145,12 @@ function* overtakings(fates: readonly Fate[]): Iterable<string> {
 }
 
 /** A message whose calls or stages may have had an effect waits for a fifth of its outage. So does a message in line behind it. */
-function catchUpMsOf({ scenario: { outage, shape } }: Facts): number {
+function catchUpMsOf({ scenario: { outage, shape, retryInPlace } }: Facts): number {
   if (!outage) return MAX_CATCH_UP_MS
   const hasEffects = ['hangs', '500'].includes(outage.answer) || (outage.kind !== 'down' && shape !== 'worker')
-  return MAX_CATCH_UP_MS + (hasEffects ? outage.ms / 5 : 0)
+  // With several calls for each failure, the waits grow faster.
+  const share = retryInPlace || shape === 'batches' ? 1 : 1 / 5
+  return MAX_CATCH_UP_MS + (hasEffects ? Math.min(HOUR, share * outage.ms) : 0)
 }
 
 function lateMsOf({ endedAtMs, freeAtMs }: Fate): number {

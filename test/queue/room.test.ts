@@ -32,7 +32,7 @@ it('a backend that keeps no lengths of keys refuses the limit', () => {
   const backend = memoryBackend()
   Object.assign(backend, { features: { ...backend.features, keyLengths: undefined } })
   expect(() => new Queue('q', { backend, perKey: { maxLength: 1 } })).toThrow(
-    new UnsupportedError('memory', 'keyLengths'),
+    new UnsupportedError('memory', 'keyLengths', 'the memory backend does not support perKey.maxLength'),
   )
 })
 

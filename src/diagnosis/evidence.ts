@@ -18,7 +18,7 @@ import { MINUTE_MS } from './words.js'
 export const LATELY_MS = 3_600_000
 const MAX_CLAIMS_KEPT = 20
 /** How many dead letters, delayed messages or ready messages one read looks at. */
-const PROBE = 25
+export const PROBE = 25
 const MAX_KEYS_TRIED = 5
 
 export interface Sample {
@@ -186,6 +186,7 @@ async function readDeaths(driver: WholeDriver, now: number): Promise<Failures | 
   const recent = newest.filter(({ deadAt }) => deadAt > now - LATELY_MS)
   return summarize(
     recent.map(({ id, key, reason, deadAt, attempts, log }) => ({ id, key, error: reason, at: deadAt, attempts, log })),
+    recent.length === PROBE,
   )
 }
 
@@ -195,10 +196,13 @@ function retriesOf(delayed: readonly StoredMessage[]): Failures | undefined {
     .map(({ id, key, lastError = '', dueAt = 0, attempt, log }) => {
       return { id, key, error: lastError, at: dueAt, attempts: attempt - 1, log }
     })
-  return summarize(all.filter(({ attempts }) => attempts > 0))
+  return summarize(
+    all.filter(({ attempts }) => attempts > 0),
+    delayed.length === PROBE,
+  )
 }
 
-function summarize(failed: readonly Failed[]): Failures | undefined {
+function summarize(failed: readonly Failed[], isPartial: boolean): Failures | undefined {
   const groups = failed.map(({ error }) => groupOf(error))
   const largest = mostFrequent(groups).index
   const ofKey = mostFrequent(failed.map(({ key }) => key))
@@ -206,7 +210,7 @@ function summarize(failed: readonly Failed[]): Failures | undefined {
   if (!first || !example) return undefined
   return {
     count: failed.length,
-    isPartial: failed.length === PROBE,
+    isPartial,
     at: first.at,
     countInMinute: failed.filter(({ at }) => Math.abs(at - first.at) < MINUTE_MS).length,
     maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),

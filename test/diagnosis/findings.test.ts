@@ -7,6 +7,7 @@ import { type Details, readDetails, type Sample } from '../../src/diagnosis/evid
 import { findingsOf } from '../../src/diagnosis/findings.js'
 import { openQueueOf } from '../../src/engine/store/open-queue.js'
 import { frames } from '../marbles/handlers.js'
+import { failKeys } from './failing-keys.js'
 
 const SECOND = 1_000
 const MINUTE = 60_000
@@ -218,7 +219,30 @@ describe('failing', () => {
       void sendEvery(100)
       await frames(10 * SECOND)
       const sentence = expect.stringMatching(/^Nearly all calls fail.* 1\d\d messages are dead/)
-      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence }])
+      const remedy = { text: expect.stringContaining('requeue the dead letters') }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence, remedy }])
+    }))
+
+  it('gives the cause of the key with the most messages, and names that key', () =>
+    scene({ perKey: {} }, async ({ queue, send }) => {
+      await failKeys(queue, ['aspen'], 'ECONNREFUSED')
+      await frames(MINUTE)
+      await failKeys(queue, ['maple'], 'HTTP 503')
+      await send(5, { key: 'maple' })
+      const [{ sentence }] = await queue.diagnose()
+      expect(sentence).toMatch(/^2 keys fail: "aspen", "maple"\..* Key "maple" has failed for [^.]*\. Cause: HTTP 503$/)
+    }))
+
+  it('gives no sample of the retries as their total, and says that a pause protects them', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(1, { delayMs: MINUTE / 2 })
+      await send(40)
+      work(1, fail, { retry: { baseMs: MINUTE, jitter: 0 } })
+      await frames(SECOND)
+      await queue.pause()
+      const { sentence, remedy } = (await queue.diagnose()).find(({ code }) => code === 'failing')
+      expect(sentence).toMatch(/^At least 24 of 41 delayed messages failed/)
+      expect(remedy.text).toMatch(/^The messages lose no attempt during the pause/)
     }))
 
   it('is found before the first message dies', () =>

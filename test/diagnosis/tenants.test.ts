@@ -39,6 +39,7 @@ it.each([true, false])(
       const [first] = await queue.diagnose()
       expect(first).toMatchObject({ ...saying(/^Nearly all calls fail.*HTTP 401$/), remedy: { pauseFirst: true } })
       expect((await queue.stats()).dead).toBe(0)
+      expect(first.remedy.text).not.toMatch(/no more|dead letters/)
     })
   },
 )
@@ -65,7 +66,7 @@ it('an outage of all tenants names its own error, and goes with its cause', () =
   })
 })
 
-it('a finding names the one worker whose calls fail', () =>
+it('a finding names the one worker whose calls fail, and blames no key', () =>
   withDeployment(service(taking(1_500)), async ({ queue, backend }) => {
     const broken = new Queue('jobs', { backend, consumer: 'pod-4', onWarning: () => {} })
     const stop = new AbortController()
@@ -76,8 +77,9 @@ it('a finding names the one worker whose calls fail', () =>
       handleSignals: false,
     })
     await wait(60_300)
-    const [first] = await queue.diagnose().finally(() => stop.abort())
+    const [first, ...others] = await queue.diagnose().finally(() => stop.abort())
     expect(first).toMatchObject(saying(/^All calls of worker "pod-4" have failed.*ECONNREFUSED/))
+    expect(JSON.stringify(others)).not.toContain('Tell the owner')
     await working
   }))
 

@@ -7,7 +7,7 @@ import type { Finding } from '../../contract/finding.js'
 import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { WorkerSetting } from '../../engine/reports/worker-state.js'
-import type { Details, SeenClaim } from '../evidence.js'
+import { type Details, PROBE, type SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'
 import { amount, duration } from '../words.js'
@@ -49,7 +49,7 @@ export function laneWaits({ claims, now }: Facts): SeenClaim[] {
 
 /** Most delayed messages wait for a retry, as far as the details show. */
 export function isFullOfRetries({ retries, stats }: Facts): boolean {
-  return retries !== undefined && (retries.isPartial || 2 * retries.count > stats.delayed)
+  return retries !== undefined && 2 * retries.count > Math.min(stats.delayed, PROBE)
 }
 
 export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {

@@ -49,7 +49,8 @@ export function brokenWorker({ now, pipelines }: Facts): Finding | undefined {
 
 /** A large service always has some keys that are down, so this is only a note. */
 export function outageOfSome(facts: Facts): Finding | undefined {
-  if (outageOfAll(facts)) return undefined
+  // A broken worker makes healthy keys fail too.
+  if (outageOfAll(facts) || brokenWorker(facts)) return undefined
   const words = failingKeys(facts) ?? failingMessage(facts)
   return words && { code: 'failing', severity: 'note', ...words }
 }
@@ -57,23 +58,22 @@ export function outageOfSome(facts: Facts): Finding | undefined {
 type Words = Pick<Finding, 'sentence' | 'remedy'>
 
 function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words | undefined {
-  const first = list?.items[0]
-  if (!list || !first) return undefined
+  const largest = list?.items.toSorted((one, other) => other.messages - one.messages)[0]
+  if (!list || !largest) return undefined
   const names = listOf(
     list.items.map(({ key }) => key),
     list.count,
   )
-  const subject =
-    list.count === 1
-      ? `Key ${names}`
-      : `${list.isSample ? 'At least ' : ''}${count(list.count, 'key')} fail: ${names}. The first`
+  const ofAll = `${list.isSample ? 'At least ' : ''}${count(list.count, 'key')} fail: ${names}`
+  const ofLargest = `Key ${describeName(largest.key)} has failed for ${age(largest.since, now)}`
   const waiting = `The queue keeps ${list.isSample ? 'at least ' : ''}${count(list.messages, 'message')} for ${list.count === 1 ? 'that key' : 'these keys'}`
+  const sentences = list.count === 1 ? [ofLargest, waiting] : [ofAll, waiting, ofLargest]
   const text = 'Tell the owner of a failing key. Its messages go on when its service is back.'
   return {
-    sentence: `${subject} has failed for ${age(first.since, now)}. ${waiting}. ${describeCause(first)}`,
+    sentence: [...sentences, describeCause(largest)].join('. '),
     remedy:
       list.count === 1 && settings.perKey
-        ? { text: `${text} To probe now, resume the key.`, action: { verb: 'resume', queue, key: first.key } }
+        ? { text: `${text} To probe now, resume the key.`, action: { verb: 'resume', queue, key: largest.key } }
         : { text },
   }
 }

@@ -97,8 +97,11 @@ it('lists a bounded number of failing keys, and purges only one key after a yes'
   expect(out).toMatch(/\nFailing keys of hooks\. The oldest 20 of 22:\n.*\n {2}k0 +3 h ago +3 +no .*route\n/)
   expect([out.match(/^ {2}k\d+ /gm).length, out.includes('\x1b')]).toEqual([20, false])
   expect(out).toContain('[note] hooks: 22 keys fail: "k0", "k1", "k2" and 19 more.')
+  expect(out).toMatch(/^hooks .* 44 held back$/m)
   for (const refused of [['k0'], ['', '--yes']])
     expect((await millrace('purge', url, 'hooks', '--key', ...refused)).code).toBe(1)
-  expect((await millrace('purge', url, 'hooks', '--key', 'k0', '--yes')).out).toMatch(/^3 purged/)
+  expect((await millrace('purge', url, 'hooks', '--key', 'k0', '--yes')).out).toMatch(
+    /^3 purged.*\nA claimed message of the key stays/,
+  )
   expect(await hooks.stats()).toMatchObject({ ready: 42, delayed: 21 })
 })

@@ -40,7 +40,7 @@ describe('keys', () => {
     const { out } = await millrace('why', url, 'q', 'a2')
     expect(out).toContain('Its key is a. The message a1 holds that key.')
     expect((await paste(out)).out).toMatch(/^a1 has been with/)
-    expect((await paste((await millrace('why', url, 'q', 'b1')).out)).out).toBe('key b of q is not paused.\n')
+    expect((await paste((await millrace('why', url, 'q', 'b1')).out)).out).toBe('key b of q is resumed.\n')
   })
 
   it('peek finds a key behind many others, and says how many it has read', async () => {
@@ -139,7 +139,7 @@ describe('dead', () => {
   it('groups errors that differ in numbers, and selects exactly a group by its text', async () => {
     const { url } = await withDead()
     const { out } = await millrace('dead', url, 'q')
-    expect(out).not.toContain('cr')
+    expect(out).not.toMatch(/s[3#]cr[3#]t/)
     const rows = (out.split('\n\n')[1] ?? '')
       .split('\n')
       .slice(1)

@@ -49,5 +49,8 @@ async function purgeKey(
   const chosen = `the ${states.join(' and ')} messages of key ${shellWord(key)} in ${shellWord(queue.name)}`
   if (!(await mayGoOn(`purge ${chosen}`, options))) return
   const purged = await queue.purge({ key, state: states })
-  print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.`)
+  const note = states.includes('claimed')
+    ? ''
+    : '\nA claimed message of the key stays, and can come back if its call fails. Then purge again.'
+  print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.${note}`)
 }

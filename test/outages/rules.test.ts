@@ -1,5 +1,5 @@
 /** Each of the smaller rules of an outage, with the situation in which a user would miss it. */
-import { filter, flatMapPayload, mergeMap, outlastOutages } from 'millrace'
+import { filter, flatMapPayload, mapPayload, mergeMap, outlastOutages } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../support/pipelines.js'
 import {
@@ -133,4 +133,21 @@ it('without perKey, a bad message does not make each probe of its key', () =>
     const call = service(({ payload }) => payload === 0 || now() < MINUTE, FAILURES['answers 500'])
     await work(2 * MINUTE, queue, mergeMap(call, 4))
     expect(call.doneAt.size).toBe(49)
+  }))
+
+it('a new worker keeps lanes free while the probes of many hanging keys are due', () =>
+  inHours(async (helpers) => {
+    const { queue, send } = await orders(helpers, 20, KEYS, String)
+    const call = service(({ payload }) => payload < 20, FAILURES.hangs)
+    await work(MINUTE, queue, mergeMap(downUntil(HOUR), 8))
+    await wait(MINUTE).then(() => send(20))
+    await work(SECOND, queue, mergeMap(call, 8))
+    expect(call.doneAt.size).toBe(1)
+  }))
+
+it('a step with one lane for each key keeps the order of a key through a wait in that lane', () =>
+  inHours(async (helpers) => {
+    const [{ queue }, call] = [await orders(helpers, 4, KEYS, () => 'anna'), downUntil(100)]
+    await work(5 * SECOND, queue, paidStage(), mapPayload((_, each) => call(each), {}), mergeMap(() => {}, 4))
+    expect([...call.doneAt.keys()]).toEqual(upTo(4))
   }))

@@ -14,7 +14,7 @@ export interface Held {
 }
 
 /** An operator in which messages wait. */
-export interface Hoarder<H extends Held = Held> {
+export interface KeyBuffer<H extends Held = Held> {
   /** The oldest comes first. */
   readonly room: { readonly waits: readonly { readonly claims: readonly H[]; readonly since: number }[] }
   readonly waitsFor: string
@@ -22,7 +22,7 @@ export interface Hoarder<H extends Held = Held> {
   remedyFor(held: H): string | undefined
 }
 
-export function hoardOf({ room: { waits }, waitsFor, remedyFor }: Hoarder, now: number): HoardReport | undefined {
+export function hoardOf({ room: { waits }, waitsFor, remedyFor }: KeyBuffer, now: number): HoardReport | undefined {
   const [oldest] = waits
   if (!oldest?.claims[0] || now - oldest.since < MIN_WAIT_MS) return undefined
   const count = new Set(waits.flatMap(({ claims }) => claims.map(({ claim }) => claim))).size

@@ -6,7 +6,7 @@ import type { BaseFlow } from '../../engine/flow/flow.js'
 import { type Bounds, LookAhead } from '../../engine/shares/look-ahead.js'
 import { KeyQueues, type Place, type QueuePlan } from './key-queues.js'
 
-export class KeyIsolator extends KeyQueues {
+export class Bulkhead extends KeyQueues {
   readonly #lookAhead: LookAhead
   /** How many deliveries in the handover have not waited for their key. */
   #newcomers = 0

@@ -148,6 +148,12 @@ it('a new worker keeps lanes free while the probes of many hanging keys are due'
 it('a step with one lane for each key keeps the order of a key through a wait in that lane', () =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 4, KEYS, () => 'anna'), downUntil(100)]
-    await work(5 * SECOND, queue, paidStage(), mapPayload((_, each) => call(each), {}), mergeMap(() => {}, 4))
+    await work(
+      5 * SECOND,
+      queue,
+      paidStage(),
+      mapPayload((_, each) => call(each), {}),
+      mergeMap(() => {}, 4),
+    )
     expect([...call.doneAt.keys()]).toEqual(upTo(4))
   }))

@@ -85,3 +85,29 @@ describe('a worker for which nothing succeeds', () => {
     }),
   )
 })
+
+it.each([0, 5 * MINUTE])('a key that comes %i ms after 300 dead ones waits only seconds for its call', (ms) =>
+  inHours(async (helpers) => {
+    const [{ queue, send }, call] = [await orders(helpers, 300, KEYS, String), service(({ payload }) => payload < 300)]
+    void wait(ms).then(() => send(300))
+    await runFor(ms + 10 * SECOND, queue.source().pipe(outlastOutages(), mergeMap(call, 4)))
+    expect(call.doneAt.size).toBe(1)
+  }),
+)
+
+it.each([
+  ['postpones its messages', (each) => each.requeue({ delayMs: HOUR, countAttempt: false })],
+  ['finds its messages bad', () => JSON.parse('{')],
+])('after an outage, a handler that only %s gets the backlog', (_, end) =>
+  inHours(async (helpers) => {
+    const [{ queue }, call] = [await orders(helpers, 50), downUntil(5 * MINUTE)]
+    await runFor(
+      7 * MINUTE,
+      queue.source().pipe(
+        outlastOutages(),
+        mergeMap((each) => call(each).then(() => end(each)), 2),
+      ),
+    )
+    expect(call.doneAt.size).toBe(50)
+  }),
+)

@@ -12,6 +12,7 @@ export class ProbeThrottle implements ClaimThrottle {
   gapMs = 0
   #claimedAt = Number.NEGATIVE_INFINITY
   #probe: HeldClaim | undefined
+  #hasMetOutage = false
   #waiting: { readonly claimant: Claimant; readonly timer: Timer } | undefined
 
   constructor(readonly all: Service) {
@@ -32,13 +33,19 @@ export class ProbeThrottle implements ClaimThrottle {
   onAnswer(_requested: number, [probe]: readonly HeldClaim[]): void {
     if (!probe || !this.all.isDown) return
     this.#probe = probe
+    this.#hasMetOutage = false
     this.#claimedAt = probe.queue.clock.now()
     void probe.whenOver().then(() => {
       if (this.#probe === probe) this.#probe = undefined
-      // A `filter` may have dropped the message, so that it has made no probe.
-      if (probe.endedAs === 'acked') this.#claimedAt = Number.NEGATIVE_INFINITY
+      // A `filter` may have dropped the message, or the message was bad.
+      if (!this.#hasMetOutage) this.#claimedAt = Number.NEGATIVE_INFINITY
       this.#resume()
     })
+  }
+
+  /** A message must wait for the service. */
+  onWait(): void {
+    this.#hasMetOutage = true
   }
 
   readonly #resume = (): void => this.#waiting?.claimant.resume()

@@ -20,7 +20,7 @@ import { shortError } from '../reporting/outcomes.js'
 import { Announcer } from './announce.js'
 import { ProbeBudget } from './budget.js'
 import { FailureHistory } from './failure-history.js'
-import { repeatsStages } from './places.js'
+import { isFresh, repeatsStages } from './places.js'
 import { ProbeThrottle } from './probe-throttle.js'
 import { Service } from './service.js'
 import {
@@ -30,6 +30,7 @@ import {
   MAX_WAIT_MS,
   messageWaitMs,
   probeWaitMs,
+  SEARCH_STEP_MS,
   spread,
   workerWaitMs,
 } from './waits.js'
@@ -123,8 +124,8 @@ export class StepOutages {
     this.announcer.onSuccess(delivery, service)
   }
 
-  /** Returns a wait if a call in this step would probably fail. `isUpstream`: the message would first run the stages upstream. */
-  holdBack(delivery: AnyDelivery, name: string | undefined, isUpstream: boolean): Wait | undefined {
+  /** Returns a wait if a call in this step would probably fail. */
+  holdBack(delivery: AnyDelivery, name: string | undefined): Wait | undefined {
     const { root } = delivery
     const service = this.#services.has(name) ? this.#serviceFor(root, name) : undefined
     if (service?.failingSince === undefined) return undefined
@@ -132,7 +133,9 @@ export class StepOutages {
     if (service.mayBeUp && !this.historyOf(delivery)) return undefined
     const now = root.queue.clock.now()
     if (this.isForWholeKeys && (name === undefined || this.isInStore(root))) this.#onProbe(root, service)
-    const until = isUpstream ? this.#closedUpstreamUntil(service, now) : service.closedUntil
+    const skips = isFresh(delivery) && this.#skipsRound(service, now)
+    const roundMs = skips ? spread(probeWaitMs(now - service.failingSince), root.queue.clock.random()) : 0
+    const until = Math.max(service.closedUntil, now + roundMs)
     if (until <= now) return undefined
     const delayMs = this.#closesInStore(root, service) ? FIRST_WAIT_MS : until - now
     return { ...this.#wait(delivery, service, delayMs, { keyMs: until - now }), until }
@@ -182,8 +185,11 @@ export class StepOutages {
   #slowWorker(facts: Facts): void {
     const { all } = this
     if (!all.isDown) return
-    this.throttle.gapMs = workerWaitMs(all.failingMs, all.failures, facts)
-    if (facts.repeatsStages && !facts.othersSucceed) all.closedUntil = all.failedAt + probeWaitMs(all.failingMs)
+    const ms = workerWaitMs(all.failingMs, all.failures, facts)
+    // The next key may be healthy. So the claims go on, and only the keys that have failed share their probes.
+    this.throttle.gapMs = facts.hasKey && !facts.repeatsStages ? SEARCH_STEP_MS : ms
+    if (!facts.othersSucceed && (facts.hasKey || facts.repeatsStages))
+      all.closedUntil = all.failedAt + (facts.repeatsStages ? probeWaitMs(all.failingMs) : ms)
   }
 
   /** Returns for how long the key closes. */
@@ -217,6 +223,7 @@ export class StepOutages {
 
   #wait(delivery: AnyDelivery, service: Service, delayMs: number, { keyMs = 0, calls = 0 }): Wait {
     const { root } = delivery
+    this.throttle.onWait()
     const outage = markOf(root)
     const now = root.queue.clock.now()
     const since = this.#sinceOf(delivery, service)
@@ -231,12 +238,10 @@ export class StepOutages {
     }
   }
 
-  /** A probe from upstream repeats stages. So a waiting lane probes instead, and keys that have failed together share their probes. */
-  #closedUpstreamUntil(service: Service, now: number): number {
-    const hasProber = service.isDown && !service.mayBeUp && this.#hasWaitingLane(service)
-    if (hasProber) return now + probeWaitMs(service.failingMs)
-    const failsAlone = this.all.provenAt > Number(service.failingSince)
-    return failsAlone ? service.closedUntil : Math.max(service.closedUntil, this.all.closedUntil)
+  /** A fresh message skips a round of probes if a waiting lane probes instead, or another key that has failed together with its own. */
+  #skipsRound(service: Service, now: number): boolean {
+    if (service.isDown && !service.mayBeUp && this.#hasWaitingLane(service)) return true
+    return now < this.all.closedUntil && this.all.provenAt <= Number(service.failingSince)
   }
 
   /** Any ack deletes the store's record of a key. So a broken worker closes no key that another worker serves. */

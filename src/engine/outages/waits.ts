@@ -17,7 +17,7 @@ export const MAX_WAIT_MS = 3_600_000
 /** With each wait a fifth longer than the last, a message gets about 70 calls in a day. */
 const GROWTH = 1.2
 /** Only a call can find a good message behind bad ones. That search begins quickly, and slows by so much with each failure. */
-const SEARCH_STEP_MS = 20
+export const SEARCH_STEP_MS = 20
 /** A key whose calls may have effects waits for this share of its outage, so that a day has a few hundred probes. */
 const SHARE_OF_OUTAGE = 0.01
 
@@ -52,13 +52,13 @@ export function keyWaitMs(
   failures: number,
   { symptom, isNew, othersSucceed, callMs }: Facts,
 ): number {
-  if (symptom === 'down') return probeWaitMs(failingMs)
+  if (symptom === 'down' || (symptom === 'address' && !isNew)) return probeWaitMs(failingMs)
   // A few bad messages must not close their key for long. But with many, a second call for one of them finds nothing new.
   const searchMs = Math.max(callMs, SEARCH_STEP_MS * failures ** (isNew ? 1 : 2))
   return Math.min(searchMs, Math.max(probeWaitMs(failingMs), othersSucceed ? SHARE_OF_OUTAGE * failingMs : 0))
 }
 
-/** The time between the claims of a worker, after so many keys have failed in a row. */
+/** The time between the probes of a worker, after so many keys have failed in a row. */
 export function workerWaitMs(failingMs: number, failures: number, facts: Facts): number {
   const lanes = facts.repeatsStages ? 1 : facts.lanes
   if (!facts.hasKey && facts.symptom === 'address') return SEARCH_STEP_MS

@@ -136,6 +136,7 @@ export abstract class Calls<R> {
     for (const listener of listeners) listener(end)
     this.step.streaks?.onSuccess(end.succeeded)
     if (this.#guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
+    if (end.as === 'postponed') for (const member of this.deliveries) guardOf(member)?.onPostponed(member, this.step)
   }
 
   async #callUntilNoneStays(guard: LaneGuard, onRound?: () => void): Promise<R | undefined> {

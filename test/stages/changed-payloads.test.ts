@@ -68,6 +68,17 @@ describe('the search for a bad row', () => {
       expect(sorted(saved)).toEqual(inCents(20, 7))
     }))
 
+  it('ends although its messages go back, because a stage has made the inner objects that have changed', () =>
+    marbles(async ({ testQueue }) => {
+      const [queue, saved] = [testQueue('', undefined, { maxDeliveries: 1 }), []]
+      await queue.enqueueAll(upTo(20).map((payload) => ({ payload })))
+      const load = mapPayload((price) => ({ line: { price } }))
+      const save = saveCents(saved, 7, ({ line }) => line)
+      const flow = pipe(queue.source(), load, batch({ size: 20, withinMs: 5 }), mergeMap(save, 1))
+      await run(flow, { signal: stopAt(9_000), ...quiet })
+      expect([sorted(saved), (await queue.stats()).dead]).toEqual([inCents(20, 7), 1])
+    }))
+
   it('restores a date', () =>
     marbles(async (helpers) => {
       const { work } = await fileOf(helpers, 0)
@@ -184,6 +195,15 @@ it('a payload keeps its state across retryInPlace, and the process warns', () =>
     const thirdTry = mergeMap(({ payload }) => ++payload.price < 3 && Promise.reject('not yet'), 1)
     await work([retryInPlace({ times: 2 }), flatMapPayload(pricesOf), thirdTry])
     expect([await state(), warnings]).toEqual(['done', inPlace])
+  }))
+
+it('a message dies under retryInPlace, although each call empties its huge array', () =>
+  marbles(async (helpers) => {
+    const { work, state } = await fileOf(helpers, 25_000, { maxDeliveries: 1 })
+    const lengths: number[] = []
+    const drain = mergeMap(({ payload }) => lengths.push(payload.splice(0).length) < 9 && Promise.reject('bad'), 1)
+    await work([retryInPlace({ times: 2 }), mapPayload(pricesOf, { concurrency: 1 }), drain])
+    expect([await state(), ...new Set(lengths)]).toEqual(['dead', 25_000])
   }))
 
 describe.each([1, 4])('with %i lanes, a split that fills one object again loses no row', (lanes) => {

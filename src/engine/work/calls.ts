@@ -81,7 +81,8 @@ export abstract class Calls<R> {
 
   /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user's own word on that. */
   tryStay(members: Deliveries, refusal: Refusal, isAsked: boolean | undefined): Repeat | undefined {
-    const isKnown = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
+    // Programs without `outlastOutages` rely on a part that keeps its changes.
+    const isKnown = !this.isBatch && (isAsked ?? (!this.#guard && members[0]?.held instanceof PartClaim))
     const repeat = isKnown ? 'asked' : 'needed'
     const mayRepeat = (): boolean => members.every((member) => this.#inputs.tryRestore(member, repeat))
     return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined

@@ -52,6 +52,16 @@ export function isSame(one: Fields = [], other: Fields = []): boolean {
   return one.length === other.length && one.every((value, at) => Object.is(value, other[at]))
 }
 
+/** Returns a new object of the same kind, for `write` to fill. */
+export function blankOf(data: object): object {
+  if (Array.isArray(data)) return []
+  if (isDate(data)) return structuredClone(data)
+  if (isSet(data)) return new Set()
+  if (isMap(data)) return new Map()
+  // A record has no getters and no symbols.
+  return Object.create(Object.getPrototypeOf(data), Object.getOwnPropertyDescriptors(data))
+}
+
 export function write(object: object, fields: Fields): void {
   if (isDate(object)) object.setTime(fields[0] as number)
   else if (Array.isArray(object)) {

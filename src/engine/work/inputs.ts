@@ -10,7 +10,7 @@ import { PartClaim } from '../claims/part-claim.js'
 import { cursorKeepsParts } from '../cooldowns/rules.js'
 import { hasFields } from './fields.js'
 import { guardOf } from './guard.js'
-import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'
+import { LARGE_RECORD, Original, type PayloadState, type Reach, SMALL_RECORD } from './original.js'
 import type { Step } from './step.js'
 
 /**
@@ -45,29 +45,57 @@ export class Inputs {
   tryRestore(member: AnyDelivery, repeat: Repeat): boolean {
     const { held, payload } = member
     if (!held.isHeld || !this.#originals.has(held)) return true
+    const original = this.#originals.get(held)
     // An emptied array says nothing about how far its call has come.
     const keepsChanges = repeat === 'asked' && !(Array.isArray(payload) && payload.length === 0)
-    const state = this.#originals.get(held)?.restore({ mayWrite: !keepsChanges && !isInBroadcast(held) })
     this.step.expectsRepeats = true
-    if (!state) {
-      this.step.hasMissedRecord ||= !keepsChanges
+    if (!original) {
+      this.step[repeat === 'asked' ? 'emptiesArrays' : 'hasMissedRecord'] ||= !keepsChanges
       return keepsChanges
     }
-    const isOriginal = state !== 'changed' && state !== 'unknown' && !this.areInUse
-    const mayRepeat = isOriginal || repeat === 'asked' || (repeat === 'needed' && !mayRelease(member))
+    const state = keepsChanges ? original.restore('nothing') : this.#restore(member, original, repeat)
+    const mayRepeat = allowsRepeat(state, member, repeat)
     if (state !== 'unchanged' && state !== 'unknown')
       held.reporter.warn(mayRepeat && state !== 'restored' ? 'before-retry' : 'undone-change', held.claim)
     return mayRepeat
   }
 
+  #restore(member: AnyDelivery, original: Original, repeat: Repeat): PayloadState {
+    if (repeat !== 'asked' && this.areInUse && mayRelease(member)) return 'unknown'
+    const reach = reachOf(member, repeat)
+    const copy = this.areInUse && reach === 'instances' && original.copy()
+    if (!copy) return original.restore(reach)
+    // The call that still runs has a delivery of its own, and so keeps the old payload.
+    Object.assign(member, { payload: copy })
+    return 'unchanged'
+  }
+
   #maxSizeOf({ held, root, policies }: AnyDelivery, members: number): number {
-    const { hasMissedRecord, expectsRepeats } = this.step
+    const { hasMissedRecord, expectsRepeats, emptiesArrays } = this.step
+    // A release counts no attempt, so a message that always fails would never die.
+    if (emptiesArrays) return Number.POSITIVE_INFINITY
     // If each failure released a message with finished parts, that message might never end.
     if (hasMissedRecord) return held.wouldRepeatParts ? Number.POSITIVE_INFINITY : LARGE_RECORD
     if (members > 1 || (held === root && held.wouldRepeatParts)) return Math.max(SMALL_RECORD, LARGE_RECORD / members)
     // A message without finished work usually waits in its store.
     return expectsRepeats || held !== root || held.callsPassed > 0 || policies.inPlace ? SMALL_RECORD : 0
   }
+}
+
+function allowsRepeat(state: PayloadState, member: AnyDelivery, repeat: Repeat): boolean {
+  if (state !== 'changed' && state !== 'unknown') return state !== 'foreign'
+  return repeat === 'asked' || (repeat === 'needed' && !mayRelease(member))
+}
+
+/** The more a release would cost, the more a restore may write. */
+function reachOf(member: AnyDelivery, repeat: Repeat): Reach {
+  const { held, payload } = member
+  const isGuarded = guardOf(member) !== undefined
+  if (isInBroadcast(held)) return 'nothing'
+  if (repeat === 'asked') return 'data'
+  if (held.wouldRepeatParts) return isGuarded && !cursorKeepsParts(member) ? 'instances' : 'data'
+  // An earlier step may have added an object that other code changes too, such as a session or a cache.
+  return payload !== held.payload || (isGuarded && held.callsPassed > 0) ? 'top' : 'data'
 }
 
 /** The branches of a `broadcast` share one payload, so a restore could undo the change of another branch. */

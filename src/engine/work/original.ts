@@ -4,9 +4,10 @@
  * An object inside a payload may belong to other payloads too, and a restore would undo their work. So an object belongs to the message or
  * the part that holds it most directly. If parts look like `{ order, line }`, each owns its line, and they share the order.
  */
+import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { pathOf } from '../claims/place.js'
-import { type Fields, fieldsOf, hasFields, isData, isSame, isStream, write } from './fields.js'
+import { blankOf, type Fields, fieldsOf, hasFields, isData, isSame, isStream, write } from './fields.js'
 
 /** The size of a record is its number of names and values, plus so much for each inner object. */
 const OBJECT_SIZE = 8
@@ -28,10 +29,14 @@ const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 
 /**
  * - `'changed'`: a change of the payload's own objects remains.
+ * - `'foreign'`: an inner object has changed, and a restore may write only the top.
  * - `'shared'`: only an object that other payloads share remains changed.
- * - `'unknown'`: the payload holds a stream, which a call may have read.
+ * - `'unknown'`: the payload holds a stream, which a call may have read. Or a call still uses the payload.
  */
-type PayloadState = 'unchanged' | 'restored' | 'shared' | 'changed' | 'unknown'
+export type PayloadState = 'unchanged' | 'restored' | 'shared' | 'changed' | 'foreign' | 'unknown'
+
+/** What a restore may write: nothing, the top level of the payload, also its inner data, or also its instances of classes. */
+export type Reach = 'nothing' | 'top' | 'data' | 'instances'
 
 /** The fields of one object at one instant. */
 export class Original {
@@ -54,22 +59,40 @@ export class Original {
     readonly fields: Fields,
     readonly parent?: Original,
     readonly depth = 0,
-    /** An instance of a class may have private state that depends on its fields. So the record only watches what an instance holds. */
+    /** An instance of a class may have private state that depends on its fields. So a restore writes there only as a last resort. */
     readonly isInInstance = false,
   ) {}
 
-  /** Without `mayWrite`, it only compares. */
-  restore({ mayWrite = true } = {}): PayloadState {
+  restore(reach: Reach = 'data'): PayloadState {
+    const owned = this.#owned()
+    const objects = [...owned].map(({ object }) => object)
+    const changed = [...owned].filter((each) => each.#hasChanged)
+    // The fields of a connection mirror the world outside.
+    const writesAll = reach === 'instances' && !objects.some((each) => each instanceof EventEmitter)
+    const writable = changed.filter(({ object, isInInstance }) => writesAll || (!isInInstance && isData(object)))
+    if (reach === 'top' && writable.some((each) => each !== this)) return 'foreign'
+    if (reach !== 'nothing') for (const { object, fields } of writable) write(object, fields)
+    if (changed.some((each) => each.#hasChanged)) return 'changed'
+    if (objects.some(isStream)) return 'unknown'
+    if (changed.length > 0) return 'restored'
+    return this.#inner?.records.some((each) => !owned.has(each) && each.#hasChanged) ? 'shared' : 'unchanged'
+  }
+
+  /** Builds the original anew, around the same shared objects. Returns `undefined` unless the payload owns only data. */
+  copy(): object | undefined {
+    const owned = [...this.#owned()]
+    if (owned.some(({ object }) => !isData(object) || isStream(object))) return undefined
+    const copies = new Map<unknown, object>(owned.map(({ object }) => [object, blankOf(object)]))
+    const copyOf = (value: unknown): unknown => copies.get(value) ?? value
+    for (const { object, fields } of owned) write(copyOf(object) as object, fields.map(copyOf))
+    return copies.get(this.object)
+  }
+
+  #owned(): Set<Original> {
     const { records = [], path = '' } = this.#inner ?? {}
     const owned = new Set<Original>([this])
     for (const each of records) if (owned.has(each.parent as Original) && owns(path, each.object)) owned.add(each)
-    const changed = [...owned].filter((each) => each.#hasChanged)
-    for (const { object, fields, isInInstance } of mayWrite ? changed : [])
-      if (!isInInstance && isData(object)) write(object, fields)
-    if (changed.some((each) => each.#hasChanged)) return 'changed'
-    if ([...owned].some(({ object }) => isStream(object))) return 'unknown'
-    if (changed.length > 0) return 'restored'
-    return records.some((each) => !owned.has(each) && each.#hasChanged) ? 'shared' : 'unchanged'
+    return owned
   }
 
   get #hasChanged(): boolean {

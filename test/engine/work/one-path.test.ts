@@ -117,6 +117,38 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         expect(seen.warnings).toContain('MILLRACE_PAYLOAD_CHANGED')
       }))
 
+    it('gets a part as it was after a short RetryAfter, unless the pipeline has no outlastOutages', () =>
+      play(1, async ({ work }) => {
+        const prices: number[] = []
+        async function save({ payload }) {
+          payload.price *= 100
+          if (prices.push(payload.price) === 3) throw new RetryAfter(2_000)
+        }
+        await work([flatMapPayload(() => upTo(3).map(() => ({ price: 5 }))), ...stepsOf(save)], 9_000)
+        expect(prices).toEqual([500, 500, 500, sinkName === 'run' && !name.includes('batch') ? 50_000 : 500])
+      }))
+
+    it('ends a file of changed instances, although each pass through the file would meet an outage', () =>
+      play(1, async ({ work }) => {
+        const prices: number[] = []
+        async function save({ payload }) {
+          payload.price *= 100
+          if (prices.push(payload.price) % 10 === 0) throw refused()
+        }
+        const split = flatMapPayload(() => upTo(30).map(() => new Entity()))
+        const { acked } = await work([...patient(), split, ...stepsOf(save)], 60_000)
+        expect([acked, ...new Set(prices)]).toEqual([1, 500])
+      }))
+
+    it('does not roll back the state of the application that a stage has put into the payload', () =>
+      play(1, async ({ work, now }) => {
+        const [session, cache] = [{ token: 'old' }, new Map()]
+        void wait(50).then(() => cache.set('user', Object.assign(session, { token: 'new' })))
+        const call = () => wait(100).then(() => now() < 150 && Promise.reject(refused()))
+        const { acked } = await work([...patient(), stage(() => ({ session, cache })), ...stepsOf(call)], 60_000)
+        expect([acked, session.token, cache.size]).toEqual([1, 'new', 1])
+      }))
+
     it('gets a new stream after an outage', () =>
       play(1, async ({ work, now }) => {
         const saved: number[] = []
@@ -227,6 +259,21 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         }
         await work([...patient(), stage(() => ({ price: 5 })), ...stepsOf(save, { timeoutMs: 100 })], 90_000)
         expect(saved).toEqual([500, 500])
+      }))
+
+    it('ends a file although calls outlast their grace, and change their rows before and after that', () =>
+      play(1, async ({ work }) => {
+        const saved = new Set<string>()
+        let calls = 0
+        async function save(part) {
+          part.payload.price *= 100
+          await wait(++calls % 10 === 0 ? 100_000 : 1)
+          part.payload.taxes[0].rate += 1
+          saved.add(`${part.payload.price} ${part.payload.taxes[0].rate} ${part.payload.due.getTime()}`)
+        }
+        const split = flatMapPayload(() => upTo(30).map(() => ({ price: 5, taxes: [{ rate: 0 }], due: new Date(7) })))
+        const { acked } = await work([...patient(), split, ...stepsOf(save, { timeoutMs: 100 })], 400_000)
+        expect([acked, ...saved]).toEqual([1, '500 1 7'])
       }))
 
     it('counts a failure by hand in its report, and no polling', () =>

@@ -105,10 +105,8 @@ export class ChangePlay {
     throw this.#errorOf(step)
   }
 
-  #errorOf({ trouble, kind }: ChangingStep): Error {
-    // A single part that waits in place keeps its changes on purpose, so the manual gives such a program this option.
-    const isSinglePart = kind !== 'batch' && this.scenario.source.includes('file')
-    if (trouble === '429') return new RetryAfter(2_000, isSinglePart ? { inPlace: false } : {})
+  #errorOf({ trouble }: ChangingStep): Error {
+    if (trouble === '429') return new RetryAfter(2_000)
     if (trouble === 'one error') return new Error('a conflict')
     return Object.assign(new Error('no answer'), { code: trouble === 'outage' ? 'ECONNREFUSED' : 'ETIMEDOUT' })
   }

@@ -4,12 +4,14 @@
  *     no record ──a failure of the key──▶ closed ──`probeMs`, a resume, another end of a claim──▶ open
  *         ▲                                 ▲                                                      │
  *         │                                 └────────── a claim, a failure of the key ─────────────┘
- *         └── from both: an ack, an advance, the end of the key's last message
+ *         └── from both: an ack, an advance, a postponement, the end of the key's last message
  *
  * So one message at a time probes for all workers. Time opens each closed key, so a stale record blocks no key for good.
+ *
+ * A *postponement* is an uncounted requeue without `isWait`. Like an advance, it also clears the mark of its message.
  */
 import type { Claim, FailingKey, FailingKeys, KeyFailure, MessageOutage, OutageMark } from '../../contract/driver.js'
-import { type Expiring, type Message, NEVER, ttlEndOf } from './message.js'
+import { type Expiring, isStalled, type Message, NEVER, ttlEndOf } from './message.js'
 
 const KEY_ERROR_CHARACTERS = 200
 
@@ -52,9 +54,8 @@ export function newMark(message: Message, { ms, calls }: MessageOutage, now: num
   return { since, calls, delivery: message.deliveryCount, ...(expiresAt !== NEVER && { expiresAt }) }
 }
 
-/** A later retry keeps the mark, but its delay is not that of an outage. */
-export function isDelayedByOutage({ state, outage, deliveryCount }: Message): boolean {
-  return state === 'delayed' && outage?.delivery === deliveryCount
+export function isDelayedByOutage(message: Message): boolean {
+  return message.state === 'delayed' && isStalled(message)
 }
 
 /** What a claim tells its consumer about outages. */

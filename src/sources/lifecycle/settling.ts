@@ -1,6 +1,6 @@
 import type { CarriedMessage, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
 import { BackendUnavailableError, MillraceError } from '../../contract/errors.js'
-import { appendLog, setCursor } from './claiming.js'
+import { appendLog, forgetOutage, setCursor } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { removeStartOf, startCooldown } from './key-queues.js'
@@ -78,6 +78,7 @@ function postpone(
   { delayMs, isWait, outage }: Extract<SettleCommand, { readonly kind: 'requeue' }>,
 ): SettleState {
   if (outage) message.outage = newMark(message, outage, queue.now)
+  else if (!isWait) forgetOutage(queue, message)
   const state = returnUncounted(queue, message, delayMs, isWait)
   if (outage?.key && message.key) queue.onKeyFailed(message.key, newKeyOutage(outage.key, outage.ms))
   return state

@@ -10,7 +10,7 @@ import { isAboutNow, soon, until } from '../time.js'
 import { roundTrips } from '../wait.js'
 import { IN_ORDER, limited, put, TURNS } from './claim-limits.js'
 import { type End, onStage, type Stage } from './lifecycle-stage.js'
-import { ADVANCE, HOUR_MS, hoursOf, outage, RELEASE, RETRY } from './outage-marks.js'
+import { ADVANCE, HOUR_MS, hoursOf, outage, POSTPONE, RELEASE, RETRY, WAIT } from './outage-marks.js'
 
 const TWO_PLACES = { perKey: { concurrency: 2, whenFailed: 'wait' } } as const
 /** A store may claim and settle in another way under a rate. */
@@ -20,6 +20,7 @@ const ODD_ERROR = 'a\0 "b" \\u0041 é😀'
 const OTHER_ENDS: Readonly<Record<string, End>> = {
   'a release': RELEASE,
   'a counted failure': RETRY,
+  'a wait without an outage': WAIT,
   'a dead letter': { kind: 'dead-letter', reason: 'bad' },
   'an outage that is not that of the key': outage(HOUR_MS),
 }
@@ -112,6 +113,11 @@ export const failingKeys: Concern = {
 
     limited('an ack ends the outage of its key', TURNS, endsWithAck),
     limited('an ack ends the outage of its key, under a rate', WITH_RATE, endsWithAck),
+
+    limited('a postponed message ends the outage of its key', TURNS, async (stage) => {
+      await stage.settle(await startProbe(stage), { ...POSTPONE, delayMs: HOUR_MS })
+      await assertHealthy(stage)
+    }),
 
     {
       ...limited('an advance ends the outage of its key', TURNS, async (stage) => {

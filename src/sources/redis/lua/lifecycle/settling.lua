@@ -5,7 +5,8 @@
 
 local function postpone(queue, message, command)
   local outage = command.outage
-  if outage then message.more.outage = Outages.new_mark(message, outage) end
+  if outage then message.more.outage = Outages.new_mark(message, outage)
+  elseif not command.isWait then Claiming.forget_outage(queue, message) end
   local state = Upkeep.return_uncounted(queue, message, command.delayMs, command.isWait)
   if outage and outage.key then Outages.on_key_failed(queue, message, outage.key) end
   return state

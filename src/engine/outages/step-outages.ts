@@ -58,7 +58,7 @@ export interface Wait {
 
 export class StepOutages {
   /** Stands for all services of the step. It counts the services that fail, and not their messages. */
-  readonly all = new Service(() => this.lanes)
+  readonly all = new Service(() => this.#lanesToOpen)
   readonly throttle = new ProbeThrottle(this.all)
   readonly announcer: Announcer
   /** The lanes that keep finished stages, each with the service that it waits for. */
@@ -78,6 +78,11 @@ export class StepOutages {
 
   get lanes(): number {
     return this.step.site?.lanes() || 1
+  }
+
+  /** `adaptive` opens its lanes itself, and would take paced calls for spare capacity. */
+  get #lanesToOpen(): number {
+    return this.step.site?.isAdaptive ? 1 : this.lanes
   }
 
   serviceOf(name: string | undefined): Service | undefined {

@@ -54,7 +54,8 @@ export function keyWaitMs(
 ): number {
   if (symptom === 'down' || (symptom === 'address' && !isNew)) return probeWaitMs(failingMs)
   // A few bad messages must not close their key for long. But with many, a second call for one of them finds nothing new.
-  const searchMs = Math.max(callMs, SEARCH_STEP_MS * failures ** (isNew ? 1 : 2))
+  // The wait outlasts a call that hangs, or else the next probe would begin before this one has failed.
+  const searchMs = Math.max(2 * callMs, SEARCH_STEP_MS * failures ** (isNew ? 1 : 2))
   return Math.min(searchMs, Math.max(probeWaitMs(failingMs), othersSucceed ? SHARE_OF_OUTAGE * failingMs : 0))
 }
 

@@ -1,5 +1,5 @@
 /**
- * What a store remembers of an outage, so that all workers agree and a deploy forgets nothing.
+ * A store remembers these facts of an outage, so that all workers agree and a deploy forgets nothing.
  *
  * Workers send and get durations, because their clocks may differ from that of the store.
  */

@@ -1,5 +1,5 @@
 /**
- * What the errors of each protocol mean. `symptoms.ts` applies this table.
+ * The meaning of the errors of each protocol. `symptoms.ts` applies this table.
  *
  * To add a client, record its errors in `test/outages/corpus`, and add the rows that the failing test asks for. Prefer a code to a text.
  */

@@ -9,7 +9,7 @@ import { checkOptions } from './contract/options.js'
 import { deadLetterOptions } from './contract/rules.js'
 import { type DeadLetterOptions, deadLetter as deadLetterByRule } from './operators/dead-letter.js'
 import { mergeMapSettled, type Settled } from './operators/merge-map-settled.js'
-import { type DeliveriesBeforeTheHandler, policyOperator } from './operators/transform.js'
+import { type DeliveriesBeforeTheHandler, policyOperator } from './operators/transform/transform.js'
 
 // An editor reads the tag of each name, and none above the whole list.
 export {

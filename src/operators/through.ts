@@ -7,7 +7,7 @@ import { checkArguments } from '../contract/arguments.js'
 import type { Flow } from '../contract/flow.js'
 import { beforeHandler, handoverFlow } from '../engine/stages/stage.js'
 import { GeneratorStage } from './through/generator-stage.js'
-import type { DeliveriesBeforeTheHandler } from './transform.js'
+import type { DeliveriesBeforeTheHandler } from './transform/transform.js'
 
 /**
  * Turns an async generator over deliveries into an operator, with backpressure and a graceful shutdown.

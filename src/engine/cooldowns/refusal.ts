@@ -9,7 +9,7 @@ import type { Decision, Policies } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { cooldownsOf } from './consumer-cooldowns.js'
 import { limitsOf } from './passed-limits.js'
-import { limitsToCool, type Refusal, wayBack, withoutLimits } from './rules.js'
+import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
 import { type StepWithStreaks, Streaks } from './streaks.js'
 
 /** Tells the limits and the report. Returns `undefined` if the error is a failure. */
@@ -17,7 +17,7 @@ export function meetRefusal(
   members: Deliveries,
   error: unknown,
   { isFromLane = false, step = members[0]?.held.step as StepWithStreaks | undefined } = {},
-): Refusal | undefined {
+): RefusedCall | undefined {
   const askedMs = cooldownMsOf(error)
   const [first] = members
   if (askedMs === undefined || !first) return undefined
@@ -41,13 +41,13 @@ function closeSharedLimits(members: Deliveries, ms: number): void {
 }
 
 /** How a refused delivery ends that does not stay in its lane. */
-export function releaseOf({ held }: Pick<AnyDelivery, 'held'>, refusal: Refusal): Decision {
+export function releaseOf({ held }: Pick<AnyDelivery, 'held'>, refusal: RefusedCall): Decision {
   const { command } = wayBack(held, refusal)
   return { kind: 'release', command, ...(!refusal.isForLimitOnly && { cooldownMs: refusal.queueMs }) }
 }
 
 /** Settles in this tick, before a neighbour can begin its work. */
-export async function sendBack(held: HeldClaim, refusal: Refusal): Promise<undefined> {
+export async function sendBack(held: HeldClaim, refusal: RefusedCall): Promise<undefined> {
   await held.settle(wayBack(held, refusal).command).catch((error) => held.reporter.onError(error))
 }
 

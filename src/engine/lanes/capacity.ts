@@ -11,7 +11,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import { isSuspect } from '../consumer/quarantine.js'
 import type { Scope } from '../consumer/scope.js'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../consumer/throttles.js'
-import type { Reporter } from '../reporting/reporter.js'
+import type { Reporter } from '../events/reporter.js'
 import type { Prefetch } from './prefetch.js'
 
 /**

@@ -12,8 +12,8 @@ import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import { type Decision, fail, isOutage } from '../claims/failure.js'
 import { PartClaim } from '../claims/part-claim.js'
-import type { Refusal } from '../cooldowns/rules.js'
-import type { LaneTimer } from '../reporting/meter.js'
+import type { RefusedCall } from '../cooldowns/rules.js'
+import type { LaneTimer } from '../events/meter.js'
 import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
 import { countCall } from './counted-call.js'
 import { type Guard, guardOf, type LaneGuard } from './guard.js'
@@ -80,7 +80,7 @@ export abstract class Calls<R> {
   }
 
   /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user's own word on that. */
-  tryStay(members: Deliveries, refusal: Refusal, isAsked: boolean | undefined): Repeat | undefined {
+  tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
     // Programs without `outlastOutages` rely on a part that keeps its changes.
     const isKnown = !this.isBatch && (isAsked ?? (!this.#guard && members[0]?.held instanceof PartClaim))
     const repeat = isKnown ? 'asked' : 'needed'

@@ -6,7 +6,7 @@ import { cooldownMsOf } from '../../contract/checks.js'
 import type { Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { indexesOf } from '../claims/place.js'
-import type { LaneTimer, Meter } from '../reporting/meter.js'
+import type { LaneTimer, Meter } from '../events/meter.js'
 import type { CallEnd } from './call-end.js'
 import type { TimeLimit } from './time-limit.js'
 

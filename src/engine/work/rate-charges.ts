@@ -8,16 +8,16 @@ import { deferred } from '../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
 import type { PassedLimit } from '../cooldowns/passed-limits.js'
 import { waitInLane } from '../cooldowns/wait.js'
-import { type Gate, Turn } from './rate-window.js'
+import { type RateGate, Turn } from './rate-window.js'
 
 /** The state of one limit, or of one of its keys. */
 export interface Quota {
   /** Counts the values that pass the operator, and the repeated calls. */
-  readonly passes: Gate
+  readonly passes: RateGate
   /** Counts all calls. */
-  readonly calls: Gate
+  readonly calls: RateGate
   /** Counts a value as both. Absent if `passes` keeps the limit by itself. */
-  readonly passesAsCalls?: Gate
+  readonly passesAsCalls?: RateGate
   /** When a cooldown ends that any worker has begun, as far as this process has heard. Only a shared limit has it. */
   readonly coolsUntil?: number
   /** When the pace allows the next value, at the earliest. */
@@ -99,7 +99,7 @@ export class RateCharges {
   }
 
   #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
-    const costs = new Map<Gate, number>()
+    const costs = new Map<RateGate, number>()
     for (const [charge, members] of this.#of(deliveries)) {
       const gate = charge.quota()[kind]
       if (this.#hasCalled || !charge.isPrepaid)

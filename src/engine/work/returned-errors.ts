@@ -6,7 +6,7 @@ import { isNativeError, isProxy } from 'node:util/types'
 import { isBatchError } from '../../contract/batch-error.js'
 import { RetryAfter } from '../../contract/errors.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-import type { ReturnedError } from '../reporting/causes/handlers.js'
+import type { ReturnedError } from '../events/causes/handlers.js'
 
 /** A `DOMException` is not a native error, and a proxy may throw at `instanceof`. */
 export function isError(value: unknown): value is Error {

@@ -6,7 +6,7 @@
  */
 import type { Wish } from '../../contract/bookings.js'
 import type { Quota } from '../../engine/work/rate-charges.js'
-import { burstMsOf, type Gate, msOf, type Terms } from '../../engine/work/rate-window.js'
+import { burstMsOf, msOf, type RateGate, type Terms } from '../../engine/work/rate-window.js'
 import { Booker } from './booker.js'
 import type { LimitStore } from './limit-store.js'
 import { chunkOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
@@ -15,9 +15,9 @@ import { chunkOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
 const TURN_WITHIN_MS = 2_000
 
 export class SharedQuota implements Quota {
-  readonly passes: Gate
-  readonly calls: Gate
-  readonly passesAsCalls: Gate
+  readonly passes: RateGate
+  readonly calls: RateGate
+  readonly passesAsCalls: RateGate
   readonly #booker: Booker
   /** The cost that the last turn still covers. */
   #turn = { left: 0, from: 0, epoch: 0 }
@@ -92,6 +92,6 @@ export class SharedQuota implements Quota {
   }
 }
 
-function gateOf(delayMs: Gate['delayMs'], add: Gate['add']): Gate {
+function gateOf(delayMs: RateGate['delayMs'], add: RateGate['add']): RateGate {
   return { line: new Set(), delayMs, add }
 }

@@ -1,15 +1,15 @@
 /**
  * Moves a delivery for a `toQueue` with `waitForRoom`. While a target is full, the delivery keeps its claim and blocks its lane.
  */
-import type { Settlement } from '../contract/delivery.js'
-import type { CarriedMessage } from '../contract/driver.js'
-import type { Entry, ForwardTarget } from '../contract/queue.js'
-import { ACK, type Command } from '../engine/claims/commands.js'
-import { type StoreCopy, storeAlone } from '../engine/claims/copies.js'
-import type { DeliveryHandle } from '../engine/claims/delivery.js'
-import { endedWithClaim, isEndedWithClaim } from '../engine/claims/end-signal.js'
-import { carryOrStore, enqueueEntry } from '../engine/claims/forward.js'
-import { pause, rethrowRefusal, retryWhileFull } from '../engine/store/room.js'
+import type { Settlement } from '../../contract/delivery.js'
+import type { CarriedMessage } from '../../contract/driver.js'
+import type { Entry, ForwardTarget } from '../../contract/queue.js'
+import { ACK, type Command } from '../../engine/claims/commands.js'
+import { type StoreCopy, storeAlone } from '../../engine/claims/copies.js'
+import type { DeliveryHandle } from '../../engine/claims/delivery.js'
+import { endedWithClaim, isEndedWithClaim } from '../../engine/claims/end-signal.js'
+import { carryOrStore, enqueueEntry } from '../../engine/claims/forward.js'
+import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.js'
 
 type Handle = DeliveryHandle<unknown>
 

@@ -19,7 +19,7 @@ interface LearnedQuota {
 /** A key may never come again, so nothing else would remove its counts. */
 const MAX_KEYS = 10_000
 
-export class OrderedCalls {
+export class UnfinishedCalls {
   /** Includes the calls that wait to begin, or to run again. */
   readonly #open = new Set<Deliveries>()
   /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */

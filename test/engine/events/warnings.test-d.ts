@@ -2,7 +2,7 @@ import type { MillraceWarning } from 'millrace'
 import type { BackendOwner } from 'millrace/driver'
 import { expectTypeOf, it } from 'vitest'
 import type { Warn } from '../../../src/contract/warning-codes.js'
-import type { Reporter } from '../../../src/engine/reporting/reporter.js'
+import type { Reporter } from '../../../src/engine/events/reporter.js'
 
 declare const warning: MillraceWarning
 

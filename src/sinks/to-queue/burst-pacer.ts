@@ -4,10 +4,10 @@
  * Calls with many parts outrun any worker, and would overflow a queue whose workers keep up with one part for each call. So these bursts
  * only fill the free room. The time that they have saved is then spent on waiting for more room. After that, parts go one by one.
  */
-import { sizeOf } from '../contract/ceilings.js'
-import { sleep } from '../contract/clock.js'
-import type { NewMessage } from '../contract/driver.js'
-import type { AnyQueue } from '../engine/claims/context.js'
+import { sizeOf } from '../../contract/ceilings.js'
+import { sleep } from '../../contract/clock.js'
+import type { NewMessage } from '../../contract/driver.js'
+import type { AnyQueue } from '../../engine/claims/context.js'
 import { BurstRoom } from './burst-room.js'
 
 /** A queue without workers delays its overflow by so long at most. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { readCauses } from '../../../site/reference/warnings.js'
-import { CAUSES } from '../../../src/engine/reporting/causes/index.js'
+import { CAUSES } from '../../../src/engine/events/causes/index.js'
 
 const causes = Object.entries(CAUSES).map(([name, { code }]) => ({ code, kind: `${code}:${name}` }))
 

@@ -3,16 +3,16 @@
  */
 
 import type { Observable } from 'rxjs'
-import type { Delivery } from '../contract/delivery.js'
-import { PipelineError } from '../contract/errors.js'
-import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../engine/async/reader.js'
-import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../engine/claims/delivery.js'
-import type { Policies } from '../engine/claims/failure.js'
-import type { Scope } from '../engine/consumer/scope.js'
-import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/flow.js'
-import { InputOrder } from './keys/input-order.js'
-import { mayHaveOwnLanes, OwnLanes } from './keys/own-lanes.js'
-import { type Apply, type Compute, LoneStep } from './transform/lone-call.js'
+import type { Delivery } from '../../contract/delivery.js'
+import { PipelineError } from '../../contract/errors.js'
+import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
+import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claims/delivery.js'
+import type { Policies } from '../../engine/claims/failure.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/flow/flow.js'
+import { InputOrder } from '../keys/input-order.js'
+import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
+import { type Apply, type Compute, LoneStep } from './lone-call.js'
 
 /** The values that failure policies accept. The results of a handler are none of these, and the compiler says so by this name. */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]

@@ -17,7 +17,7 @@ else {
   runsPage('docs/manual/sqs.md', async ({ name, code }) => {
     const queue = await openSqs(port, name)
     onTestFinished(queue.close)
-    if (code.includes('runWorker')) await queue.send(['{"sku":"tea"}'])
+    if (!code.includes('sendMessage')) await queue.send(['{"sku":"tea"}'])
     // The SDK takes its host from the URL of the queue. With all of these, it asks no address but the emulator's.
     const endpoint = `http://127.0.0.1:${port}`
     return {

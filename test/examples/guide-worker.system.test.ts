@@ -24,9 +24,10 @@ const sent: number[] = []
 function startWorker(): ChildProcess {
   const child = spawn(process.execPath, [program], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
   onTestFinished(() => void child.kill('SIGKILL'))
-  child.stdout?.on('data', (text) =>
-    sent.push(...[...String(text).matchAll(/sent mail (\d+)/g)].map(([, n]) => Number(n))),
-  )
+  child.stdout?.on('data', (text) => {
+    sent.push(...[...String(text).matchAll(/sent mail (\d+)/g)].map(([, n]) => Number(n)))
+    if (new Set(sent).size === 50 && !child.killed) child.kill('SIGINT')
+  })
   return child
 }
 

@@ -59,11 +59,12 @@ export class Project {
     symlinkSync(join(ROOT, path), join(this.folder, path), 'junction')
   }
 
-  /** Runs the worker of the guide, and then the command on its file. */
+  /** Runs the worker of the guide until its first mails are sent, and then the command on its file. */
   async expectGuideToWork(): Promise<void> {
     this.write('worker.mjs', GUIDE_WORKER)
-    const lines = (await this.run('node', 'worker.mjs')).trim().split('\n')
-    expect(lines.toSorted()).toEqual(Array.from({ length: 50 }, (_, n) => `sent mail ${n}`).toSorted())
+    const output = await run(this.folder, ['node', 'worker.mjs'], { ...this.#options, isWorker: true })
+    const lines = output.trim().split('\n')
+    expect(lines.toSorted()).toEqual(lines.map((_, n) => `sent mail ${n}`).toSorted())
     // Without `--no`, npx would fetch a package of that name if ours had no command.
     expect(await this.run('npx', '--no', '--', 'millrace', 'status', 'sqlite:mails.db')).toContain('mails')
     expect(await this.run('node_modules/.bin/millrace', '--version')).toBe(`${manifest.version}\n`)

@@ -1,5 +1,5 @@
 /**
- * What a queue shows of its messages: counters, listings, ends, and why a message is where it is.
+ * The views of a queue's messages: counters, listings, ends, and why a message is where it is.
  */
 
 /** The stored errors. One more drops the oldest. @limit A message */
@@ -147,7 +147,7 @@ export interface StoredDeadLetter {
 /** A message in the history of its queue. Instants are epoch milliseconds by the store's clock. */
 export interface StoredFinished {
   readonly id: string
-  /** Its number in the history, which tells apart messages that had the same id. An empty history begins with 1. */
+  /** The message's number in the history, which tells apart messages that had the same id. An empty history begins with 1. */
   readonly number: number
   /** `'dead-elsewhere'`: it has failed, and another queue has its dead letter, or a workflow has its error. */
   readonly state: 'done' | 'dead-elsewhere' | 'cancelled' | 'expired'
@@ -249,14 +249,14 @@ export type Explanation<Progress = unknown> =
   | { readonly state: 'done' | 'cancelled' | 'expired'; readonly endedAt: number }
   | { readonly state: 'unknown' }
 
-/** What holds ready messages back. `'retryAfter'`: a handler has thrown a `RetryAfter`. */
+/** The limit that holds ready messages back. `'retryAfter'`: a handler has thrown a `RetryAfter`. */
 export type ClaimLimit = 'maxClaimed' | 'perKey' | 'rate' | 'retryAfter'
 
 interface Resumed<Cursor> {
   /** The last stored value of `delivery.advance()`. Absent if there is none. */
   readonly cursor?: Cursor
   /**
-   * How far a resumable split has come, over all attempts. Of several splits, it counts the last that the message has entered. While the
+   * How far a resumable split has come, over all attempts. Only the last split that the message has entered counts. While the
    * message is claimed, the counts may be a second old. Absent until such a split has stored its progress. A driver leaves it out.
    */
   readonly parts?: PartCounts

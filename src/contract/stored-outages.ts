@@ -18,7 +18,7 @@ export interface KeyFailure {
   readonly error: string
   /** Whether the failure adds to `failures`. Only then does a new record begin `MessageOutage.ms` ago, and otherwise now. */
   readonly isNew: boolean
-  /** The key closes for so long: now, and again at each claim of one of its messages. With 0 the key stays open. */
+  /** The key closes for this long: now, and again at each claim of one of its messages. With 0 the key stays open. */
   readonly probeMs: number
 }
 

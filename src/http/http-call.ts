@@ -119,7 +119,7 @@ export class HttpCall {
     this.#heartbeat = setInterval(beat, this.shared.options.heartbeatMs)
   }
 
-  /** Reserves room for so many bytes of the response, in place of the earlier ones. */
+  /** Reserves room for `bytes` of the response, in place of the earlier ones. */
   tryHold(bytes: number): boolean {
     return this.shared.outgoing.tryHold(this, bytes)
   }

@@ -18,7 +18,7 @@ import { showMessage } from './wire.js'
 
 const DEFAULT_LIMIT = 20
 export const STATES = ['ready', 'delayed', 'claimed'] as const
-/** The payloads of one page have so many bytes at most, unless a single one has more. */
+/** The payloads of one page have this many bytes at most, unless a single one has more. */
 export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144

@@ -21,7 +21,7 @@ const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limi
  *
  * @example
  * ```ts
- * await run(flow, { signal, onReport: recordReports('ingest') })
+ * await runWorker(flow, { onReport: recordReports('ingest') })
  * ```
  */
 export function recordReports(pipeline: string): (report: FlowReport) => void {

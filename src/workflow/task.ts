@@ -25,7 +25,7 @@ type TaskHandler<I, O, Resumable extends boolean> = (
  * @example
  * ```ts
  * const charge = new Task<Order, string>('charge', { backend })
- * await charge.work(({ payload, signal }) => pay(payload, signal), { concurrency: 8, afterAbort: 'keep' })
+ * await charge.runWorker(({ payload, signal }) => pay(payload, signal), { concurrency: 8, afterAbort: 'keep' })
  * ```
  */
 export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {

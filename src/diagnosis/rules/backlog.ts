@@ -13,7 +13,7 @@ import { isStalledByOutage } from './outage.js'
 
 /** A shorter wait may be a burst, or a deploy. */
 const LONG_WAIT_MS = 10_000
-/** Random arrivals vary by the root of their number. A lull within so many deviations does not mean that a backlog shrinks. */
+/** Random arrivals vary by the root of their number. A lull within this many deviations does not mean that a backlog shrinks. */
 const DEVIATIONS = 3
 /** The store cannot see the limits inside a worker. */
 const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quota, which publishReports shows.'

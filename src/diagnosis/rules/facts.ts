@@ -16,7 +16,7 @@ import { amount, duration } from '../words.js'
 export const WAIT_MS = 1_000
 /** Fewer events than this may be chance. */
 export const FEW = 3
-/** So many failures with hardly a success are more than a few bad messages. */
+/** A few bad messages cannot explain this many failures with hardly a success. */
 export const MANY = 10
 /** With this share of the messages, one cause explains a trouble. */
 export const MOST = 0.8
@@ -28,7 +28,7 @@ export interface Facts extends Details {
   readonly trend: Trend | undefined
 }
 
-/** Only their reports show what the workers use. */
+/** Only the workers' reports show which settings they use. */
 export function isInUse(setting: WorkerSetting, { pipelines }: Facts): boolean {
   return pipelines.length > 0 && pipelines.every(({ uses }) => uses.includes(setting))
 }

@@ -6,7 +6,7 @@ import type { Sample } from '../evidence.js'
 import { trendOf } from '../trend.js'
 import type { Facts } from './facts.js'
 
-/** A key opens for each probe, so a backlog counts only if so many samples in a row show it. */
+/** A key opens for each probe, so a backlog counts only if this many samples in a row show it. */
 const STEADY_SAMPLES = 5
 
 export function ofHealthyKeys(facts: Facts): Facts {
@@ -16,7 +16,7 @@ export function ofHealthyKeys(facts: Facts): Facts {
   const samples = trend.samples.map((sample) => withoutHeldKeys(sample, facts))
   const { stats } = samples.at(-1) as Sample
   const backlog = Math.min(...samples.slice(-STEADY_SAMPLES).map((each) => each.stats.ready))
-  // The store knows only the oldest message of all keys. By Little's law, the others wait about so long.
+  // The store knows only the oldest message of all keys. Little's law estimates the wait of the healthy keys.
   const waitMs = (1_000 * backlog * trend.seconds) / Math.max(1, trend.finished)
   return {
     ...facts,

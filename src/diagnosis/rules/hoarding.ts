@@ -6,7 +6,7 @@ import { largestHoard, MIN_HOARD } from '../../engine/events/hoard.js'
 import { amount } from '../words.js'
 import type { Facts } from './facts.js'
 
-/** A worker hoards if it holds so many times its even share of the claims. */
+/** A worker hoards if it holds this many times its even share of the claims. */
 const UNEVEN = 1.5
 
 export function hoarding({ pipelines, stats }: Facts): Finding | undefined {

@@ -10,7 +10,7 @@ import { type Facts, FEW, nameOf } from './facts.js'
 import { findMassFailure } from './mass-failure.js'
 import { findOutage, isStalledByOutage, presentWaits } from './outage.js'
 
-/** An outage that stalls a queue for so long is an alarm, as a backlog that old is. */
+/** An outage that stalls a queue for this long is an alarm, as a backlog that old is. */
 const LONG_OUTAGE_MS = 5 * MINUTE_MS
 
 export function outageOfAll(facts: Facts): Finding | undefined {

@@ -3,7 +3,7 @@
  */
 import { Outliers } from './outliers.js'
 
-/** Two messages have so many retries by default. With fewer, one burst of refusals could look like bad input. */
+/** Two messages have this many retries by default. With fewer, one burst of refusals could look like bad input. */
 const HOPELESS_RETRIES = 8
 
 export class BadInput {

@@ -5,7 +5,7 @@
  * If no call succeeds meanwhile, the whole service may hang. The step then adds one call at a time, and waits twice as long for each.
  */
 
-/** A call is overdue after so many long calls. A smaller number would add lanes to a service that has only slowed down. */
+/** A call is overdue after this many long calls. A smaller number would add lanes to a service that has only slowed down. */
 const PATIENCE = 8
 /** Takes the place of that time until a call has succeeded. */
 const FIRST_PATIENCE_MS = 10_000

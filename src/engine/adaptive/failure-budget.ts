@@ -4,11 +4,11 @@
  * Successes fill the budget, and failures drain it. If calls never fail in a dip, the budget stays empty.
  */
 
-/** The usual share of failures is that of so many calls. More would learn a new share later. */
+/** The usual share of failures is that of this many calls. More would learn a new share later. */
 const MEMORY = 200
-/** So many usual failures in a row may be chance. More would let an overload last longer. */
+/** This many usual failures in a row may be chance. More would let an overload last longer. */
 const BURST = 8
-/** A few successes do not prove that failures are unusual. So a new step assumes that one of so many calls fails. */
+/** A few successes do not prove that failures are unusual. So a new step assumes that one of this many calls fails. */
 const ASSUMED_CALLS = 20
 /** A failure has a price even if all calls fail. Otherwise an outage would close no lane. */
 const MIN_PRICE = 0.1

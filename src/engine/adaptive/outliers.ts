@@ -5,13 +5,13 @@
  */
 import { Sample } from './sample.js'
 
-/** An outlier fails so many times as often as the others, or takes so many times as long. A smaller factor would occur by chance. */
+/** An outlier fails this many times as often as the others, or takes this many times as long. A smaller factor would occur by chance. */
 const FACTOR = 3
-/** At so many calls, all counts are halved. Fewer would forget a hanging tenant between two of its timeouts. */
+/** At this many calls, all counts are halved. Fewer would forget a hanging tenant between two of its timeouts. */
 const MEMORY = 1_000
 /** A group is forgotten when its calls weigh less. This bounds the memory if each message has its own key. */
 const MIN_WEIGHT = 0.2
-/** So many calls show that a group has just become slow. Its sums would take hundreds. */
+/** This many calls show that a group has just become slow. Its sums would take hundreds. */
 const LATEST_CALLS = 8
 
 class History extends Sample {
@@ -55,7 +55,7 @@ export class Outliers<Group> {
     const usualMs = (all.ms - own.ms) / (all.succeeded - own.succeeded)
     // A single call is often slow by chance.
     if (own.succeeded <= 1) return own.meanMs > FACTOR ** 2 * usualMs
-    // An overload slows the latest calls of all groups. Those include the group's own calls, so they count half.
+    // An overload slows the latest calls of all groups. The latest calls include the group's own, so they count half.
     return own.meanMs > FACTOR * usualMs || own.latest.meanMs > FACTOR * Math.max(usualMs, all.latest.meanMs / 2)
   }
 

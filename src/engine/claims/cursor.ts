@@ -1,13 +1,13 @@
 /**
  * The cursor of one claim: the last value of `advance()`, and the state of each resumable split that the message has passed.
  *
- * It is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
+ * The cursor is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
  */
 import type { Claim, NewCursor } from '../../contract/driver.js'
 import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
 
 export interface OpenSplit {
-  /** Its first unfinished part is a later one than in any earlier delivery. */
+  /** The split's first unfinished part is a later one than in any earlier delivery. */
   readonly hasAdvanced: boolean
   readonly owner: Pick<StoredSplit, 'name' | 'among' | 'at'>
   /** The entry with which it has begun. */

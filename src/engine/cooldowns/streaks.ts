@@ -10,10 +10,10 @@ import type { PassedLimit } from './passed-limits.js'
 /** A guessed wait is this share of the waits so far. So the work goes on soon after a short refusal has ended. */
 const GROWTH = 0.1
 const MAX_GUESS_MS = 60_000
-/** A streak warns when it has lasted so long, and for so many waits. After so long without a refusal, another worker has seen its end. */
+/** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */
 const LASTING_MS = 600_000
 const LASTING_WAITS = 10
-/** So many keys in a row close a shared limit for a second, and each further key doubles that time. */
+/** This many keys in a row close a shared limit for a second, and each further key doubles that time. */
 const SEVERAL_KEYS = 3
 const MAX_CLOSED_MS = 30_000
 

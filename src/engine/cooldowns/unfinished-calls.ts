@@ -82,7 +82,7 @@ export class UnfinishedCalls {
     return false
   }
 
-  /** At least so many calls of this claim's key come before its own. */
+  /** Whether at least `count` calls of this claim's key come before its own. */
   hasEarlier(held: HeldClaim, count: number): boolean {
     let found = 0
     for (const call of this.#open) {

@@ -5,7 +5,7 @@ export type Fields = Readonly<Record<string, unknown>>
 const MAX_ERRORS = 16
 const MAX_VALUES = 1_000
 
-/** The error and those inside it, the outermost first. A payload that the error carries is none of them. */
+/** The error and those inside it, the outermost first. Skips a payload that the error carries. */
 export function errorsIn(error: unknown, payload?: unknown): Fields[] {
   const found = new Set([error].filter(isObject))
   for (const each of found) {

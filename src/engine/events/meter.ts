@@ -1,5 +1,5 @@
 /**
- * Adds up where the time of one step of a pipeline goes. A meter exists only while a sink has `onReport`.
+ * Adds up where the time of one step of a pipeline goes. Meters exist while a sink makes reports, as each `runWorker` does.
  */
 import type { Clock } from '../../contract/clock.js'
 import type { AdaptiveReport, StepDetails, StepReport } from '../../contract/report.js'
@@ -95,7 +95,7 @@ export class Meter {
     this.#lanes.lanes = lanes
   }
 
-  /** Up to so many lanes stay free on purpose now, so they do not count as waiting for input. */
+  /** Up to this many lanes stay free on purpose now, so they do not count as waiting for input. */
   setSpareLanes(lanes: number): void {
     if (lanes === this.#lanes.spare) return
     this.#addUp()

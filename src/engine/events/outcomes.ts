@@ -6,7 +6,7 @@ import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../con
 import { printable, shortened } from '../../contract/safe-text.js'
 import { describeReason } from './causes/describe.js'
 
-/** The quickest of so many calls varies little, even if single calls vary a lot. */
+/** The quickest of this many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200

@@ -1,5 +1,5 @@
 /**
- * Keeps the probes of failing keys and messages from crowding out healthy work. All that wait get equal shares of a step's budget.
+ * Keeps the probes of failing keys and messages from crowding out healthy work. They all get equal shares of a step's budget.
  *
  * A worker counts only the waits that it has begun itself. So the budgets of a fleet add up, and need no shared state.
  */

@@ -13,9 +13,9 @@ export interface OutageCase {
   /** At its next call: how long the outage will have lasted, and how long this claim will have waited in its lane. */
   readonly outageMs: number
   readonly inLaneMs: number
-  /** Its payload may be at fault, and only a call for another message can show that. */
+  /** The payload may be at fault, and only a call for another message can show that. */
   readonly needsEvidence: boolean
-  /** Its lane is of no use to other messages, or is lent to them. */
+  /** Other messages cannot use this lane, or may borrow it during the wait. */
   readonly blocksNobody: boolean
   /** At most half of the lanes would wait. */
   readonly hasSpareLane: boolean

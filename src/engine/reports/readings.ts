@@ -13,7 +13,7 @@ export const MANY_FAILURES = 3
 
 export interface Reading extends StepDetails {
   readonly step: StepReport
-  /** Its position in the report. */
+  /** The step's position in the report. */
   readonly index: number
   /** All steps of the report that have its name and its kind, including itself. */
   readonly namesakes: readonly StepReport[]

@@ -1,5 +1,5 @@
 /**
- * What a published report says about its worker. With it, a diagnosis can name a broken worker, and advises no setting that is in use.
+ * The health and the settings of a worker, in its report. They let a diagnosis name a broken worker, and advise no setting that is in use.
  */
 import type { StepDetails } from '../../contract/report.js'
 import { MANY_FAILURES } from './readings.js'
@@ -13,7 +13,7 @@ export interface WorkerState extends WorkerHealth {
   readonly uses: Readonly<Record<WorkerSetting, boolean>>
 }
 
-/** Instants are those of reports. */
+/** Each time here is the time of a report, and not of a call. */
 export interface WorkerHealth {
   readonly reportedAt: number
   /** How many new messages have failed in a row, and when the last did. */

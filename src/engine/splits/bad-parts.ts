@@ -53,7 +53,7 @@ export class BadParts {
     return at < 0 ? undefined : this.#former.splice(at, 1)[0]?.[0]
   }
 
-  /** Otherwise the requeued dead letter would die at its next bad part. */
+  /** Lets a requeued dead letter set more parts aside, instead of dying at its next bad part. */
   forgive(): void {
     this.#forgiven = this.#count
   }

@@ -1,7 +1,7 @@
 /**
  * A hash of an item and its index, by which a later delivery recognises the item. It guards against accidents, and not against attacks.
  *
- * It walks the value, because JSON would take longer than the rest of a part, and would give each `Map` the same text.
+ * The hash walks the value, because JSON would take longer than the rest of a part, and would give each `Map` the same text.
  *
  * Stored cursors and the ids of set-aside parts depend on the formula, so a formula must never change. Formula 1 is that of version 0.8.0.
  * Formula 2 gives the same hash for most items. But it also reads private fields and errors. And it hashes a large value inside an item on
@@ -37,7 +37,7 @@ export class Fingerprints {
   }
 }
 
-/** The hashes of the large values that a delivery has met. Of the texts, which a `WeakMap` cannot hold, it keeps only the last. */
+/** The hashes of the large values that a delivery has met. A `WeakMap` cannot hold texts, so only the last text is kept. */
 class LargeValues {
   readonly #ofObjects = new WeakMap<object, number>()
   #text = ''

@@ -20,7 +20,7 @@ interface Outlet {
   put(item: unknown): Promise<void> | undefined
 }
 
-/** Its time limit runs only while it waits for an item. */
+/** The time limit runs only while the splitter waits for an item. */
 export class Splitter {
   #isIdle = false
   /** Stays true if the iterator throws. Such an iterator has closed itself. */

@@ -32,7 +32,7 @@ export interface HookedQueue {
 export const WATCHER = Symbol('millrace.watcher')
 
 /**
- * The functions of Millrace's own middleware. They call `next` once, and end as it does, so they run without guards. Those take
+ * The functions of Millrace's own middleware. They call `next` once, and end as it does, so they run without guards. Guards take
  * a dozen promises, and each costs microseconds while an `AsyncLocalStorage` is in use.
  */
 export const TRUSTED = new WeakSet<object>()

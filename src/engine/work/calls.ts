@@ -34,9 +34,9 @@ export abstract class Calls<R> {
   protected isBatch = false
   readonly #inputs: Inputs
   readonly #guard: Guard | undefined
-  /** Only after a failure in this consumer. */
+  /** Absent until a call of this consumer has failed. */
   #laneGuard: LaneGuard | undefined
-  /** They wait for the end of the running call. */
+  /** The callbacks for the end of the running call. */
   #listeners: ((end: CallEnd) => void)[] | undefined
   #isInCall = false
   #calls = 0
@@ -79,7 +79,7 @@ export abstract class Calls<R> {
     return this.callNow(admitted, callNumber)
   }
 
-  /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user's own word on that. */
+  /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user has asked for the repeat. */
   tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
     // Programs without `outlastOutages` rely on a part that keeps its changes.
     const isKnown = !this.isBatch && (isAsked ?? (!this.#guard && members[0]?.held instanceof PartClaim))

@@ -10,7 +10,7 @@ import type { LaneTimer, Meter } from '../events/meter.js'
 import type { CallEnd } from './call-end.js'
 import type { TimeLimit } from './time-limit.js'
 
-/** A step recognises the repeats of at least so many of its latest messages. */
+/** A step recognises the repeats of at least this many of its latest messages. */
 const REMEMBERED = 10_000
 
 /** Returns the function to run at the end of the call. `isRepeat`: the lane has called these members before. */

@@ -9,17 +9,17 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import { pathOf } from '../claims/place.js'
 import { blankOf, type Fields, fieldsOf, hasFields, isData, isSame, isStream, write } from './fields.js'
 
-/** The size of a record is its number of names and values, plus so much for each inner object. */
+/** The size of a record is its number of names and values, plus this much for each inner object. */
 const OBJECT_SIZE = 8
 /** About 30 rows. Such a record costs about as much as the engine's other work on a call. */
 export const SMALL_RECORD = 600
 /** About 10,000 rows. */
 export const LARGE_RECORD = 200_000
-/** For a warning, a record also watches so many shared objects, up to this size. */
+/** For a warning, a record also watches this many shared objects, up to this size. */
 const MAX_SHARED_SIZE = 50
 
 interface Owner {
-  /** Each record makes one, and so recognises the objects that it has visited. */
+  /** Each record makes its own holder, and so recognises the objects that it has visited. */
   readonly holder: { readonly path: string }
   readonly depth: number
 }
@@ -35,7 +35,7 @@ const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
  */
 export type PayloadState = 'unchanged' | 'restored' | 'shared' | 'changed' | 'foreign' | 'unknown'
 
-/** What a restore may write: nothing, the top level of the payload, also its inner data, or also its instances of classes. */
+/** How far a restore may write: nothing, the top level of the payload, also its inner data, or also its instances of classes. */
 export type Reach = 'nothing' | 'top' | 'data' | 'instances'
 
 /** The fields of one object at one instant. */

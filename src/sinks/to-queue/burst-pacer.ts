@@ -10,7 +10,7 @@ import type { NewMessage } from '../../contract/driver.js'
 import type { AnyQueue } from '../../engine/claims/context.js'
 import { BurstRoom } from './burst-room.js'
 
-/** A queue without workers delays its overflow by so long at most. */
+/** A queue without workers delays its overflow by this time at most. */
 const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 

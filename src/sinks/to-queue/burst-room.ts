@@ -4,12 +4,12 @@
  * Other workers see the same free room at the same time. So a call takes only a share of that room, and leaves the last places free.
  */
 
-/** So many workers can take their share at once. More would need more calls for the same parts. */
+/** This many workers can take their share at once. More would need more calls for the same parts. */
 const WRITERS = 8
 /** With fewer free places, a share has less than two parts. */
 const NEARLY_FULL = 2 * WRITERS
 
-/** Its amounts are messages, or bytes. */
+/** Counts either messages or bytes. */
 export class BurstRoom {
   #used = 0
   #free = 0

@@ -28,7 +28,7 @@ export type { SqliteDatabase, SqliteStatement } from './database.js'
 /** Options of {@link sqliteBackend}. */
 export interface SqliteBackendOptions {
   /**
-   * What a power cut can lose. `'full'`, the default: no change that was confirmed. `'normal'`: the changes of the last
+   * Decides which changes a power cut can lose. `'full'`, the default: no change that was confirmed. `'normal'`: the changes of the last
    * moments, but the file stays intact (https://sqlite.org/pragma.html#pragma_synchronous). A crash of the process
    * loses nothing with either. On macOS, `'full'` sets `PRAGMA fullfsync`, which is slow. For `enqueueIn` and `ackIn`, the
    * `PRAGMA synchronous` of your connection decides instead.

@@ -31,7 +31,7 @@ import type { Totals } from './totals.js'
 import type { Reading, WatchedQueue } from './watched-queue.js'
 
 const POLL_MS = 2_000
-/** However long a poll takes, the store gets no read for so long after it. */
+/** However long a poll takes, the store gets no read for this long after it. */
 const MIN_PAUSE_MS = 1_000
 /** The view of one queue shows the progress of its claims, so its details are never older than this. */
 const VIEWED_DETAILS_MS = 1_500

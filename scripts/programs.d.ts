@@ -3,6 +3,7 @@ export interface Program {
   readonly binary: string
 }
 
+export const UNPACKED: string
 export const REDIS: Program
 export const ETCD: Program
 export const POSTGRES: Program
@@ -13,6 +14,7 @@ export const RABBITMQ_4: Program
 export const MOTO: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean
+export function isThere(program: string): boolean
 export function pathOf(program: Program): string
 export function adviceFor(programs: readonly Program[]): string
 export function condaCommand(prefix: string, specs: readonly string[]): string[]

@@ -2,6 +2,10 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+/** The set-up unpacks each missing server into a folder here, which has the name of its binary. */
+export const UNPACKED = fileURLToPath(new URL('../.cache/servers', import.meta.url))
 
 /**
  * `variable` is an environment variable that may name another binary for the tests. `folders` are the places outside the
@@ -13,10 +17,9 @@ export const REDIS = {
   brew: 'redis',
   variable: 'MILLRACE_REDIS_SERVER',
 }
-// The client is for people who inspect a server.
 export const ETCD = {
   binary: 'etcd',
-  packages: ['etcd-server', 'etcd-client'],
+  packages: ['etcd-server'],
   brew: 'etcd',
   variable: 'MILLRACE_ETCD_SERVER',
 }
@@ -108,7 +111,8 @@ function fromConda(name, binary, specs) {
 
 /** Finds a program by its path or its name. */
 function find(program, moreFolders = []) {
-  const folders = program.includes('/') ? [''] : [...(process.env.PATH ?? '').split(delimiter), ...moreFolders]
+  if (program.includes('/')) return [program].find(isExecutable)
+  const folders = [...(process.env.PATH ?? '').split(delimiter), ...moreFolders, join(UNPACKED, program, 'bin')]
   return folders.map((folder) => join(folder, program)).find(isExecutable)
 }
 

@@ -1,5 +1,5 @@
 /**
- * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry, and fails without it.
+ * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry and micromamba.
  *
  *   global-setup.ts         fetches other versions of Node, and makes the two installs that the tests share
  *   pack.ts                 packs the tarball
@@ -29,7 +29,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { condaCommand } from '../../scripts/programs.js'
+import { condaCommand, isThere } from '../../scripts/programs.js'
 import { packed } from './pack.js'
 import { CLIENTS, INSTALL, run, TRACE_SDK } from './run.js'
 
@@ -51,10 +51,10 @@ const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', 'web
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
   const [bare, full] = [emptyProject(folder, 'bare'), emptyProject(folder, 'full')]
-  const node24 = findNode('24.24.0', folder)
+  const node24 = installNode(24, folder)
   const [tarball, node22] = await Promise.all([
     packed(),
-    node24.then(() => findNode('22.24.0', folder)),
+    node24.then(() => installNode(22, folder)),
     node24.then((node) => installFull(full, node)),
     packed().then((tarball) => run(bare, [...INSTALL, tarball, 'rxjs'])),
   ])
@@ -78,15 +78,11 @@ async function installFull(folder: string, node: string): Promise<void> {
   await run(folder, [...INSTALL, await packed()], { node })
 }
 
-/** Takes conda-forge's build where micromamba is installed. Otherwise takes the copy on npm, which Node's makers do not publish. */
-async function findNode(version: string, folder: string): Promise<string> {
-  const [major] = version.split('.')
+/** Fulfils with the program of conda-forge's build. Node's makers publish none on npm. */
+async function installNode(major: number, folder: string): Promise<string> {
+  if (!isThere('micromamba'))
+    throw new Error(`the package tests take Node ${major} from conda-forge: install micromamba`)
   const prefix = join(folder, `node-${major}`)
-  const program = await run(tmpdir(), condaCommand(prefix, [`nodejs=${major}`])).then(
-    () => [join(prefix, 'bin/node')],
-    () => ['npx', '--yes', '--prefer-offline', `--package=node@${version}`, '--', 'node'],
-  )
-  const found = await run(tmpdir(), [...program, '--print', 'process.version + " " + process.execPath'])
-  if (!found.startsWith(`v${major}.`)) throw new Error(`Node ${major} was not installed, and this ran: ${found}`)
-  return found.slice(found.indexOf(' ')).trim()
+  await run(tmpdir(), condaCommand(prefix, [`nodejs=${major}`]))
+  return join(prefix, 'bin/node')
 }

@@ -8,8 +8,9 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { Argument, Command } from 'commander'
+import { ETCD, isMissing, POSTGRES, pathOf, REDIS } from '../../../scripts/programs.js'
 import { ROOT } from '../live/build-release.js'
 import { WITH_CLOSURES } from '../versions.js'
 import { DIFFERENCES } from './differences.js'
@@ -67,6 +68,10 @@ function runTests(cwd: string): { readonly passed: number; readonly breaks: read
     if (!hasHung) return { passed, breaks: [...breaks, ...left.map((file) => `${file} has not run to its end`)] }
   }
 }
+
+// The tests of a release do not look for the servers that the set-up has unpacked.
+for (const server of [REDIS, ETCD, POSTGRES])
+  if (!isMissing(server)) process.env['PATH'] += `${delimiter}${dirname(pathOf(server))}`
 
 const cwd = mkdtempSync(join(tmpdir(), 'millrace-earlier-'))
 try {

@@ -1,14 +1,13 @@
 import { existsSync, mkdtempSync, rmSync, statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
+import { ETCD, pathOf } from '../../../scripts/programs.js'
 import { until } from '../wait.js'
 import { EtcdGateway } from './etcd-gateway.js'
 import { type PortReservation, reservePort } from './free-ports.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 
 const HOST = '127.0.0.1'
-/** Names another binary. `scripts/programs.js` reads the same variable. */
-const BINARY = process.env['MILLRACE_ETCD_SERVER'] || 'etcd'
 /** A folder in memory. There the server need not wait for a disk, and the data still outlast the server. */
 const MEMORY = '/dev/shm'
 /** Each server reserves 128 MB for its log, and several run at once. A container has only 64 MB by default. */
@@ -124,7 +123,7 @@ export class EtcdServer {
    */
   async restart(): Promise<void> {
     await this.kill()
-    const guarded = await spawnGuarded(BINARY, this.#commandLine(), this.dir)
+    const guarded = await spawnGuarded(pathOf(ETCD), this.#commandLine(), this.dir)
     this.#process = guarded
     await until(`etcd on port ${this.port} takes requests`, () => this.#serves(guarded))
   }
@@ -171,7 +170,7 @@ export class EtcdServer {
   /** Returns whether this process answers with the consent of a majority. */
   async #serves(guarded: GuardedProcess): Promise<boolean> {
     if (guarded.exitCode !== undefined) {
-      throw new Error(`${BINARY} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
+      throw new Error(`${pathOf(ETCD)} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
     }
     // Another process may have taken the port, which this one has not noticed yet.
     const { members = [] } = await this.gateway.call('cluster/member/list').catch(() => ({}))

@@ -2,13 +2,12 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
+import { pathOf, REDIS } from '../../../scripts/programs.js'
 import { until } from '../wait.js'
 import { type PortReservation, reservePort } from './free-ports.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 
 const HOST = '127.0.0.1'
-/** Names another binary, such as Valkey. `scripts/programs.js` reads the same variable. */
-const BINARY = process.env['MILLRACE_REDIS_SERVER'] || 'redis-server'
 const FROZEN_TIMEOUT_MS = 5_000
 const BUS_OFFSET = 10_000
 
@@ -91,7 +90,7 @@ export class RedisServer {
   /** Starts it again on the same port and data, having killed it if it runs. Fulfils when it answers. */
   async restart(): Promise<void> {
     await this.kill()
-    const guarded = await spawnGuarded(BINARY, this.#commandLine(), this.dir)
+    const guarded = await spawnGuarded(pathOf(REDIS), this.#commandLine(), this.dir)
     this.#process = guarded
     await until(`redis-server on port ${this.port} answers`, () => this.#answers(guarded))
   }
@@ -156,7 +155,7 @@ export class RedisServer {
   /** Returns whether this process answers. Another one may have taken the port, which this one has not noticed yet. */
   async #answers(guarded: GuardedProcess): Promise<boolean> {
     if (guarded.exitCode !== undefined) {
-      throw new Error(`${BINARY} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
+      throw new Error(`${pathOf(REDIS)} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
     }
     const info = await Promise.race([this.command('INFO', 'server').catch(String), guarded.exited])
     const hasNoInfo = String(info).includes('unknown command')

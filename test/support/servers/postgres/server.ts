@@ -8,7 +8,7 @@ import { writeCertificate } from '../certificate.js'
 import { type PortReservation, reservePort } from '../free-ports.js'
 import { type GuardedProcess, spawnGuarded } from '../guarded-process.js'
 import { fillAsPrimary, fillAsStandby } from './data-folder.js'
-import { handOver, unprivileged, unprivilegedFolder } from './unprivileged.js'
+import { handOver, reachable, unprivileged, unprivilegedFolder } from './unprivileged.js'
 
 const HOST = '127.0.0.1'
 const SETTINGS = {
@@ -80,7 +80,7 @@ export class PostgresServer {
     this.port = reservation.port
     this.url = postgresUrl(this)
     // The other programs of PostgreSQL lie beside the real file.
-    this.#binary = realpathSync(pathOf(POSTGRES))
+    this.#binary = realpathSync(reachable(pathOf(POSTGRES)))
     this.#options = options
     this.#reservation = reservation
   }

@@ -71,6 +71,8 @@ const { output } = await build({
     chunkFileNames: fileOf,
     codeSplitting: { groups: WHOLE_FOLDERS.map((name) => ({ name, test: (id) => nameOf(id).startsWith(`${name}/`) })) },
     banner: ({ moduleIds }) => (moduleIds.some((id) => id.includes(INLINED)) ? LICENCE : ''),
+    // The declarations have the doc comments.
+    comments: { jsdoc: false },
     keepNames: true,
     polyfillRequire: false,
     minify: false,

@@ -1,11 +1,32 @@
+import type { RequestListener } from 'node:http'
+import { getRequestListener } from '@hono/node-server'
 import express from 'express'
+import { Hono } from 'hono'
 import { Queue } from 'millrace'
+import type { Dashboard } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
 import { gate, until } from '../../support/wait.js'
 import { clientOf, refusal } from '../client.js'
-import { listening, MOUNTS, opened } from './mounts.js'
+import { listening, opened } from './mounts.js'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
+
+function inHono(app: Hono): RequestListener {
+  return getRequestListener(app.fetch, { overrideGlobalObjects: false })
+}
+
+/** Each way to have the dashboard at `/ops`, with its `basePath`. */
+const MOUNTS: Record<string, [basePath: string, mount: (ops: Dashboard) => RequestListener]> = {
+  'node:http': ['/ops', (ops) => ops.listener],
+  Express: ['', (ops) => express().use('/ops', ops.listener)],
+  'Express with basePath, behind express.json()': [
+    '/ops/',
+    (ops) => express().use(express.json()).use('/ops', ops.listener),
+  ],
+  "Hono's mount": ['', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
+  "Hono's mount with basePath": ['/ops', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
+  "Hono's all": ['/ops', (ops) => inHono(new Hono().all('/ops/*', (context) => ops.fetch(context.req.raw)))],
+}
 
 describe.each(Object.entries(MOUNTS))('a dashboard in %s', (_, [basePath, mount]) => {
   async function mounted(name = 'orders') {

@@ -1,11 +1,8 @@
-/** A dashboard for one test: alone, or inside the real servers of the frameworks. */
+/** A dashboard for one test, and a server in which to mount it. */
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { getRequestListener } from '@hono/node-server'
-import express from 'express'
-import { Hono } from 'hono'
-import { type Dashboard, type DashboardOptions, dashboard } from 'millrace/http'
+import { type DashboardOptions, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { onTestFinished } from 'vitest'
 import { NEVER_MS } from '../client.js'
@@ -35,21 +32,4 @@ export async function listening(listener: RequestListener): Promise<string> {
   onTestFinished(() => void server.close().closeAllConnections())
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-}
-
-function inHono(app: Hono): RequestListener {
-  return getRequestListener(app.fetch, { overrideGlobalObjects: false })
-}
-
-/** Each way to have the dashboard at `/ops`, with its `basePath`. */
-export const MOUNTS: Record<string, [basePath: string, mount: (ops: Dashboard) => RequestListener]> = {
-  'node:http': ['/ops', (ops) => ops.listener],
-  Express: ['', (ops) => express().use('/ops', ops.listener)],
-  'Express with basePath, behind express.json()': [
-    '/ops/',
-    (ops) => express().use(express.json()).use('/ops', ops.listener),
-  ],
-  "Hono's mount": ['', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
-  "Hono's mount with basePath": ['/ops', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
-  "Hono's all": ['/ops', (ops) => inHono(new Hono().all('/ops/*', (context) => ops.fetch(context.req.raw)))],
 }

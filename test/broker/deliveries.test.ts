@@ -135,16 +135,18 @@ describe("the broker's limit", () => {
     expect([(await to.stats()).ready, stored[0]?.count, warnings]).toEqual([1, 20, []])
   })
 
-  inFakeTime('does not end a message while the queue for dead letters is full', async () => {
-    const { source, acked, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
-    const to = newQueue({ limits: { maxLength: 2 } })
-    await to.enqueueAll([{ payload: Buffer.from('x') }, { payload: Buffer.from('y') }])
-    const working = consume(source, fails, { ...retry, deadLetter: { to, all: true } })
-    await pass(200_000)
-    await to.purge()
-    await stopAfter(40_000, working)
-    expect([(await to.stats()).ready, acked.length]).toEqual([2, 2])
-  })
+  it('does not end a message while the queue for dead letters is full', { tags: 'slow' }, () =>
+    onFakeClock(async () => {
+      const { source, acked, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
+      const to = newQueue({ limits: { maxLength: 2 } })
+      await to.enqueueAll([{ payload: Buffer.from('x') }, { payload: Buffer.from('y') }])
+      const working = consume(source, fails, { ...retry, deadLetter: { to, all: true } })
+      await pass(200_000)
+      await to.purge()
+      await stopAfter(40_000, working)
+      expect([(await to.stats()).ready, acked.length]).toEqual([2, 2])
+    }),
+  )
 
   inFakeTime('does not cut a higher maxDeliveries short, but the source warns', async () => {
     const { source, warnings, stopAfter } = setUp([{}], 3, { maxDeliveries: 6 })

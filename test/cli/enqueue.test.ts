@@ -47,7 +47,7 @@ it.each([
   [['@topic/news', '1', '--create'], /@topic\/news has no group/],
   [['@topic/news/a', '1', '--create'], /there is no queue @topic/],
   [['@workflow/a', '1', '--create'], /there is no queue @workflow/],
-])('refuses %j, and stores nothing', async (words, error) => {
+])('refuses %j, and stores nothing', { tags: 'slow' }, async (words, error) => {
   const { url, backend, queue } = await openStore()
   expect(await millrace('enqueue', url, ...words)).toMatchObject({ code: 1, err: expect.stringMatching(error) })
   expect([await backend.queues(), await queue.size()]).toEqual([['q'], 0])

@@ -6,7 +6,7 @@ import { until } from '../support/wait.js'
 import { all, range } from '../workflow/world.js'
 import { millrace, openStore } from './in-process.js'
 
-it('shows the timeline of a failed run, and retries the run', async () => {
+it('shows the timeline of a failed run, and retries the run', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const { mail } = await outage(backend, { a: 'no \u001bpaper' })
   const onRun = (verb: string, ...flags: string[]) => millrace(verb, url, 'mail', 'a', ...flags)
@@ -21,7 +21,7 @@ it('shows the timeline of a failed run, and retries the run', async () => {
   expect(await onRun('retry')).toMatchObject({ code: 1, out: expect.stringContaining('cannot run again') })
 })
 
-it('the timeline says why an input of a large mapSettled has failed', async () => {
+it('the timeline says why an input of a large mapSettled has failed', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const check = new Task<number, null>('check', { backend, maxDeliveries: 1 })
   const order = workOn(new Workflow('order', { backend }), async (run) => {

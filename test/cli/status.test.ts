@@ -6,7 +6,9 @@ import { outage, shop } from '../diagnosis/shop.js'
 import { upTo } from '../support/pipelines.js'
 import { millrace, openStore, paste } from './in-process.js'
 
-it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', async () => {
+it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', {
+  tags: 'slow',
+}, async () => {
   const { url, backend, queue } = await openStore()
   await new Queue('a', { backend }).pause()
   await queue.enqueue(1)
@@ -35,7 +37,7 @@ it('prints the troubles under an unchanged table, the gravest first, each with a
   expect((await millrace('status', url)).out).not.toContain('\n\n')
 })
 
-it('finds a run that waits for a value, and offers the line that sends it', async () => {
+it('finds a run that waits for a value, and offers the line that sends it', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const { order } = shop(backend)
   await order.start('wait', { id: 'a' })
@@ -56,7 +58,7 @@ it('finds a run that waits for a value, and offers the line that sends it', asyn
   expect((await millrace('runs', url, 'order')).out).toMatch(/\norder +a +done /)
 })
 
-it('groups failed runs by error, and retries one group after a yes', async () => {
+it('groups failed runs by error, and retries one group after a yes', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const { mail, service } = await outage(backend, {
     a1: 'HTTP 503 for 1',
@@ -85,7 +87,7 @@ it('lists the newest runs of all workflows, or those whose id begins with a text
   expect(await runs('--id-prefix', 'ol')).toMatchObject([{ id: 'old' }])
 })
 
-it('lists a bounded number of failing keys, and purges only one key after a yes', async () => {
+it('lists a bounded number of failing keys, and purges only one key after a yes', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const hooks = new Queue('hooks', { backend, perKey: {} })
   await failKeys(

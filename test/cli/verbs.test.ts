@@ -99,7 +99,7 @@ describe('on sqlite', () => {
     },
   )
 
-  it('requeues no letter into a full key, and status names that key', async () => {
+  it('requeues no letter into a full key, and status names that key', { tags: 'slow' }, async () => {
     const { url, queue } = await openOrders({ perKey: { maxLength: 2 }, limits: { whenFull: 'dropOldest' } })
     const key = 'anna\x1b[2J'
     await queue.enqueue('x', { id: 'x', key })
@@ -159,7 +159,7 @@ it.each([
   [['configure', 'orders', '{"limits":{"maxLength":1},"limits":{}}'], 'has the name "limits" twice'],
   [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'has another value already'],
   [['enqueue', 'orders', '1', '-H', 'Cookie: a=1'], 'Write NAME=VALUE'],
-])('refuses %j, which it would store as another value', async ([verb = '', ...words], cause) => {
+])('refuses %j, which it would store as another value', { tags: 'slow' }, async ([verb = '', ...words], cause) => {
   const { url } = await openOrders()
   expect(await millrace(verb, url, ...words)).toMatchObject({ code: 1, err: expect.stringContaining(cause) })
 })
@@ -169,7 +169,7 @@ it('rounds no time', async () => {
   expect(JSON.parse(out).settings.rate.perMs).toBe(1.5)
 })
 
-it('removes a queue or a workflow after a yes, and its content only with --force', async () => {
+it('removes a queue or a workflow after a yes, and its content only with --force', { tags: 'slow' }, async () => {
   const { url, backend, queue } = await openOrders()
   await queue.enqueue(1)
   await new Workflow('orders', { backend }).start(1)

@@ -76,7 +76,7 @@ it('the command prints the cursor of a message', async () => {
   expect((await millrace('peek', url, 'q')).out).toContain('cursor {"row":7}')
 })
 
-it('the command says how far a file is across its deliveries, in each state', async () => {
+it('the command says how far a file is across its deliveries, in each state', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   await importHalf(backend)
   const calls = STATES.flatMap((state) => [
@@ -91,7 +91,9 @@ it('the command says how far a file is across its deliveries, in each state', as
   expect((await millrace('why', url, 'files', 'claimed')).out).toContain('waits out a RetryAfter in a lane')
 })
 
-it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', async () => {
+it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', {
+  tags: 'slow',
+}, async () => {
   const { backend, ask } = await setUp()
   await importHalf(backend)
   const hiding = operatorOf(backend, { hidePayloads: true })

@@ -28,7 +28,7 @@ describe.each([
     ['a loop over batches', (source) => ignoreAll(pipe(source, batch({ size: 3, withinMs: 1 })))],
     ['a loop behind tap', (source) => ignoreAll(pipe(source, tap(noop)))],
     ['a loop behind merge', (source) => ignoreAll(merge([[source]]))],
-  ])(`holds ${bound} deliveries in %s, and warns`, (_, loop) =>
+  ])(`holds ${bound} deliveries in %s, and warns`, { tags: 'slow' }, (_, loop) =>
     marbles(async (helpers) => {
       const warnings = recordWarnings()
       const queue = await queueOf(helpers, bound + 10)
@@ -43,7 +43,7 @@ describe.each([
 })
 
 describe('a loop', () => {
-  it('holds 1,000 deliveries of merged sources together', () =>
+  it('holds 1,000 deliveries of merged sources together', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const queues = [await queueOf(helpers, 600), await queueOf(helpers, 600)]
       const sources = queues.map((queue) => queue.source())
@@ -51,7 +51,8 @@ describe('a loop', () => {
       await frames(10)
       expect(queues.map((queue) => queue.inspect().stats.claimed)).toEqual([500, 500])
       await Promise.all([looping, ...sources.map((source) => source.stop({ graceMs: 0 }))])
-    }))
+    }),
+  )
 
   it('goes on when a delivery is settled', () =>
     marbles(({ testQueue, expectObservable }) => {

@@ -111,8 +111,9 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, each) => total + each, 0)
 }
 
-it('a random pipeline never holds more than its bound, and accounts for every message', () =>
+it('a random pipeline never holds more than its bound, and accounts for every message', { tags: 'slow' }, () =>
   fc.assert(
     fc.asyncProperty(plans, (plan) => marbles((helpers) => play(plan, helpers))),
     { seed: 1, numRuns: scaled(100), includeErrorInReport: true },
-  ))
+  ),
+)

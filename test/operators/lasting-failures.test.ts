@@ -23,7 +23,7 @@ async function lastWaitsOf({ scheduler }, queue, source, failMs: number) {
   return waits.slice(-5)
 }
 
-it.each([{}, { perKey: {} }])('dead tenants do not open a circuit again and again: %j', (options) =>
+it.each([{}, { perKey: {} }])('dead tenants do not open a circuit again and again: %j', { tags: 'slow' }, (options) =>
   marbles(async (helpers) => {
     const queue = helpers.testQueue('', undefined, { onWarning, ...options })
     await queue.enqueueAll(DEAD)

@@ -22,7 +22,7 @@ it.each([
   ['a message in a lane', () => [paidStage()]],
   ['a retry in place', () => [retryInPlace({ times: 1 })]],
   ['a batch of several keys', () => [batches()]],
-])('only the outage warns of %s, and onFailure gets the failures', (_, upstream) =>
+])('only the outage warns of %s, and onFailure gets the failures', { tags: 'slow' }, (_, upstream) =>
   inHours(async (helpers) => {
     const [steps, failures] = [() => [...upstream(), mergeMap(downUntil(MINUTE), 8)], []]
     expect((await play(helpers, 10 * SECOND, steps())).kinds).toEqual(['MILLRACE_OUTAGE:outage'])
@@ -37,7 +37,7 @@ it('a batch that fails although its members succeed alone still warns', () =>
     expect((await play(helpers, 4 * SECOND, [batches(), mergeMap(save, 2)])).kinds).toEqual(['MILLRACE_FAILED:batch'])
   }))
 
-it('a file that returns often in an outage does not count as stalled', () =>
+it('a file that returns often in an outage does not count as stalled', { tags: 'slow' }, () =>
   inHours(async (helpers) => {
     const { kinds } = await play(helpers, MINUTE, [
       flatMapPayload(() => upTo(5), { resumable: true }),
@@ -46,7 +46,8 @@ it('a file that returns often in an outage does not count as stalled', () =>
       mergeMap(downUntil(2 * MINUTE), 2),
     ])
     expect(kinds).toEqual(['MILLRACE_OUTAGE:outage'])
-  }))
+  }),
+)
 
 it.each(Object.entries(FAILURES))('a key whose service %s does not hide an outage of all keys', (_, how) =>
   inHours(async (helpers) => {

@@ -20,12 +20,13 @@ describe('a message', () => {
       { maxFrames: 26 * HOUR },
     ))
 
-  it('with a refused connection goes on within half a minute, even after hours', () =>
+  it('with a refused connection goes on within half a minute, even after hours', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 1), downUntil(2 * HOUR)]
       await work(2 * HOUR + 31 * SECOND, queue, call)
       expect(call.doneAt.size).toBe(1)
-    }))
+    }),
+  )
 })
 
 describe('a key that is down', () => {
@@ -62,7 +63,7 @@ describe('a worker for which nothing succeeds', () => {
   it.each([
     ['with keys', KEYS, (n) => `tenant ${n % 3}`],
     ['without keys', {}, undefined],
-  ])('leaves a queue %s to a worker that succeeds', (_, options, keyOf) =>
+  ])('leaves a queue %s to a worker that succeeds', { tags: 'slow' }, (_, options, keyOf) =>
     inHours(async (helpers) => {
       const { queue } = await orders(helpers, 400, options, keyOf)
       const [{ acked }] = await Promise.all([
@@ -76,7 +77,7 @@ describe('a worker for which nothing succeeds', () => {
   it.each([
     ['messages', 400, []],
     ['rows', 40, [flatMapPayload(() => upTo(10), { resumable: true })]],
-  ])('opens its lanes step by step for %s when the service is back', (_, count, upstream) =>
+  ])('opens its lanes step by step for %s when the service is back', { tags: 'slow' }, (_, count, upstream) =>
     inHours(async (helpers) => {
       const [{ queue }, starts] = [await orders(helpers, count, KEYS, (n) => `tenant ${n % 20}`), []]
       const call = () => (now() < MINUTE ? FAILURES['refuses connections']() : starts.push(now()) && wait(200))
@@ -86,13 +87,19 @@ describe('a worker for which nothing succeeds', () => {
   )
 })
 
-it.each([0, 5 * MINUTE])('a key that comes %i ms after 300 dead ones waits only seconds for its call', (ms) =>
-  inHours(async (helpers) => {
-    const [{ queue, send }, call] = [await orders(helpers, 300, KEYS, String), service(({ payload }) => payload < 300)]
-    void wait(ms).then(() => send(300))
-    await runFor(ms + 10 * SECOND, queue.source().pipe(outlastOutages(), mergeMap(call, 4)))
-    expect(call.doneAt.size).toBe(1)
-  }),
+it.each([0, 5 * MINUTE])(
+  'a key that comes %i ms after 300 dead ones waits only seconds for its call',
+  { tags: 'slow' },
+  (ms) =>
+    inHours(async (helpers) => {
+      const [{ queue, send }, call] = [
+        await orders(helpers, 300, KEYS, String),
+        service(({ payload }) => payload < 300),
+      ]
+      void wait(ms).then(() => send(300))
+      await runFor(ms + 10 * SECOND, queue.source().pipe(outlastOutages(), mergeMap(call, 4)))
+      expect(call.doneAt.size).toBe(1)
+    }),
 )
 
 it.each([

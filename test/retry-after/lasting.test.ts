@@ -36,7 +36,7 @@ describe('without a header', () => {
     ['a handler throws it', undefined],
     ['a handler passes it to fail', (call) => [mergeMap((each) => call(each).catch(each.fail), 8)]],
     ['a mapPayload without options throws it', (call) => [mapPayload((_, each) => call(each)), mergeMap(() => {}, 8)]],
-  ])('the wait grows to a minute, and the worker warns, if %s', (_, stepsOf) =>
+  ])('the wait grows to a minute, and the worker warns, if %s', { tags: 'slow' }, (_, stepsOf) =>
     play(['a'], async ({ work, warnings }) => {
       const { refused, passed } = await work(
         21 * MINUTE + 999,
@@ -67,19 +67,21 @@ describe('a shared limit', () => {
     mergeMap(call, 8),
   ]
 
-  it('closes if all keys are refused, and opens again', () =>
+  it('closes if all keys are refused, and opens again', { tags: 'slow' }, () =>
     play(upTo(200).map(String), async ({ work, queue }) => {
       const refusalOf = (now) => now < 2 * MINUTE && new RetryAfter(30_000)
       const { refused, passed } = await work(3 * MINUTE, refusalOf, limitedOn(queue.backend))
       expect(refused.length).toBeLessThan(50)
       expect(passed).toHaveLength(200)
-    }))
+    }),
+  )
 
-  it('stays open for keys that are always refused', () =>
+  it('stays open for keys that are always refused', { tags: 'slow' }, () =>
     play(upTo(20).map(String), async ({ work, queue }) => {
       await queue.enqueue(0, { key: 'healthy', delayMs: 5 * MINUTE })
       const refusalOf = (_, key) => key !== 'healthy' && new RetryAfter(50_000)
       const { passed } = await work(6 * MINUTE, refusalOf, limitedOn(queue.backend))
       expect(passed[0] - 5 * MINUTE).toBeLessThan(500)
-    }))
+    }),
+  )
 })

@@ -74,17 +74,20 @@ describe.each([
         ...inBatches(),
       ],
     ],
-  ])('it holds no claim after a limit in %s, and repeats no call that the limit has allowed', (_, operatorsOf) =>
-    marbles(async (helpers) => {
-      const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
-      const { queue, seen } = await numbers(helpers, 0, { ...settings, latencies })
-      await queue.enqueue(0, { id: 'file', key: 'a' })
-      const api = limitedApi(10, LONG_MS)
-      const working = run(queue.source(IDLE).pipe(...operatorsOf(api.call)), { signal: stopAt(4 * LONG_MS) })
-      await wait(1_000)
-      expect(await queue.explain('file')).toMatchObject({ state: 'limited', limit: 'retryAfter', attempt: 1 })
-      expect([(await working).acked, api.paid.length, new Set(api.paid).size, seen.warnings]).toEqual([1, 25, 25, []])
-    }),
+  ])(
+    'it holds no claim after a limit in %s, and repeats no call that the limit has allowed',
+    { tags: 'slow' },
+    (_, operatorsOf) =>
+      marbles(async (helpers) => {
+        const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
+        const { queue, seen } = await numbers(helpers, 0, { ...settings, latencies })
+        await queue.enqueue(0, { id: 'file', key: 'a' })
+        const api = limitedApi(10, LONG_MS)
+        const working = run(queue.source(IDLE).pipe(...operatorsOf(api.call)), { signal: stopAt(4 * LONG_MS) })
+        await wait(1_000)
+        expect(await queue.explain('file')).toMatchObject({ state: 'limited', limit: 'retryAfter', attempt: 1 })
+        expect([(await working).acked, api.paid.length, new Set(api.paid).size, seen.warnings]).toEqual([1, 25, 25, []])
+      }),
   )
 })
 

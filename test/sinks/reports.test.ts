@@ -217,7 +217,7 @@ describe('the bottleneck is', () => {
     ],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],
-  ])('%s', (_, count, options, operatorsOf, kind, name) =>
+  ])('%s', { tags: 'slow' }, (_, count, options, operatorsOf, kind, name) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, count, options)
       const { bottleneck, steps } = await reportOf(queue.source().pipe(...operatorsOf()))

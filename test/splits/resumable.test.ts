@@ -19,16 +19,17 @@ const resumable = true
 const rows = flatMapPayload(upTo, { resumable })
 
 describe('a stop', () => {
-  it('repeats no finished row, although the rows end out of order', () =>
+  it('repeats no finished row, although the rows end out of order', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { deploy, warnings } = await fileOf(helpers, 200)
       const save = worker(1)
       const lookUp = mapPayload((row) => wait(row % 7 === 0 ? 40 : 3).then(() => row), { concurrency: 8 })
       expect(await deploy([rows, lookUp, mergeMap(save, 2)], 50)).toBeGreaterThan(4)
       expect([sorted(save.done), warnings]).toEqual([upTo(200), []])
-    }))
+    }),
+  )
 
-  it('with drainMs starts no new row, and repeats no stage', () =>
+  it('with drainMs starts no new row, and repeats no stage', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { work, deploy } = await fileOf(helpers, 100)
       const [paid, save] = [[], worker(5)]
@@ -39,7 +40,8 @@ describe('a stop', () => {
       await work(steps, 25, { drainMs: 1_000 })
       await deploy(steps, 1_000, { drainMs: 1_000 })
       expect([paid, save.done]).toEqual([upTo(100), upTo(100)])
-    }))
+    }),
+  )
 
   it('does not wait for rows that a rateLimit has not let through', () =>
     marbles(async (helpers) => {
@@ -317,7 +319,7 @@ describe('the process warns at a stop', () => {
       12,
       'outer split',
     ],
-  ])('that loses %s', (_, steps, ms, text) =>
+  ])('that loses %s', { tags: 'slow' }, (_, steps, ms, text) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 2_000)
       await work(steps, 2)

@@ -35,7 +35,7 @@ describe('what follows a handler', () => {
   ]
   const unusual = (warnings: string[]) => warnings.filter((code) => code !== 'MILLRACE_ACKS_EARLY')
 
-  it.each(tails)('the signal of the sink lets %s finish', (_, tailOf) =>
+  it.each(tails)('the signal of the sink lets %s finish', { tags: 'slow' }, (_, tailOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 150)
       const { saved, save } = saver(25)
@@ -64,7 +64,7 @@ describe('what follows a handler', () => {
     }))
 
   describe.each(['source', 'source and the sink'])('the signal of the %s', (where) => {
-    it.each(tails)('warns if and only if it loses results in %s', (name, tailOf) =>
+    it.each(tails)('warns if and only if it loses results in %s', { tags: 'slow' }, (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
@@ -108,7 +108,7 @@ describe('what follows a handler', () => {
         ),
     ],
     ['share', (results, save) => results.pipe(rx.share(), inBatches(save))],
-  ])('the signal of the sink lets %s finish, and that of the source warns', (_, tailOf) =>
+  ])('the signal of the sink lets %s finish, and that of the source warns', { tags: 'slow' }, (_, tailOf) =>
     marbles(async (helpers) => {
       const [bySink, bySource] = [await numbers(helpers, 150), await numbers(helpers, 150)]
       const { saved, save } = saver(25)

@@ -36,7 +36,7 @@ describe('the search for a bad row', () => {
   it.each([
     ['a handler', (save) => [mergeMap(save, 1)]],
     ['a stage', (save) => [mapBatch(save, { concurrency: 1 }), mergeMap(() => {}, 1)]],
-  ])('gives %s the rows of a file as they were, also late in the file', (_, stepsOf) =>
+  ])('gives %s the rows of a file as they were, also late in the file', { tags: 'slow' }, (_, stepsOf) =>
     marbles(async (helpers) => {
       const { badRows, work, warnings } = await fileOf(helpers, 8_000)
       const saved: number[] = []
@@ -47,13 +47,14 @@ describe('the search for a bad row', () => {
     }),
   )
 
-  it('sets a row aside as it was, although it ends the first of very large batches', () =>
+  it('sets a row aside as it was, although it ends the first of very large batches', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { badRows, work } = await fileOf(helpers, 2_500)
       const split = flatMapPayload(pricesOf, { setAside: { to: badRows, when: () => true } })
       await work([split, batch({ size: 2_500, withinMs: 5 }), mergeMap(saveCents([], 2_499), 1)])
       expect(await listed(badRows.peek())).toMatchObject([{ payload: { price: 2_499 } }])
-    }))
+    }),
+  )
 
   it('restores each level of a whole message, and keeps the change of an earlier step', () =>
     marbles(async ({ testQueue }) => {
@@ -169,17 +170,18 @@ describe('in an outage', () => {
     }, 1)
   }
 
-  it('the only row that a step changes is restored, after thousands of others', () =>
+  it('the only row that a step changes is restored, after thousands of others', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const [{ work }, saved] = [await fileOf(helpers, 2_050), []]
       await work([outlastOutages(), flatMapPayload(pricesOf), convert(saved, (row) => row.price > 2_048 && row)])
       expect(saved).toEqual([204_900])
-    }))
+    }),
+  )
 
   it.each([
     ['a message goes back each time', (read) => mapPayload(read, { concurrency: 1 }), 4],
     ['a part goes back once, and then gets a record', (read) => flatMapPayload((count) => [read(count)]), 2],
-  ])('a huge payload has no record, so %s', (_, stepOf, expectedReads) =>
+  ])('a huge payload has no record, so %s', { tags: 'slow' }, (_, stepOf, expectedReads) =>
     marbles(async (helpers) => {
       const [{ work }, saved] = [await fileOf(helpers, 25_000), []]
       let reads = 0

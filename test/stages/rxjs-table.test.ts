@@ -77,11 +77,15 @@ function play(habit: Habit) {
 }
 
 describe('the table of the operators of RxJS', () => {
-  it.each(verdicts.filter(([name]) => !['retry', 'catchError'].includes(name)))('%s %s', async (name, verdict) => {
-    const { acked, warnings } = await play(HABITS[name])
-    if (verdict === 'works') expect([acked, warnings]).toEqual([6, []])
-    else expect(warnings).not.toEqual([])
-  })
+  it.each(verdicts.filter(([name]) => !['retry', 'catchError'].includes(name)))(
+    '%s %s',
+    { tags: 'slow' },
+    async (name, verdict) => {
+      const { acked, warnings } = await play(HABITS[name])
+      if (verdict === 'works') expect([acked, warnings]).toEqual([6, []])
+      else expect(warnings).not.toEqual([])
+    },
+  )
 
   it('retry and catchError never see the failure of a handler', () =>
     marbles(async (helpers) => {

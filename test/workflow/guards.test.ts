@@ -105,7 +105,7 @@ describe('a run refuses', () => {
     ],
   ]
 
-  it.each(calls)('%s, and sends nothing', (_, call, reason) =>
+  it.each(calls)('%s, and sends nothing', { tags: 'slow' }, (_, call, reason) =>
     inVirtualTime(async (world) => {
       const to = world.task<unknown, unknown>()
       // The function returns the error, so that no undo runs.

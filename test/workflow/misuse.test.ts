@@ -49,7 +49,7 @@ describe('a function that retries for ever', () => {
     ],
   ]
 
-  it.each(loops)('fails its run after %s', (_, attempt, cause) =>
+  it.each(loops)('fails its run after %s', { tags: 'slow' }, (_, attempt, cause) =>
     inVirtualTime(async ({ play, task }) => {
       const to = task<null, null>()
       const { reason } = await play((run) => retry((n) => attempt(run, to, n)))

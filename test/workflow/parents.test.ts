@@ -6,20 +6,24 @@ import { inVirtualTime, range, until, untilStep, viewOf, wait } from './world.js
 const HOUR = 3_600_000
 const ONE_FOR_EACH_KEY = { perKey: { concurrency: 1 } }
 
-it('a parent keeps its place while its child is delayed, and while the child waits for a key of its own', () =>
-  inVirtualTime(async ({ flow, note, log }) => {
-    const tree: Workflow<null, unknown> = flow<null, unknown>(async (run) => {
-      if (run.id === 'blocker') return run.sleep('nap', 3 * HOUR)
-      if (run.id !== 'r') return run.do('work', note(run.id === 'next' ? 'next' : 'child'))
-      await run.step('delayed', tree, null, { delayMs: HOUR })
-      await run.step('of another key', tree, null, { key: 'b' })
-      return run.do('work', note('parent'))
-    }, ONE_FOR_EACH_KEY)
-    await tree.start(null, { id: 'blocker', key: 'b' })
-    for (const id of ['r', 'next']) await tree.start(null, { id, key: 'a' })
-    await tree.outcome('next')
-    expect(log).toEqual(['child', 'child', 'parent', 'next'])
-  }))
+it(
+  'a parent keeps its place while its child is delayed, and while the child waits for a key of its own',
+  { tags: 'slow' },
+  () =>
+    inVirtualTime(async ({ flow, note, log }) => {
+      const tree: Workflow<null, unknown> = flow<null, unknown>(async (run) => {
+        if (run.id === 'blocker') return run.sleep('nap', 3 * HOUR)
+        if (run.id !== 'r') return run.do('work', note(run.id === 'next' ? 'next' : 'child'))
+        await run.step('delayed', tree, null, { delayMs: HOUR })
+        await run.step('of another key', tree, null, { key: 'b' })
+        return run.do('work', note('parent'))
+      }, ONE_FOR_EACH_KEY)
+      await tree.start(null, { id: 'blocker', key: 'b' })
+      for (const id of ['r', 'next']) await tree.start(null, { id, key: 'a' })
+      await tree.outcome('next')
+      expect(log).toEqual(['child', 'child', 'parent', 'next'])
+    }),
+)
 
 it('a child that restarts, or that fails and has an undo, lets no other run of its key in', () =>
   inVirtualTime(async ({ flow, note, log }) => {
@@ -66,7 +70,7 @@ it.each([ONE_FOR_EACH_KEY.perKey, { concurrency: 2 }])('parents of two keys that
 it.each([
   ['its own key', undefined],
   ['another key', 'c'],
-])('a large map of children with %s keeps no other key out', (_, key) =>
+])('a large map of children with %s keeps no other key out', { tags: 'slow' }, (_, key) =>
   inVirtualTime(async ({ flow, log }) => {
     const work = (run: Run) =>
       run.id === 'r'
@@ -96,6 +100,7 @@ it('the children of a map use all places, also that of their parent', () =>
 
 it.each(range(12))(
   'a place comes back to the parent, although its next holder is cancelled: offers take %i calls',
+  { tags: 'slow' },
   (calls) =>
     inVirtualTime(async ({ backend: store, deploy, task, note, log }) => {
       // Only an offer is enqueued outside an ack. So the sweep moves the offer past the cancel.

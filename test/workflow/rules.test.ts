@@ -1,6 +1,9 @@
-import { describe, it } from 'vitest'
+import { describe } from 'vitest'
+import { itSlowIf } from '../support/slow.js'
 import { CASES } from './cases/index.js'
 import { inVirtualTime } from './world.js'
+
+const it = itSlowIf(/2,500|large/)
 
 describe('workflows in virtual time', () => {
   for (const [title, test] of CASES) it(title, () => inVirtualTime(test))

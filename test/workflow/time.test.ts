@@ -110,7 +110,7 @@ describe('the calls to the store', () => {
     return count
   }
 
-  it('do not grow faster than a map', async () => {
+  it('do not grow faster than a map', { tags: 'slow' }, async () => {
     const perChild = async (n: number) => (await callsOf((run, twice) => run.map('m', twice, range(n)))) / n
     const [few, many] = [await perChild(scaled(200)), await perChild(scaled(2_000))]
     expect(many).toBeLessThanOrEqual(few)
@@ -125,7 +125,7 @@ describe('the calls to the store', () => {
     expect(((await chain(30)) - (await chain(10))) / 20).toBeLessThanOrEqual(3)
   })
 
-  it('are one for a quick closure', async () => {
+  it('are one for a quick closure', { tags: 'slow' }, async () => {
     const chain = (length: number) =>
       callsOf(async (run) => {
         for (const n of range(length)) await run.do('next', () => n)
@@ -140,6 +140,7 @@ it.each([
   [0, 6],
 ])(
   'with a maxCachedBytes of %s, three waiting runs of 100 kB cost %i calls of their function',
+  { tags: 'slow' },
   (maxCachedBytes, expected) =>
     inVirtualTime(async ({ flow, deploy }) => {
       const order = flow()

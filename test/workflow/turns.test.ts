@@ -12,7 +12,7 @@ const HOUR = 3_600_000
 it.each<[string, Partial<WorkflowOptions>, number]>([
   ['no limit', {}, 2],
   ['maxRunning', { limits: { maxRunning: 3 } }, 2],
-])('with %s, the run of another key begins among the next few of a backlog', (_, options, most) =>
+])('with %s, the run of another key begins among the next few of a backlog', { tags: 'slow' }, (_, options, most) =>
   inVirtualTime(async ({ flow, deploy, log }) => {
     const order = flow(undefined, options)
     await Promise.all(range(BACKLOG).map(() => order.start(null, { key: 'large' })))
@@ -86,7 +86,7 @@ it('a run does not take an offer that has lapsed, because another run has the pl
     expect(await ticketsOf(order)).toEqual({ queued: 1, placed: 1 })
   }))
 
-it('a cancelled run that has stepped aside runs its undo only in a place', () =>
+it('a cancelled run that has stepped aside runs its undo only in a place', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow, note, log }) => {
     const work = async (run: Run) => {
       if (run.id !== 'r') return run.do('slow', () => wait(HOUR).then(note('slow')))
@@ -99,7 +99,8 @@ it('a cancelled run that has stepped aside runs its undo only in a place', () =>
     await order.cancel('r')
     expect(await untilQueued(order, 'r', 'maxRunning')).toMatchObject({ state: 'stopping' })
     expect([(await order.outcome('r')).state, log]).toEqual(['cancelled', ['slow', 'undo']])
-  }))
+  }),
+)
 
 it('a parent keeps its place while its child waits for the limit of another workflow', () =>
   inVirtualTime(async ({ flow }) => {
@@ -111,7 +112,7 @@ it('a parent keeps its place while its child waits for the limit of another work
     expect((await parent.status('next'))?.startedAt).toBe((await parent.status('r'))?.endedAt)
   }))
 
-it('middleware sees the headers of a run whose turn comes before its record', () =>
+it('middleware sees the headers of a run whose turn comes before its record', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow, deploy }) => {
     const seen = new Set<unknown>()
     const order = flow(undefined, {
@@ -126,7 +127,8 @@ it('middleware sees the headers of a run whose turn comes before its record', ()
     deploy(order, async () => null, { concurrency: 1 })
     for (const { id } of started) await order.outcome(id)
     expect([...seen]).toEqual(['abc'])
-  }))
+  }),
+)
 
 it.each(['is open', 'has ended', 'is new'])(
   'starts that never pause begin a run within maxDelayMs, if the run %s',
@@ -200,7 +202,7 @@ it.each([1, 2, 3, 5, 8])('outcome follows a second start without a poll, if call
   }),
 )
 
-it('a run that is past its maxDelayMs keeps its turn, however often it is started again', () =>
+it('a run that is past its maxDelayMs keeps its turn, however often it is started again', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow, log }) => {
     const work = (run: Run) => run.do('work', () => log.push(run.id) && wait(10_000))
     const order = flow(work, { limits: { maxRunning: 1 } })
@@ -210,7 +212,8 @@ it('a run that is past its maxDelayMs keeps its turn, however often it is starte
       await wait(1_000)
     }
     expect(log.slice(0, 4)).toEqual(['other 0', 'other 1', 'other 2', 'r'])
-  }))
+  }),
+)
 
 it('a queue that has the name of tickets opens, and no workflow takes its messages for tickets', () =>
   inVirtualTime(async ({ backend }) => {

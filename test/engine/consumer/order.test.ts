@@ -20,7 +20,7 @@ describe('order and delays', () => {
       expect(elapsed()).toBe(delayMs)
     }))
 
-  it('five thousand messages that arrive in one millisecond come in order', () =>
+  it('five thousand messages that arrive in one millisecond come in order', { tags: 'slow' }, () =>
     onFakeClock(async () => {
       const { queue } = memoryQueue<number>()
       // The order of the ids is not that of the arrivals.
@@ -35,7 +35,8 @@ describe('order and delays', () => {
         ),
       )
       expect(seen).toEqual(Array.from({ length: 5_000 }, (_, index) => index))
-    }))
+    }),
+  )
 
   it('with ageing, a waiting message comes although urgent ones keep arriving', () =>
     onFakeClock(async () => {

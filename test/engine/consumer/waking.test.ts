@@ -51,7 +51,7 @@ describe('waking', () => {
     }
   })
 
-  it('a wake-up costs the same, however many consumers have waited before', async () => {
+  it('a wake-up costs the same, however many consumers have waited before', { tags: 'slow' }, async () => {
     const { queue } = memoryQueue<number>()
     const stop = new AbortController()
     for (let round = 0; round < 500; round += 1) {

@@ -38,7 +38,9 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     await expectStats(queue, { dead: 0 })
   })
 
-  it('counts without a change, and then changes the chosen letters in steps of the given size', async () => {
+  it('counts without a change, and then changes the chosen letters in steps of the given size', {
+    tags: 'slow',
+  }, async () => {
     const { queue, ask, steps } = await setUp(mixed(150))
     const error = 'Timeout after # ms'
     expect(await ask('/queues/q/count-dead', { error })).toEqual({

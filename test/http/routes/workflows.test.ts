@@ -105,7 +105,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await schedules.list({ limit: 1 })).toHaveLength(1)
   })
 
-  it('finds an open run without reading the ended ones', async () => {
+  it('finds an open run without reading the ended ones', { tags: 'slow' }, async () => {
     const { order, stop, ask } = setUp()
     for (const { id } of await Promise.all(times(60, () => order.start('done')))) await order.outcome(id)
     await order.start('wait', { id: 'open' })

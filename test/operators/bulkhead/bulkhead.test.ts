@@ -66,7 +66,7 @@ describe.each([
       (rows, save) => [split(rows), wall(), flatMapPayload((n) => [n, n], { concurrency: 4 }), guarded(save)],
     ],
     ['inside mapParts', (rows, save) => [mapParts(rows, guarded(save), { concurrency: 2 }), mergeMap(worker(1), 1)]],
-  ])('%s', (_, stepsOf) =>
+  ])('%s', { tags: 'slow' }, (_, stepsOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 0, { perKey: {} })
       await queue.enqueue(50_000, { key: 'huge' })
@@ -81,7 +81,7 @@ describe.each([
   )
 })
 
-it('finds another key while the backlogs of two keys keep all lanes busy', () =>
+it('finds another key while the backlogs of two keys keep all lanes busy', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 101, { broker: {} })
     const save = worker(10)
@@ -93,7 +93,8 @@ it('finds another key while the backlogs of two keys keep all lanes busy', () =>
       ),
     )
     expect(save.done.indexOf(100)).toBe(4)
-  }))
+  }),
+)
 
 describe('splits', () => {
   it('a paused split goes on, and keeps the lanes of its key busy', () =>
@@ -179,7 +180,7 @@ describe('claims', () => {
     }),
   )
 
-  it('the last attempts of a failing key block no other key', () =>
+  it('the last attempts of a failing key block no other key', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 20, { maxDeliveries: 3 })
       void wait(100).then(() => queue.enqueue(-1, { id: 'other' }))
@@ -191,7 +192,8 @@ describe('claims', () => {
       ]
       await run(queue.source().pipe(...steps), { signal: stopAt(110), ...quiet })
       expect(seen.acks).toEqual(['other'])
-    }))
+    }),
+  )
 
   it('a stop releases the waiting messages at once, also with drainMs', () =>
     marbles(async (helpers) => {

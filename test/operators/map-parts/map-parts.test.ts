@@ -221,7 +221,7 @@ describe('mapParts', () => {
       await working
     }))
 
-  it('can stop at any instant', () =>
+  it('can stop at any instant', { tags: 'slow' }, () =>
     cancelSweep({
       arrivals: 'ab-c',
       frames: 10,
@@ -235,7 +235,8 @@ describe('mapParts', () => {
           mergeMap(save, 1),
         )
       },
-    }))
+    }),
+  )
 
   it('refuses bad arguments, and deliveries that are not its parts', () =>
     marbles(async (helpers) => {

@@ -113,7 +113,7 @@ describe('beside an urgent queue that is never empty', () => {
     ['a backlog on a broker', [0, 0, 0, 0], { broker: {} }],
     ['a steady stream', [0, 40, 80, 120, 160], {}],
     ['a message after a long silence', [0, 1_500], {}],
-  ])('with ageing, %s waits for its five levels', (_, arrivals, options) =>
+  ])('with ageing, %s waits for its five levels', { tags: 'slow' }, (_, arrivals, options) =>
     marbles(async (helpers) => {
       const waits = await waitsOfBulk(helpers, arrivals, { ageing }, options)
       expect(waits).toHaveLength(arrivals.length)

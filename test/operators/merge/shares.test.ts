@@ -53,7 +53,7 @@ describe('merge, when claims take time', () => {
     ['20 ms on the heavy queue alone', 32, claimsTake(20), {}],
     ['20 ms on the light queue alone', 32, {}, claimsTake(20)],
     ['3 ms on a broker', 32, { ...claimsTake(3), broker: {} }, { ...claimsTake(3), broker: {} }],
-  ])('keeps the weights 5 and 1 with claims of %s', async (_name, lanes, heavy, light) => {
+  ])('keeps the weights 5 and 1 with claims of %s', { tags: 'slow' }, async (_name, lanes, heavy, light) => {
     const { share } = await playTwo(lanes, [heavy, { weight: 5 }], [light])
     expect(Math.abs(share - 5 / 6)).toBeLessThan(0.03)
   })
@@ -77,7 +77,7 @@ describe('merge, when claims take time', () => {
   it.each([
     ['stops answering', { latencies: { claim: ['-r', '-r', '-r', '-'] } }],
     ['takes 400 ms from now on', claimsTake(1, 1, 1, 400)],
-  ])('waits once, for 250 ms, for a store that %s', async (_name, slow) => {
+  ])('waits once, for 250 ms, for a store that %s', { tags: 'slow' }, async (_name, slow) => {
     const beside = await playTwo(4, [slow, { weight: 5 }], [{}])
     const withoutWeights = await playTwo(4, [slow], [{}])
     expect(beside.tookMs).toBeLessThan(1.5 * withoutWeights.tookMs + 250)

@@ -23,7 +23,7 @@ describe.each([
       expect(fleet.calls).toHaveLength(51)
     }))
 
-  it('with bursts loses no time to a second limit, and keeps both windows', () =>
+  it('with bursts loses no time to a second limit, and keeps both windows', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       const [calls, tokens] = [100, 40_000].map((limit) => ({ limit, perMs: 60_000, burst: limit }))
       await fleet.fill(upTo(600).map((n) => (n % 40 < 4 ? 3_000 : 100)))
@@ -37,7 +37,8 @@ describe.each([
       expect(peakOf(counted, 60_000)).toBeLessThanOrEqual(calls.limit)
       expect(peakOf(fleet.calls, 60_000)).toBeLessThanOrEqual(tokens.limit)
       expect(shareOf(counted, calls, 0, 300_000)).toBeGreaterThanOrEqual(0.9)
-    }))
+    }),
+  )
 
   it('warns of the long pause after a cost far above it', () =>
     onFleet(async (fleet) => {

@@ -27,19 +27,22 @@ describe('a shared limit', () => {
     [1, 20, 2],
     [3, 20, 20],
     [10, 200, 2],
-  ])('gives %d workers even shares of %d calls a second, over a round trip of %d ms', (count, limit, tripMs) =>
-    onFleet(async (fleet) => {
-      fleet.network.tripMs = tripMs
-      const workers = await startPlain(fleet, count, { ...RATE, limit })
-      await wait(4_000)
-      expectAtLimit(fleet, 1_000, { ...RATE, limit })
-      for (const worker of workers) expect(fleet.callsOf(worker).length).toBeGreaterThan((3 * limit) / count)
-      expect(fleet.network.requests).toBeLessThan(800)
-      expect(fleet.warnings).toEqual([])
-    }),
+  ])(
+    'gives %d workers even shares of %d calls a second, over a round trip of %d ms',
+    { tags: 'slow' },
+    (count, limit, tripMs) =>
+      onFleet(async (fleet) => {
+        fleet.network.tripMs = tripMs
+        const workers = await startPlain(fleet, count, { ...RATE, limit })
+        await wait(4_000)
+        expectAtLimit(fleet, 1_000, { ...RATE, limit })
+        for (const worker of workers) expect(fleet.callsOf(worker).length).toBeGreaterThan((3 * limit) / count)
+        expect(fleet.network.requests).toBeLessThan(800)
+        expect(fleet.warnings).toEqual([])
+      }),
   )
 
-  it('counts the members of later batches', () =>
+  it('counts the members of later batches', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(400))
       fleet.start(5, (backend) => [
@@ -49,9 +52,10 @@ describe('a shared limit', () => {
       ])
       await wait(6_000)
       expectAtLimit(fleet, 1_000, { ...RATE, limit: 50 })
-    }))
+    }),
+  )
 
-  it('holds beside a second one that is reached too', () =>
+  it('holds beside a second one that is reached too', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(300))
       fleet.start(6, (backend) => [
@@ -61,7 +65,8 @@ describe('a shared limit', () => {
       ])
       await wait(8_000)
       expectAtLimit(fleet, 2_000)
-    }))
+    }),
+  )
 
   it('does not let small costs starve a large one', () =>
     onFleet(async (fleet) => {
@@ -97,7 +102,7 @@ describe('a shared limit', () => {
       expect(fleet.callsOf('broker').length).toBeGreaterThan(20)
     }))
 
-  it('goes to the survivor of three, and holds when the frozen ones go on', () =>
+  it('goes to the survivor of three, and holds when the frozen ones go on', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       const [, ...others] = await startPlain(fleet, 3)
       for (const act of ['freeze', 'thaw']) {
@@ -106,7 +111,8 @@ describe('a shared limit', () => {
         await wait(3_000)
         expectAtLimit(fleet, fleet.now - 3_000)
       }
-    }))
+    }),
+  )
 
   it('loses no turns to workers that start and stop during a long wait', () =>
     onFleet(async (fleet) => {
@@ -146,7 +152,7 @@ describe.each([
     return fleet.start(3, (backend, worker) => [...upstream(), limited(backend), mergeMap(() => call(worker), 4)])
   }
 
-  it.each([false, true])('blocks all workers (with an outage just then: %s)', (isDown) =>
+  it.each([false, true])('blocks all workers (with an outage just then: %s)', { tags: 'slow' }, (isDown) =>
     onFleet(async (fleet) => {
       await refuseOnce(fleet, 10_000, () => Object.assign(fleet.network, { isDown }))
       await wait(5_000)
@@ -158,7 +164,7 @@ describe.each([
     }),
   )
 
-  it('ends for each worker when an operator ends the cooldown of the limit', () =>
+  it('ends for each worker when an operator ends the cooldown of the limit', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await refuseOnce(fleet, 600_000)
       await wait(5_000)
@@ -166,7 +172,8 @@ describe.each([
       await onDriver(fleet.store, '@limit/api', (driver) => driver.book('', { cooldownMs: 0 }))
       await wait(2_500)
       expect(new Set(fleet.calls.slice(20).map(({ key }) => key)).size).toBe(3)
-    }))
+    }),
+  )
 })
 
 it.each([
@@ -175,7 +182,7 @@ it.each([
     ({ store }) => onDriver(store, '@limit/api', (it) => it.book('', { cooldownMs: 60_000 })),
   ],
   ['an outage of the store', ({ network }) => Object.assign(network, { isDown: true })],
-])('a report advises no higher limit during %s', (_, block) =>
+])('a report advises no higher limit during %s', { tags: 'slow' }, (_, block) =>
   onFleet(async (fleet) => {
     const [queue, worker, changes] = [await fleet.fill(upTo(200), { onWarning() {} }), new Worker(fleet), []]
     const onReport = ({ bottleneck }) => changes.push(bottleneck.change?.kind)
@@ -230,7 +237,7 @@ it.each([
   expect(() => rateLimit({ ...RATE, ...options })).toThrow(field)
 })
 
-it('calls of uneven cost, and free ones, keep to a shared limit while answers get lost', () =>
+it('calls of uneven cost, and free ones, keep to a shared limit while answers get lost', { tags: 'slow' }, () =>
   onFleet(async (fleet) => {
     const rate = { limit: 1_000, perMs: 1_000 }
     const cost = ({ payload }) => [0, 3, 19, 7, 60][payload % 5]
@@ -240,7 +247,8 @@ it('calls of uneven cost, and free ones, keep to a shared limit while answers ge
     await wait(3_000)
     expect(peakOf(fleet.calls, 1_000)).toBeLessThanOrEqual(1_000)
     expect(shareOf(fleet.calls, rate, 0, 3_000)).toBeGreaterThan(0.8)
-  }))
+  }),
+)
 
 it('a RetryAfter voids the calls that its worker has booked ahead', () =>
   onFleet(async (fleet) => {
@@ -281,7 +289,7 @@ describe('two different limits with one name', () => {
   it.each([
     ['one pipeline', [(backend) => [limited(backend), ofMinute(backend)]]],
     ['two workers', [(backend) => [limited(backend)], (backend) => [ofMinute(backend)]]],
-  ])('cause a warning in %s', (_, workers) =>
+  ])('cause a warning in %s', { tags: 'slow' }, (_, workers) =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(200))
       for (const limitsOf of workers) fleet.start(1, (backend) => [...limitsOf(backend), mergeMap(String, 1)])

@@ -122,7 +122,7 @@ it.each([Number.POSITIVE_INFINITY, '1'])('a cost of %s fails its delivery', (cos
   }),
 )
 
-it('a limit forgets its idle keys when it has a thousand', () =>
+it('a limit forgets its idle keys when it has a thousand', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)
     const limit = byKey({ perMs: 1, by: ({ payload }) => `tenant ${payload}` })
@@ -138,7 +138,8 @@ it('a limit forgets its idle keys when it has a thousand', () =>
         ),
       ),
     ).toBeLessThan(30)
-  }))
+  }),
+)
 
 it('calls that begin within a thousandth of the window all count', () =>
   marbles(async (helpers) => {

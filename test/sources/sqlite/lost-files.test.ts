@@ -40,7 +40,7 @@ async function opened(database: string | BetterSqlite.Database) {
 }
 
 describe.skipIf(process.platform === 'win32')('after a copy of the open files with fs', () => {
-  it('refuses the next enqueue, names the remedy, and stores the one after it', async () => {
+  it('refuses the next enqueue, names the remedy, and stores the one after it', { tags: 'slow' }, async () => {
     const path = freshPath()
     const { queue, warnings } = await opened(path)
     loseLog(path)
@@ -50,7 +50,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expect(warnings).toEqual(['MILLRACE_SQLITE_FILE_LOST'])
   })
 
-  it('a worker goes on, although the loss hits its claim', async () => {
+  it('a worker goes on, although the loss hits its claim', { tags: 'slow' }, async () => {
     const path = freshPath()
     const { queue } = await opened(path)
     await queue.enqueue('', { id: 'second' })
@@ -62,7 +62,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expect(handled).toEqual(['before', 'second'])
   })
 
-  it('keeps the commits of a process that went on with a new log, and was killed', async () => {
+  it('keeps the commits of a process that went on with a new log, and was killed', { tags: 'slow' }, async () => {
     const path = freshPath()
     const { queue } = await opened(path)
     loseLog(path)
@@ -73,7 +73,9 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expectWhole(connect(path))
   })
 
-  it('refuses all writes until the caller has closed its own connection, which has the old log too', async () => {
+  it('refuses all writes until the caller has closed its own connection, which has the old log too', {
+    tags: 'slow',
+  }, async () => {
     const path = freshPath()
     const own = connect(path)
     const { queue } = await opened(own)
@@ -90,7 +92,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
 })
 
 describe.skipIf(process.platform === 'win32')('a file that is changed by hand', () => {
-  it.each(['-wal', '-shm'])('loses no confirmed message with its %s', async (suffix) => {
+  it.each(['-wal', '-shm'])('loses no confirmed message with its %s', { tags: 'slow' }, async (suffix) => {
     const path = freshPath()
     const { queue } = await opened(path)
     rmSync(path + suffix)
@@ -107,7 +109,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     await expect(queue.enqueue('')).rejects.toThrow('the log of')
   })
 
-  it('takes all confirmed messages along when it is renamed', async () => {
+  it('takes all confirmed messages along when it is renamed', { tags: 'slow' }, async () => {
     const [path, moved] = [freshPath(), freshPath()]
     const { queue } = await opened(path)
     renameSync(path, moved)

@@ -126,7 +126,7 @@ describe('the statements', () => {
     ['millrace_history_by_id', /millrace_history.* id = \?/],
     ['millrace_history_by_key', /millrace_history.* key = \?/],
     ['millrace_ended', /state > 3\s+ORDER BY endNumber LIMIT 1/],
-  ])('read the index %s, which has only that state', async (index, shape) => {
+  ])('read the index %s, which has only that state', { tags: 'slow' }, async (index, shape) => {
     const database = connect(freshPath())
     await useEverything(pathOf(database))
     const statements = [...prepared].filter((sql) => shape.test(sql))

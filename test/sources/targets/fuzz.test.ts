@@ -41,7 +41,7 @@ it('refuses noise with a typed error, or reads it', () => {
   )
 })
 
-it('shows no part of a password that is not escaped, and takes none for a server', () => {
+it('shows no part of a password that is not escaped, and takes none for a server', { tags: 'slow' }, () => {
   const url = fc
     .tuple(wrap, scheme, noise, noise)
     .map(([around, name, before, after]) => `${around}${name}://u:${before}${SECRET}${after}@h:7/0${around}`)

@@ -166,21 +166,28 @@ describe('without perKey', () => {
     }))
 })
 
-it('a worker with more full keys than a claim can skip does not claim and release their messages again and again', () =>
-  marbles(async (helpers) => {
-    const { queue, call, send, callsOf } = await tenants(helpers, Object.fromEntries(upTo(300).map((n) => [n, HANGS])))
-    const [source, failed] = [queue.source(), new Set()]
-    const failsThenHangs = (each) =>
-      each.key === 'anna' || failed.has(each.key) ? call(each) : failed.add(each.key) && each.deadLetter()
-    let deliveries = 0
-    source.events.subscribe(({ type }) => type === 'delivered' && ++deliveries === 3_000 && void source.stop())
-    await send('anna', 1)
-    for (const n of upTo(300)) await send(`${n}`, 3)
-    void send('anna', 1, 15_000)
-    await runFor(16_000, pipe(source, mergeMap(failsThenHangs, 32)))
-    expect(deliveries).toBeLessThan(1_500)
-    expect(callsOf('anna').map(({ at }) => at)).toEqual([0, 15_000])
-  }))
+it(
+  'a worker with more full keys than a claim can skip does not claim and release their messages again and again',
+  { tags: 'slow' },
+  () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(
+        helpers,
+        Object.fromEntries(upTo(300).map((n) => [n, HANGS])),
+      )
+      const [source, failed] = [queue.source(), new Set()]
+      const failsThenHangs = (each) =>
+        each.key === 'anna' || failed.has(each.key) ? call(each) : failed.add(each.key) && each.deadLetter()
+      let deliveries = 0
+      source.events.subscribe(({ type }) => type === 'delivered' && ++deliveries === 3_000 && void source.stop())
+      await send('anna', 1)
+      for (const n of upTo(300)) await send(`${n}`, 3)
+      void send('anna', 1, 15_000)
+      await runFor(16_000, pipe(source, mergeMap(failsThenHangs, 32)))
+      expect(deliveries).toBeLessThan(1_500)
+      expect(callsOf('anna').map(({ at }) => at)).toEqual([0, 15_000])
+    }),
+)
 
 it('a warning names the key that has all lanes of a small step, while another key waits', () =>
   marbles(async (helpers) => {

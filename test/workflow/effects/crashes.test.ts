@@ -59,7 +59,7 @@ describe('a healthy run', () => {
     }),
   )
 
-  it.each([2, 8])('runs its long closure beside fifteen others after %i crashes', (kills) =>
+  it.each([2, 8])('runs its long closure beside fifteen others after %i crashes', { tags: 'slow' }, (kills) =>
     inVirtualTime(async (world) => {
       const order = world.flow()
       const started = await Promise.all(range(16).map(() => order.start(null)))

@@ -43,7 +43,7 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
     ['refuse', 'finished', [], []],
     ['keep', 'sent', [9_000], []],
     [undefined, 'sent', [9_000], ['MILLRACE_VALUE_LATE']],
-  ] as const)('under the rule %s gets the answer %s', (rule, answer, paid, warnings) =>
+  ] as const)('under the rule %s gets the answer %s', { tags: 'slow' }, (rule, answer, paid, warnings) =>
     inVirtualTime(async (world) => {
       const { bills, approve, end } = await billing(world, loop(rule))
       await untilStep(bills, 'book')

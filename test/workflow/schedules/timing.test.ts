@@ -100,7 +100,7 @@ describe('at a change of the clock', () => {
     '0 0/2 * * *',
   ]
   const cases = CHANGES.flatMap((change) => PATTERNS.map((cron) => [cron, ...change] as const))
-  it.each(cases)('%s has the same slots from each instant, in %s at %s', (cron, timeZone, change) => {
+  it.each(cases)('%s has the same slots from each instant, in %s at %s', { tags: 'slow' }, (cron, timeZone, change) => {
     const changeAt = Date.parse(change)
     const timetable = new Timetable([{ timing: { cron, timeZone }, since: changeAt - 2 * DAY }])
     const slots = [timetable.next()]

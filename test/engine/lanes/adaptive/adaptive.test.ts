@@ -73,7 +73,7 @@ describe('the options', () => {
     }))
 })
 
-it('each step finds its own number, also if they share one adaptive()', () =>
+it('each step finds its own number, also if they share one adaptive()', { tags: 'slow' }, () =>
   scene({ capacity: 2 }, async ({ queue, send, service, sink, reports, rateFor }) => {
     const concurrency = adaptive({ max: 12 })
     const saveAll = (rows) => pass(2_500).then(() => rows)
@@ -91,7 +91,8 @@ it('each step finds its own number, also if they share one adaptive()', () =>
     const [saturated, free] = reports.at(-1).details.flatMap((each) => each.adaptive ?? [])
     expect(free).toEqual({ limit: 12, max: 12, isSaturated: false })
     expect(saturated.limit).toBeLessThan(5)
-  }))
+  }),
+)
 
 it('a stop leaves no claim and no timer', () =>
   scene({}, async ({ queue, send, service }) => {

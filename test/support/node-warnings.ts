@@ -6,7 +6,7 @@ const EXPECTED = /^Millrace|^Warning: |^ExperimentalWarning: SQLite /
 
 const unexpected: Error[] = []
 
-function onWarning(warning: Error): void {
+function keepUnexpected(warning: Error): void {
   // Millrace also reports the errors of observers as warnings. Those keep their own names.
   if (warning.name.endsWith('Warning') && !EXPECTED.test(`${warning.name}: ${warning.message}`))
     unexpected.push(warning)
@@ -17,9 +17,12 @@ function throwFirst(): void {
   if (first) throw first
 }
 
-process.on('warning', onWarning)
+// Vitest runs no hook of a file whose tests are all skipped, so the listener of the last file may still be there.
+for (const listener of process.listeners('warning'))
+  if (listener.name === keepUnexpected.name) process.off('warning', listener)
+process.on('warning', keepUnexpected)
 afterEach(throwFirst)
 afterAll(() => {
-  process.off('warning', onWarning)
+  process.off('warning', keepUnexpected)
   throwFirst()
 })

@@ -15,7 +15,7 @@ function folderOf(count: number): string {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-demo-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   for (let index = 0; index < count; index += 1) {
-    writeFileSync(join(folder, `${index}.js`), randomBytes(100_000).toString('hex'))
+    writeFileSync(join(folder, `${index}.js`), randomBytes(3_000).toString('hex'))
   }
   return folder
 }

@@ -4,7 +4,7 @@
  * Node and bundlers do not load the copy: docs/decisions/0022-commonjs.md.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, posix } from 'node:path'
+import { basename, dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { transform } from 'esbuild'
 
@@ -29,7 +29,10 @@ async function toCommonJs(text: string): Promise<string> {
 }
 
 async function copy(file: string): Promise<void> {
-  const text = readFileSync(join(ROOT, 'dist', file), 'utf8')
+  const isShared = dirname(file) === 'texts'
+  const text = isShared
+    ? `module.exports = require('../../texts/${basename(file)}')\n`
+    : readFileSync(join(ROOT, 'dist', file), 'utf8')
   append(join('dist/commonjs', file), file.endsWith('.js') ? await toCommonJs(text) : text)
 }
 

@@ -48,7 +48,8 @@ const boundary: Plugin = {
   name: 'boundary',
   resolveId(id, importer = DIST) {
     if (id === INLINED) return join(ROOT, 'node_modules', INLINED, 'es/index.js')
-    if (/\.js(on)?$/.test(id) || !importer.startsWith(DIST)) return null
+    if (id.endsWith('/openapi.json')) return { id: join(DIST, 'texts/openapi.cjs'), external: 'relative' }
+    if (id.endsWith('.js') || !importer.startsWith(DIST)) return null
     if (id.startsWith('.')) return { id: join(dirname(importer), id), external: 'relative' }
     return { id: id === 'rxjs' ? 'millrace/internal/rxjs' : id, external: true }
   },
@@ -63,7 +64,7 @@ const { output } = await build({
   tsconfig: false,
   plugins: [boundary],
   preserveEntrySignatures: 'strict',
-  treeshake: { moduleSideEffects: (id) => id.startsWith(DIST) },
+  treeshake: { moduleSideEffects: (id) => id.startsWith(DIST) && !nameOf(id).startsWith('texts/') },
   optimization: { inlineConst: false },
   write: false,
   output: {

@@ -38,7 +38,7 @@ it('the timeline says why an input of a large mapSettled has failed', { tags: 's
   expect(await timeline('--step', 'check')).toMatch(/\nInput 7 failed .*: no paper\n$/)
 })
 
-it('retry runs the steps of --repeat again, and why names those that it has kept', async () => {
+it('retry runs the steps of --repeat again, and why names those that it has kept', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const calls: string[] = []
   const order = workOn(new Workflow('order', { backend, onWarning: () => {} }), async (run) => {
@@ -58,7 +58,7 @@ it('retry runs the steps of --repeat again, and why names those that it has kept
   expect((await millrace('why', url, 'order', 'a')).out).toContain('the retry did not run them again: mail')
 })
 
-it('each listing tells undone runs from those that a retry lets go on', async () => {
+it('each listing tells undone runs from those that a retry lets go on', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const order = workOn(new Workflow<string>('order', { backend }), async (run, kind) => {
     if (kind === 'refunded') run.undo('refund', () => {})
@@ -79,7 +79,7 @@ it('each listing tells undone runs from those that a retry lets go on', async ()
   expect((await millrace('failed', url, 'order')).out).toContain('Failed runs: 4. A retry lets 2 of them go on.')
 })
 
-it('posts values, and shows a long run page by page', async () => {
+it('posts values, and shows a long run page by page', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   const chat = workOn(new Workflow('chat', { backend }), async (run) => [
     await run.receive('line'),

@@ -78,7 +78,7 @@ it('groups failed runs by error, and retries one group after a yes', { tags: 'sl
   expect(ends.map(({ state }) => state)).toEqual(['done', 'done', 'failed'])
 })
 
-it('lists the newest runs of all workflows, or those whose id begins with a text', async () => {
+it('lists the newest runs of all workflows, or those whose id begins with a text', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()
   await outage(backend, { old: 'down' })
   await new Workflow('zebra', { backend }).start(null, { id: 'new' })

@@ -15,7 +15,7 @@ const HOUR_MS = 3_600_000
 const openOrders = (options: Partial<QueueOptions<unknown>> = {}) => openStore(options, 'orders')
 
 describe('on sqlite', () => {
-  it('says why a message is where it is', async () => {
+  it('says why a message is where it is', { tags: 'slow' }, async () => {
     const { url, queue } = await openOrders({ consumer: 'worker 7' })
     await queue.enqueueAll(['a', 'b', 'c', 'd'].map((id) => ({ id, payload: id })))
     await (await queue.tryReceive())?.deadLetter('out of paper')
@@ -142,7 +142,7 @@ describe('on sqlite', () => {
     expect(await queue.explain('a')).toMatchObject({ state: 'cancelled' })
   })
 
-  it('pauses one key, where keys take turns', async () => {
+  it('pauses one key, where keys take turns', { tags: 'slow' }, async () => {
     const { url, queue } = await openOrders({ perKey: {} })
     await queue.enqueueAll(['a', 'b'].map((key) => ({ payload: key, key })))
     expect((await millrace('pause', url, 'orders', '--key', 'a')).out).toBe('key a of orders is paused.\n')

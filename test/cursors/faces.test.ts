@@ -27,7 +27,9 @@ it('a client stores a cursor with extend, release and fail, and gets it with the
   expect(await queue.explain('a')).toMatchObject({ attempt: 2, cursor: 4 })
 })
 
-it('the job of a client outlasts its failures as a step, and a retry of the run keeps its cursor', async () => {
+it('the job of a client outlasts its failures as a step, and a retry of the run keeps its cursor', {
+  tags: 'slow',
+}, async () => {
   const backend = storeOf('memory')
   const queue = queueOn(backend, { maxDeliveries: 2, advanceResetsAttempts: true }, 'q')
   const order = workOn(new Workflow('order', { backend }), (run) => run.step('import', queue, 'file'))

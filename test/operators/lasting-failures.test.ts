@@ -43,15 +43,16 @@ it('a circuit stays open for the whole outage of its service', () =>
     expect(calls).toBe(3 + 3)
   }, LONG))
 
-it('under ageing, the old failures of a bulk queue do not starve an urgent one', () =>
+it('under ageing, the old failures of a bulk queue do not starve an urgent one', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const [urgent, bulk] = upTo(2).map(() => helpers.testQueue('', undefined, { onWarning }))
     await bulk.enqueueAll(DEAD)
     const both = merge([[urgent.source()], [bulk.source(), { priority: 1 }]], { ageing: { stepMs: MINUTE } })
     expect(Math.max(...(await lastWaitsOf(helpers, urgent, both, 10_000)))).toBeLessThanOrEqual(10_000)
-  }, LONG))
+  }, LONG),
+)
 
-it('one RetryAfter at the end of an outage causes no warning of endless repeats', () =>
+it('one RetryAfter at the end of an outage causes no warning of endless repeats', { tags: 'slow' }, () =>
   marbles(async ({ testQueue, scheduler }) => {
     const codes = new Set<string>()
     const queue = testQueue('a', undefined, { onWarning: ({ code }) => codes.add(code) })
@@ -63,4 +64,5 @@ it('one RetryAfter at the end of an outage causes no warning of endless repeats'
       quiet,
     )
     expect([acked, [...codes]]).toEqual([1, ['MILLRACE_OUTAGE']])
-  }, LONG))
+  }, LONG),
+)

@@ -4,13 +4,14 @@ import { duringOutage, MINUTE, PLACES } from '../diagnosis/outage-scene.js'
 import { untilAborted } from '../stages/calls.js'
 import { pass } from '../support/fake-clock.js'
 
-it('a file that goes on after an outage has no finding', () =>
+it('a file that goes on after an outage has no finding', { tags: 'slow' }, () =>
   duringOutage(PLACES['lane, as parts'], async ({ queue, service }) => {
     await pass(MINUTE)
     service.call = () => pass(500)
     await pass(2 * MINUTE)
     expect(await queue.diagnose()).toEqual([])
-  }))
+  }),
+)
 
 it('a file that waits in its lanes again after a retry still shows the outage', () =>
   duringOutage(PLACES['lane, as parts'], async ({ queue }) => {

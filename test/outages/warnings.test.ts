@@ -49,16 +49,19 @@ it('a file that returns often in an outage does not count as stalled', { tags: '
   }),
 )
 
-it.each(Object.entries(FAILURES))('a key whose service %s does not hide an outage of all keys', (_, how) =>
-  inHours(async (helpers) => {
-    const [ofOne, ofOthers] = [downUntil(MINUTE, how), service(() => now() >= 15 * SECOND)]
-    const call = (delivery) => (delivery.key === 'a' ? ofOne : ofOthers)(delivery)
-    const { warnings } = await play(helpers, 25 * SECOND, [mergeMap(call, 8, { timeoutMs: 2 * SECOND })])
-    expect(warnings.map(({ message }) => message)).toEqual([
-      expect.stringContaining('of key "a"'),
-      expect.stringMatching(/of key "[bc]".*No call of this step has succeeded since/),
-    ])
-  }),
+it.each(Object.entries(FAILURES))(
+  'a key whose service %s does not hide an outage of all keys',
+  { tags: 'slow' },
+  (_, how) =>
+    inHours(async (helpers) => {
+      const [ofOne, ofOthers] = [downUntil(MINUTE, how), service(() => now() >= 15 * SECOND)]
+      const call = (delivery) => (delivery.key === 'a' ? ofOne : ofOthers)(delivery)
+      const { warnings } = await play(helpers, 25 * SECOND, [mergeMap(call, 8, { timeoutMs: 2 * SECOND })])
+      expect(warnings.map(({ message }) => message)).toEqual([
+        expect.stringContaining('of key "a"'),
+        expect.stringMatching(/of key "[bc]".*No call of this step has succeeded since/),
+      ])
+    }),
 )
 
 it('the warning and the report give a handler the same name', () =>

@@ -10,7 +10,7 @@ const work = (ms: number, queue, call, upstream = []) =>
   runFor(ms, queue.source().pipe(outlastOutages(), ...upstream, mergeMap(call, 16)), { isolateKeys: true })
 
 describe('a message', () => {
-  it('gets at most 100 calls that may have had an effect in its day, despite deploys', () =>
+  it('gets at most 100 calls that may have had an effect in its day, despite deploys', { tags: 'slow' }, () =>
     marbles(
       async (helpers) => {
         const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
@@ -18,7 +18,8 @@ describe('a message', () => {
         expect([queue.inspect().stats.dead, call.failures > 50, call.failures <= 100]).toEqual([1, true, true])
       },
       { maxFrames: 26 * HOUR },
-    ))
+    ),
+  )
 
   it('with a refused connection goes on within half a minute, even after hours', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
@@ -30,28 +31,30 @@ describe('a message', () => {
 })
 
 describe('a key that is down', () => {
-  it('gets one probe for all workers, also after a deploy', () =>
+  it('gets one probe for all workers, also after a deploy', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 300, KEYS, () => 'anna'), downUntil(HOUR)]
       await work(5 * MINUTE, queue, downUntil(HOUR))
       await Promise.all(upTo(4).map(() => work(5 * MINUTE, queue, call)))
       expect([call.failures >= 9, call.failures <= 13]).toEqual([true, true])
-    }))
+    }),
+  )
 
-  it('does not delay the first call of another key in a quiet worker', () =>
+  it('does not delay the first call of another key in a quiet worker', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
       const { queue, send } = await orders(helpers, 100, KEYS, (n) => (n < 100 ? 'anna' : 'ben'))
       const call = service(({ key }) => key === 'anna')
       void wait(5 * MINUTE).then(() => send(100))
       await work(6 * MINUTE, queue, call)
       expect(lastOf(call)).toBe(5 * MINUTE + 10)
-    }))
+    }),
+  )
 })
 
 it.each([
   ['a key', KEYS, () => 'anna'],
   ['a queue without keys', {}, undefined],
-])('a good message is found behind 50 that get a 500 in %s', (_, options, keyOf) =>
+])('a good message is found behind 50 that get a 500 in %s', { tags: 'slow' }, (_, options, keyOf) =>
   inHours(async (helpers) => {
     const call = service(({ payload }) => payload < 50, FAILURES['answers 500'])
     await work(30 * SECOND, (await orders(helpers, 51, options, keyOf)).queue, call)
@@ -105,7 +108,7 @@ it.each([0, 5 * MINUTE])(
 it.each([
   ['postpones its messages', (each) => each.requeue({ delayMs: HOUR, countAttempt: false })],
   ['finds its messages bad', () => JSON.parse('{')],
-])('after an outage, a handler that only %s gets the backlog', (_, end) =>
+])('after an outage, a handler that only %s gets the backlog', { tags: 'slow' }, (_, end) =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 50), downUntil(5 * MINUTE)]
     await runFor(

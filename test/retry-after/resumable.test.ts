@@ -149,7 +149,7 @@ it('the parts leave an ordered stage in their order', () =>
     expect(save.done.join()).toBe([0, 1].flatMap(rowsOf).join())
   }))
 
-it('a file ends although its first stage uses up the quota of its handler in each delivery', () =>
+it('a file ends although its first stage uses up the quota of its handler in each delivery', { tags: 'slow' }, () =>
   marbles(
     async (helpers) => {
       const { queue } = await numbers(helpers, 1)
@@ -163,7 +163,8 @@ it('a file ends although its first stage uses up the quota of its handler in eac
       expect(await run(flow, { signal: stopAt(40 * LONG_MS) })).toMatchObject({ acked: 1 })
     },
     { maxFrames: 50 * LONG_MS },
-  ))
+  ),
+)
 
 it('a file of a key ends although its download uses up the quota of its handler in each delivery', () =>
   marbles(async (helpers) => {
@@ -253,7 +254,7 @@ it.each([
     [10, 10, 10, 10, 11],
   ],
   ['is always released if that repeats no call', [oneRow()], [10, 11, 12, 13, 14]],
-])('a message without a finished part %s', (_, steps, expected) =>
+])('a message without a finished part %s', { tags: 'slow' }, (_, steps, expected) =>
   marbles(async (helpers) => {
     const [{ queue }, deliveries] = [await numbers(helpers, 1), []]
     const call = ({ deliveryCount }) => deliveries.push(deliveryCount) < 14 && Promise.reject(new RetryAfter(5_001))

@@ -33,7 +33,7 @@ describe('the parts of a split', () => {
     ['a list', { maxLength: 10, whenFull: 'dropOldest' }],
     ['one queue', { maxLength: 10 }],
     ['one queue', { maxLength: 15, whenFull: 'dropOldest' }],
-  ] as const)('all reach a quick worker through %s with %o', (kind, limits) =>
+  ] as const)('all reach a quick worker through %s with %o', { tags: 'slow' }, (kind, limits) =>
     marbles(async (helpers) => {
       const [{ queue }, { rows, archive }] = [await numbers(helpers, 1), targets(helpers, limits)]
       const work = worker<number>(8)

@@ -45,7 +45,7 @@ async function reportOf(flow, sink = run) {
   return reports[1]
 }
 
-it('reports the rate and the shares of each step, and draws them', () =>
+it('reports the rate and the shares of each step, and draws them', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const queue = helpers.testQueue<number>('')
     await queue.enqueueAll(upTo(300).map((payload) => ({ payload })))
@@ -71,7 +71,8 @@ it('reports the rate and the shares of each step, and draws them', () =>
       '"mapPayload" is the slowest step: its lanes work 100 % of the time.',
       'Give it more lanes, or make its calls quicker.',
     ])
-  }))
+  }),
+)
 
 describe('the remedy is a prefetch if two steps take turns', () => {
   const read = (ms: number) => flatMapPayload(() => wait(ms).then(() => upTo(10)), { name: 'read' })
@@ -79,7 +80,7 @@ describe('the remedy is a prefetch if two steps take turns', () => {
   it.each([
     [40, 'save'],
     [70, 'read'],
-  ])('with a split of %i ms', (ms, slowest) =>
+  ])('with a split of %i ms', { tags: 'slow' }, (ms, slowest) =>
     marbles(async (helpers) => {
       const [plain, buffered] = [await numbers(helpers, 100), await numbers(helpers, 100)]
       const before = await reportOf(pipe(plain.queue.source(), read(ms), save(5, 1)))
@@ -236,12 +237,13 @@ describe('the bottleneck is', () => {
       expect(bottleneck.kind).toBe('no-messages')
     }))
 
-  it('not an empty queue beside a full one', () =>
+  it('not an empty queue beside a full one', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const [empty, full] = [await numbers(helpers, 0, FAR), await numbers(helpers, 600, FAR)]
       const { bottleneck } = await reportOf(pipe(merge([empty.queue.source(), full.queue.source()]), save(1, 2)))
       expect(bottleneck.kind).toBe('round-trip')
-    }))
+    }),
+  )
 
   it('a limit if the lanes work for half of the time, and wait after a RetryAfter for the rest', () =>
     marbles(async (helpers) => {

@@ -149,7 +149,7 @@ describe('the warning of a stop', () => {
     ['comes for 1,000 inner parts', 1_000, inner, [expect.stringContaining('loses many finished inner parts')]],
     ['does not come for 999', 999, inner, []],
     ['does not come for parts that the cursor keeps', 1_000, [resumableRows], []],
-  ])('%s', (_, count, splits, expected) =>
+  ])('%s', { tags: 'slow' }, (_, count, splits, expected) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, count)
       await work([...splits, hangAt(count - 2)], 5)

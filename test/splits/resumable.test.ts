@@ -281,7 +281,7 @@ describe('a checkpoint', () => {
       expect(fetched.length).toBeLessThan(20 + workers)
     }))
 
-  it('does not pass an unfinished row, however many checkpoints follow', () =>
+  it('does not pass an unfinished row, however many checkpoints follow', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { work } = await fileOf(helpers, 1_200)
       const [starts, saved] = [[], []]
@@ -294,7 +294,8 @@ describe('a checkpoint', () => {
         payload === 4 && starts.length === 1 ? new Promise(() => {}) : saved.push(payload)
       for (const _ of upTo(2)) await work([flatMapPayload(seek, { resumable }), mergeMap(hangAt4, 2)], 100)
       expect([starts, sorted(saved)]).toEqual([[0, 4], upTo(1_200)])
-    }))
+    }),
+  )
 
   it.each([{ name: 'another' }, { resumable: false }])('does not reach a split with %j', (options) =>
     marbles(async (helpers) => {

@@ -199,14 +199,15 @@ it('a payload keeps its state across retryInPlace, and the process warns', () =>
     expect([await state(), warnings]).toEqual(['done', inPlace])
   }))
 
-it('a message dies under retryInPlace, although each call empties its huge array', () =>
+it('a message dies under retryInPlace, although each call empties its huge array', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const { work, state } = await fileOf(helpers, 25_000, { maxDeliveries: 1 })
     const lengths: number[] = []
     const drain = mergeMap(({ payload }) => lengths.push(payload.splice(0).length) < 9 && Promise.reject('bad'), 1)
     await work([retryInPlace({ times: 2 }), mapPayload(pricesOf, { concurrency: 1 }), drain])
     expect([await state(), ...new Set(lengths)]).toEqual(['dead', 25_000])
-  }))
+  }),
+)
 
 describe.each([1, 4])('with %i lanes, a split that fills one object again loses no row', (lanes) => {
   const kinds = {

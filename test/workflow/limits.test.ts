@@ -74,7 +74,7 @@ describe('a race with more than 1,000 open steps', () => {
   })
 })
 
-it('a closure begins beside 1,000 waits', () =>
+it('a closure begins beside 1,000 waits', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow, note, log }) => {
     const order = flow((run) =>
       Promise.all([...range(1_000).map((n) => run.waitFor(`${n}`)), run.do('ask', note('ask'))]),
@@ -82,7 +82,8 @@ it('a closure begins beside 1,000 waits', () =>
     await order.start(null, { id: 'r' })
     await order.outcome('r', { timeoutMs: 1_000 })
     expect(log).toEqual(['ask'])
-  }))
+  }),
+)
 
 describe('the error for a value that is too large says that no option helps', () => {
   const NO_OPTION = /has \d+ bytes.*No option raises/

@@ -68,11 +68,12 @@ describe('a function that retries for ever', () => {
     })
   })
 
-  it('is told apart from one that begins far too many steps at once', () =>
+  it('is told apart from one that begins far too many steps at once', { tags: 'slow' }, () =>
     inVirtualTime(async ({ play }) => {
       const { reason } = await play((run) => Promise.all(range(11_100).map((n) => run.sleep(`s${n}`, 1))))
       expect(reason).toMatch(/^LimitError/)
-    }))
+    }),
+  )
 })
 
 it.each(['step', 'undo'] as const)('reports a call of run.%s that follows I/O beside an open step', (verb) =>

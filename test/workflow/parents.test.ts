@@ -53,18 +53,24 @@ it('a place goes to a descendant behind another workflow, and comes back', () =>
     expect(log).toEqual(['x', 'y', 'parent', 'next'])
   }))
 
-it.each([ONE_FOR_EACH_KEY.perKey, { concurrency: 2 }])('parents of two keys that need each other go on: %o', (perKey) =>
-  inVirtualTime(async ({ flow, ticketsOf }) => {
-    const warnings: string[] = []
-    const work = (run: Run, key: string | null) =>
-      key ? run.sleep('nap', 10).then(() => run.step('child', tree, null, { key })) : run.sleep('nap', 10)
-    const tree: Workflow<string | null, unknown> = flow(work, { perKey, onWarning: ({ code }) => warnings.push(code) })
-    const ids = range(4).flatMap((n) => [`a${n}`, `b${n}`])
-    for (const id of ids) await tree.start(id < 'b' ? 'b' : 'a', { id, key: id.charAt(0) })
-    for (const id of ids) expect((await tree.outcome(id, { timeoutMs: 60_000 })).state).toBe('done')
-    expect(new Set(warnings)).toEqual(new Set(['MILLRACE_PLACE_LENT']))
-    expect(await ticketsOf(tree)).toEqual({ queued: 0, placed: 0 })
-  }),
+it.each([ONE_FOR_EACH_KEY.perKey, { concurrency: 2 }])(
+  'parents of two keys that need each other go on: %o',
+  { tags: 'slow' },
+  (perKey) =>
+    inVirtualTime(async ({ flow, ticketsOf }) => {
+      const warnings: string[] = []
+      const work = (run: Run, key: string | null) =>
+        key ? run.sleep('nap', 10).then(() => run.step('child', tree, null, { key })) : run.sleep('nap', 10)
+      const tree: Workflow<string | null, unknown> = flow(work, {
+        perKey,
+        onWarning: ({ code }) => warnings.push(code),
+      })
+      const ids = range(4).flatMap((n) => [`a${n}`, `b${n}`])
+      for (const id of ids) await tree.start(id < 'b' ? 'b' : 'a', { id, key: id.charAt(0) })
+      for (const id of ids) expect((await tree.outcome(id, { timeoutMs: 60_000 })).state).toBe('done')
+      expect(new Set(warnings)).toEqual(new Set(['MILLRACE_PLACE_LENT']))
+      expect(await ticketsOf(tree)).toEqual({ queued: 0, placed: 0 })
+    }),
 )
 
 it.each([
@@ -87,7 +93,7 @@ it.each([
   }),
 )
 
-it('the children of a map use all places, also that of their parent', () =>
+it('the children of a map use all places, also that of their parent', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow }) => {
     const work = (run: Run) =>
       run.id === 'r' ? run.map('children', tree, Array(9).fill(null)) : run.sleep('nap', HOUR).then(() => null)
@@ -96,7 +102,8 @@ it('the children of a map use all places, also that of their parent', () =>
     await untilStep(tree, 'children')
     await tree.outcome('r')
     expect((await tree.status('r'))?.endedAt).toBe(3 * HOUR)
-  }))
+  }),
+)
 
 it.each(range(12))(
   'a place comes back to the parent, although its next holder is cancelled: offers take %i calls',

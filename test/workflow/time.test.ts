@@ -6,14 +6,15 @@ import { scaled } from '../support/scale.js'
 import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from './world.js'
 
 describe('the timers of a run', () => {
-  it('sleep for a week in two activations', () =>
+  it('sleep for a week in two activations', { tags: 'slow' }, () =>
     inVirtualTime(async ({ flow, statsOf }) => {
       const sleeper = flow<null, void>((run) => run.sleep('week', 7 * DAY))
       await sleeper.start(null, { id: 'r' })
       await sleeper.outcome('r')
       expect(await sleeper.status('r')).toMatchObject({ startedAt: 0, endedAt: 7 * DAY })
       expect((await statsOf(sleeper)).forwardedTotal).toBe(2)
-    }))
+    }),
+  )
 
   it('keep the order of ends through a time without workers', () =>
     inVirtualTime(async ({ task, flow, deploy }) => {

@@ -38,15 +38,19 @@ it('a workflow that sets no limit, key or priority has one queue, and makes no c
     expect(await store.queues()).toEqual(['@workflow/plain'])
   }))
 
-it('a delay and the wait for a turn do not count for timeoutMs, and run.now() begins at the turn', () =>
-  inVirtualTime(async ({ flow }) => {
-    const work = (run: Run) => Promise.all([run.now(), run.sleep('nap', 2 * HOUR)]).then(([now]) => now)
-    const order = flow(work, { limits: { maxRunning: 1 } })
-    for (const id of ['a', 'b']) await order.start(null, { id, delayMs: DAY, timeoutMs: 3 * HOUR })
-    const until = Number((await untilQueued(order, 'a', 'delay')).queued?.until)
-    expect(await order.outcome('a')).toMatchObject({ result: until })
-    expect(await order.outcome('b')).toMatchObject({ result: until + 2 * HOUR })
-  }))
+it(
+  'a delay and the wait for a turn do not count for timeoutMs, and run.now() begins at the turn',
+  { tags: 'slow' },
+  () =>
+    inVirtualTime(async ({ flow }) => {
+      const work = (run: Run) => Promise.all([run.now(), run.sleep('nap', 2 * HOUR)]).then(([now]) => now)
+      const order = flow(work, { limits: { maxRunning: 1 } })
+      for (const id of ['a', 'b']) await order.start(null, { id, delayMs: DAY, timeoutMs: 3 * HOUR })
+      const until = Number((await untilQueued(order, 'a', 'delay')).queued?.until)
+      expect(await order.outcome('a')).toMatchObject({ result: until })
+      expect(await order.outcome('b')).toMatchObject({ result: until + 2 * HOUR })
+    }),
+)
 
 it.each([false, true])('a place that is freed before the rate allows a run is used then, with perKey: %s', (perKey) =>
   inVirtualTime(async ({ flow }) => {
@@ -102,7 +106,7 @@ it('a cancelled run that has stepped aside runs its undo only in a place', { tag
   }),
 )
 
-it('a parent keeps its place while its child waits for the limit of another workflow', () =>
+it('a parent keeps its place while its child waits for the limit of another workflow', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow }) => {
     const child = flow((run) => run.sleep('nap', HOUR), { limits: { maxRunning: 1 } })
     const parent = flow((run) => run.map('children', child, [1, 2]), { limits: { maxRunning: 1 }, checkMs: 60_000 })
@@ -110,7 +114,8 @@ it('a parent keeps its place while its child waits for the limit of another work
     await untilStep(parent, 'children')
     await parent.outcome('next')
     expect((await parent.status('next'))?.startedAt).toBe((await parent.status('r'))?.endedAt)
-  }))
+  }),
+)
 
 it('middleware sees the headers of a run whose turn comes before its record', { tags: 'slow' }, () =>
   inVirtualTime(async ({ flow, deploy }) => {

@@ -53,7 +53,7 @@ describe('order and delays', () => {
       expect(served.length).toBeGreaterThan(1)
     }))
 
-  it('delayed messages that become due in each millisecond do not cost a call each', () =>
+  it('delayed messages that become due in each millisecond do not cost a call each', { tags: 'slow' }, () =>
     onFakeClock(async () => {
       const { queue, backend } = memoryQueue<number>()
       await queue.enqueueAll(Array.from({ length: 200 }, (_, payload) => ({ payload, delayMs: payload + 1 })))
@@ -69,7 +69,8 @@ describe('order and delays', () => {
       )
       expect(seen).toBe(200)
       expect(backend.calls.length - before).toBeLessThan(1_200)
-    }))
+    }),
+  )
 
   it.each([2 ** 31, 2 ** 32])('leases, delays and order hold across %d milliseconds of uptime', async (instant) => {
     const log: string[] = []

@@ -33,7 +33,7 @@ describe('waking', () => {
     await Promise.all(pending)
   })
 
-  it('a hint passes to the next consumer when the first is cancelled before it claims', async () => {
+  it('a hint passes to the next consumer when the first is cancelled before it claims', { tags: 'slow' }, async () => {
     const { queue } = memoryQueue()
     for (let round = 0; round < 200; round += 1) {
       const stop = new AbortController()

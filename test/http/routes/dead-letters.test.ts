@@ -67,6 +67,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
 
   it.each([{ all: true as const }, { ids: times(10, (at) => `d${at}`) }])(
     'ends although the requeued letters die again between the steps: %j',
+    { tags: 'slow' },
     async (selection) => {
       const { queue, steps } = await setUp(mixed(10))
       const taken = await steps('/queues/q/requeue-dead', { ...selection, limit: 4 }, () => killAll(queue))

@@ -171,7 +171,7 @@ describe('claims', () => {
     ['as many and the lane of a split', [flatMapPayload((n) => [n]), modulo(1, { lookAhead: 10 })], {}, 15],
     ['fewer if their payloads are large', [large, ofOneKey({ lookAheadBytes: 4_000 })], {}, 9],
     ['its lanes, if a crash would cost the only attempt', [modulo(1)], { maxDeliveries: 1 }, 4],
-  ])('it holds %s', (_, steps, options, most) =>
+  ])('it holds %s', { tags: 'slow' }, (_, steps, options, most) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 30, options)
       const draining = drain(queue.source().pipe(...steps, mergeMap(worker(10), 4)))

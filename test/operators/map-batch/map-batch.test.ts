@@ -65,6 +65,7 @@ describe('mapBatch', () => {
 
   it.each([{}, { ordered: true }, { prefetch: 1 }])(
     'makes its next call while the results of the last one leave: %j',
+    { tags: 'slow' },
     (options) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 500)

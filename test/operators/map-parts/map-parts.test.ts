@@ -99,7 +99,7 @@ describe('mapParts', () => {
       expect(seen.mostClaims).toBeLessThanOrEqual(2 * (4 + 1) + 1)
     }))
 
-  it('keeps its inner pipeline at work while the handler takes a burst of finished messages', () =>
+  it('keeps its inner pipeline at work while the handler takes a burst of finished messages', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 600)
       const embed = mapBatch((all: number[]) => wait(100).then(() => all), { concurrency: 1 })
@@ -110,7 +110,8 @@ describe('mapParts', () => {
       )
       await run(pipe(queue.source(), stage, mergeMap(save, 1)), { signal: stopAt(1_000) })
       expect(save.done.length).toBeGreaterThanOrEqual(450)
-    }))
+    }),
+  )
 
   it('fails the message once if a part fails, and the handler never gets it', () =>
     marbles(async (helpers) => {

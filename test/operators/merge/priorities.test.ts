@@ -105,8 +105,9 @@ describe('beside an urgent queue that is never empty', () => {
   }
   const ageing = { stepMs: 100 }
 
-  it('bulk starves without ageing', () =>
-    marbles(async (helpers) => expect(await waitsOfBulk(helpers, [0], {})).toEqual([])))
+  it('bulk starves without ageing', { tags: 'slow' }, () =>
+    marbles(async (helpers) => expect(await waitsOfBulk(helpers, [0], {})).toEqual([])),
+  )
 
   it.each([
     ['a backlog', [0, 0, 0, 0], {}],
@@ -122,11 +123,12 @@ describe('beside an urgent queue that is never empty', () => {
     }),
   )
 
-  it('the delay of a message does not count as waiting', () =>
+  it('the delay of a message does not count as waiting', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const waits = await waitsOfBulk(helpers, [0, 0, 0], { ageing }, {}, 1_000)
       expect(waits.map((ms) => ms >= 500 && ms <= 570)).toEqual([true, true, true])
-    }))
+    }),
+  )
 })
 
 it('ageing serves old bulk before young urgent messages', () =>

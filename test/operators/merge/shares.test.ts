@@ -59,7 +59,7 @@ describe('merge, when claims take time', () => {
   })
 
   // Not 5 of 6: a lane goes to the other source when the two merges have kept it for different queues.
-  it('comes near the weight of a merge within a merge', async () => {
+  it('comes near the weight of a merge within a merge', { tags: 'slow' }, async () => {
     const { share } = await play(32, async (helpers) => {
       const source = async (payload: string) => (await fullQueue(helpers, payload, claimsTake(3))).source()
       const inner = merge([[await source('first')], [await source('first')]])
@@ -68,7 +68,7 @@ describe('merge, when claims take time', () => {
     expect(share).toBeGreaterThan(0.77)
   })
 
-  it('lets no lane wait for a slow store if no source has a weight', async () => {
+  it('lets no lane wait for a slow store if no source has a weight', { tags: 'slow' }, async () => {
     const beside = await playTwo(32, [claimsTake(20)], [{}])
     const quick = await playTwo(32, [{}], [{}])
     expect(beside.tookMs).toBeLessThan(1.15 * quick.tookMs)
@@ -83,7 +83,7 @@ describe('merge, when claims take time', () => {
     expect(beside.tookMs).toBeLessThan(1.5 * withoutWeights.tookMs + 250)
   })
 
-  it('lets no lane wait for a queue that has become empty', async () => {
+  it('lets no lane wait for a queue that has become empty', { tags: 'slow' }, async () => {
     const { tookMs } = await play(8, async (helpers) => {
       const short = helpers.testQueue('(abcdefghijklmnop)', undefined, claimsTake(3))
       return merge([[short.source(), { weight: 5 }], [(await fullQueue(helpers, 'second', {})).source()]])

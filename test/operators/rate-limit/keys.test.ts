@@ -15,7 +15,7 @@ describe.each([
   const limited = (backend, more = {}) =>
     rateLimit({ ...RATE, by: ({ payload }) => payload, ...(workers > 1 && { name: 'api', backend }), ...more })
 
-  it('gives each key the whole limit on one lane, behind the backlog of another key', () =>
+  it('gives each key the whole limit on one lane, behind the backlog of another key', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       const queue = await fleet.fill([...many(100, 'big'), ...many(30, 'a', 'b')])
       fleet.start(workers, (backend) => [limited(backend), mergeMap(({ payload }) => fleet.call(1, payload), 1)])
@@ -27,7 +27,8 @@ describe.each([
       await fleet.stop()
       expect([fleet.now, fleet.warnings]).toEqual([5_000, []])
       expect(await queue.stats()).toMatchObject({ claimed: 0, ready: 160 - fleet.calls.length })
-    }))
+    }),
+  )
 
   it('pauses only the split of a key with a backlog', () =>
     onFleet(async (fleet) => {

@@ -77,7 +77,7 @@ describe('a shared limit', () => {
       expect([fleet.callsOf('large').length, peakOf(fleet.calls, 1_000)]).toEqual([1, 20])
     }))
 
-  it('holds for a broker, a loop and a queue together', () =>
+  it('holds for a broker, a loop and a queue together', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await startPlain(fleet, 1)
       const [reader, looper] = [new Worker(fleet), new Worker(fleet)]
@@ -100,7 +100,8 @@ describe('a shared limit', () => {
       }
       expectAtLimit(fleet, 0)
       expect(fleet.callsOf('broker').length).toBeGreaterThan(20)
-    }))
+    }),
+  )
 
   it('goes to the survivor of three, and holds when the frozen ones go on', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
@@ -196,7 +197,7 @@ it.each([
 )
 
 describe('without its store', () => {
-  it('calls wait, the process says why, and a stop does not wait', () =>
+  it('calls wait, the process says why, and a stop does not wait', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       fleet.network.isDown = true
       const [first] = await startPlain(fleet, 2)
@@ -208,7 +209,8 @@ describe('without its store', () => {
       fleet.network.isDown = false
       await wait(5_000)
       expectAtLimit(fleet, 12_000)
-    }))
+    }),
+  )
 
   it('a close during a booking causes no warning', () =>
     onFleet(async (fleet) => {
@@ -220,7 +222,7 @@ describe('without its store', () => {
       expect([fleet.network.requests, fleet.warnings]).toEqual([1, []])
     }))
 
-  it('a backend without the verb is refused at once', () => {
+  it('a backend without the verb is refused at once', { tags: 'slow' }, () => {
     const backend = etcdBackend({ hosts: '127.0.0.1:1' })
     expect(() => limited(backend)).toThrow(UnsupportedError)
     expect(() => limited(backend)).toThrow('the etcd backend cannot share a rateLimit')

@@ -101,7 +101,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     expect(survivors(path)).toBe('after,before')
   })
 
-  it('is watched beside the target of a symbolic link', async () => {
+  it('is watched beside the target of a symbolic link', { tags: 'slow' }, async () => {
     const [path, link] = [freshPath(), freshPath()]
     symlinkSync(path, link)
     const { queue } = await opened(link)
@@ -117,7 +117,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     expect(survivors(moved)).toBe('before')
   })
 
-  it('does not get the old log when a backup is moved over it', async () => {
+  it('does not get the old log when a backup is moved over it', { tags: 'slow' }, async () => {
     const [path, backup] = [freshPath(), freshPath()]
     const client = clientOn(path)
     await client.enqueue('saved')

@@ -134,7 +134,9 @@ describe('the statements', () => {
     for (const sql of statements) expect(planOf(database, sql).join('\n')).toContain(`INDEX ${index} `)
   })
 
-  it('keep their plan when the application lets SQLite collect statistics of an uneven file', async () => {
+  it('keep their plan when the application lets SQLite collect statistics of an uneven file', {
+    tags: 'slow',
+  }, async () => {
     const database = connect(freshPath())
     const client = clientOn(pathOf(database))
     await client.enqueue(...Array.from({ length: 2_000 }, (_, index) => ({ id: `${index}`, delayMs: index % 3 })))

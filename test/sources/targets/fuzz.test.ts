@@ -60,7 +60,7 @@ it('shows no part of a password that is not escaped, and takes none for a server
   )
 })
 
-it('reads back what was escaped', () => {
+it('reads back what was escaped', { tags: 'slow' }, () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 })
   const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6())
   fc.assert(

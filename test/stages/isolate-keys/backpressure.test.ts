@@ -47,7 +47,7 @@ describe('with perKey', () => {
       expect(Math.min(...ahead.slice(-20))).toBe(0)
     }))
 
-  it('a wide, slow stage keeps a narrow step of a lone key busy', () =>
+  it('a wide, slow stage keeps a narrow step of a lone key busy', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers)
       await send('anna', 300)
@@ -60,7 +60,8 @@ describe('with perKey', () => {
         ),
       )
       expect(callsOf('anna', 3_000).length).toBeGreaterThanOrEqual(145)
-    }))
+    }),
+  )
 
   it.each([
     ['a stage', () => mapPayload(() => wait(60), {})],

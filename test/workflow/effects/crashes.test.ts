@@ -50,7 +50,7 @@ describe('a healthy run', () => {
     }),
   )
 
-  it.each([2, 6])('that times out after %i crashes runs its undos', (kills) =>
+  it.each([2, 6])('that times out after %i crashes runs its undos', { tags: 'slow' }, (kills) =>
     inVirtualTime(async (world) => {
       const order = await afterKills(world, kills, { timeoutMs: HOUR })
       await wait(HOUR)

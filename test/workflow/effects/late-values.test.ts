@@ -52,7 +52,7 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
     }),
   )
 
-  it('is refused and reported if no worker has seen the timeout yet', () =>
+  it('is refused and reported if no worker has seen the timeout yet', { tags: 'slow' }, () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop('refuse'))
       await stop().then(() => wait(2_000))
@@ -61,25 +61,28 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
       await untilStep(bills, 'book')
       expect([await approve(), (await bills.status('r'))?.unusedValues]).toEqual(['finished', ['approval']])
       expect(await end()).toEqual({ paid: [], warnings: ['MILLRACE_VALUE_UNUSED'] })
-    }))
+    }),
+  )
 
-  it('is refused by the next wait if the first wait is older than the rule', () =>
+  it('is refused by the next wait if the first wait is older than the rule', { tags: 'slow' }, () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book').then(approve)
       await wait(10).then(stop)
       world.deploy(bills, loop('refuse'))
       expect(await end()).toEqual({ paid: [], warnings: ['MILLRACE_VALUE_UNUSED'] })
-    }))
+    }),
+  )
 
-  it('does not keep the next wait from its own approval', () =>
+  it('does not keep the next wait from its own approval', { tags: 'slow' }, () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop('refuse'))
       await stop().then(() => wait(2_000).then(approve))
       world.deploy(bills, loop('refuse'))
       await wait(5_500)
       expect([await approve(), (await end()).paid]).toEqual(['sent', [9_000]])
-    }))
+    }),
+  )
 })
 
 describe("a wait with whenLate: 'refuse'", () => {

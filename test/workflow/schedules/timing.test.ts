@@ -77,7 +77,7 @@ describe('at a change of the clock', () => {
     ['Australia/Lord_Howe', '2027-04-03T15:00Z'],
   ] as const
 
-  it.each(CHANGES)('a pattern for each 15 minutes keeps its pace in %s at %s', (timeZone, change) =>
+  it.each(CHANGES)('a pattern for each 15 minutes keeps its pace in %s at %s', { tags: 'slow' }, (timeZone, change) =>
     inVirtualTime(
       async (world) => {
         await world.schedules.set('report', world.queue, null, { cron: '*/15 * * * *', timeZone })

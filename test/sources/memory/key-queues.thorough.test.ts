@@ -188,7 +188,7 @@ const steps = fc.array(
   { maxLength: 60, size: 'max' },
 )
 
-it('keeps its limits, counts its key queues, and can always go on', { tags: 'slow' }, () => {
+it('keeps its limits, counts its key queues, and can always go on', () => {
   const play = (chosen: Limits, sequence: readonly (readonly [Verb, ...unknown[]])[]) => {
     const game = new Game()
     game.configure(chosen)

@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
 
-it('a loop that only reads a queue lets the event loop turn', { tags: 'slow' }, async () => {
+it('a loop that only reads a queue lets the event loop turn', async () => {
   await using queue = new Queue('polled', { backend: memoryBackend() })
   await queue.size()
   let hasTurned = false

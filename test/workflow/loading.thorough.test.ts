@@ -12,7 +12,7 @@ function loadedBy(file: URL, found = new Set<string>()): Set<string> {
   return found
 }
 
-it('only millrace/workflow, the dashboard and the crash sweep load the code of workflows', { tags: 'slow' }, () => {
+it('only millrace/workflow, the dashboard and the crash sweep load the code of workflows', () => {
   const { exports } = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8'))
   const loading = Object.entries<{ default?: string }>(exports).filter(([, { default: built }]) => {
     const loaded = built ? loadedBy(new URL(built.replace('dist', 'src').replace(/js$/, 'ts'), ROOT)) : []

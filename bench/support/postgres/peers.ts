@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import { importPeer } from '../peers.js'
 import type { Dbos } from '../workflows/dbos.js'
-import { inBatches, PAYLOAD, type Product, repeat, STEPS } from './product.js'
+import { inBatches, PAYLOAD, type Product, repeat, STEPS, type Stop } from './product.js'
 
 interface Boss {
   start(): Promise<Boss>
@@ -33,9 +33,27 @@ async function countFresh(server: PostgresServer, table: string, isTouched: stri
   return Number(row?.['count'])
 }
 
-async function startBoss(connectionString: string): Promise<Boss> {
+export async function startBoss(connectionString: string): Promise<Boss> {
   const { PgBoss } = await load<Record<'PgBoss', new (options: object) => Boss>>('pg-boss')
   return new PgBoss({ connectionString, supervise: false, schedule: false }).start()
+}
+
+/** Fetches a batch, handles its jobs in parallel, and completes them at once. It never waits for a polling interval. */
+export function pgBossLoop(boss: Boss, fetchOptions: object, handle: () => Promise<void>): Stop {
+  async function workBatch(): Promise<void> {
+    const [done, failed]: [string[], string[]] = [[], []]
+    const jobs = await boss.fetch('jobs', fetchOptions)
+    await Promise.all(
+      jobs.map(({ id }) =>
+        handle().then(
+          () => done.push(id),
+          () => failed.push(id),
+        ),
+      ),
+    )
+    await Promise.all([done.length > 0 && boss.complete('jobs', done), failed.length > 0 && boss.fail('jobs', failed)])
+  }
+  return repeat(1, workBatch, async () => {})
 }
 
 export const pgBoss: Product = {
@@ -58,41 +76,30 @@ export const pgBoss: Product = {
   },
   async work(url, batchSize, handle) {
     const boss = await startBoss(url)
-    async function workBatch(): Promise<void> {
-      const [done, failed]: [string[], string[]] = [[], []]
-      const jobs = await boss.fetch('jobs', { batchSize })
-      await Promise.all(
-        jobs.map(({ id }) =>
-          handle().then(
-            () => done.push(id),
-            () => failed.push(id),
-          ),
-        ),
-      )
-      await Promise.all([
-        done.length > 0 && boss.complete('jobs', done),
-        failed.length > 0 && boss.fail('jobs', failed),
-      ])
-    }
-    return repeat(1, workBatch, () => boss.stop())
+    const stop = pgBossLoop(boss, { batchSize }, handle)
+    return () => stop().then(() => boss.stop())
   },
 }
 
+const silence = () => () => {}
+
+export async function graphileUtils(connectionString: string): ReturnType<Graphile['makeWorkerUtils']> {
+  const { makeWorkerUtils, Logger } = await load<Graphile>('graphile-worker')
+  return makeWorkerUtils({ connectionString, logger: new Logger(silence) })
+}
+
 export function graphileWorker({ hasBatches }: { readonly hasBatches: boolean }): Product {
-  const silence = () => () => {}
   return {
     schema: 'graphile_worker',
     async fill(server, depth) {
-      const { makeWorkerUtils, Logger } = await load<Graphile>('graphile-worker')
-      const utils = await makeWorkerUtils({ connectionString: server.url, logger: new Logger(silence) })
+      const utils = await graphileUtils(server.url)
       await utils.migrate()
       const missing = depth - (await countFresh(server, 'graphile_worker._private_jobs', 'attempts > 0'))
       await inBatches(missing, (batch) => utils.addJobs(batch.map(() => ({ identifier: 'job', payload: PAYLOAD }))))
       await utils.release()
     },
     async produce(connectionString) {
-      const { makeWorkerUtils, Logger } = await load<Graphile>('graphile-worker')
-      const utils = await makeWorkerUtils({ connectionString, logger: new Logger(silence) })
+      const utils = await graphileUtils(connectionString)
       return { enqueue: () => utils.addJob('job', PAYLOAD), close: () => utils.release() }
     },
     async work(connectionString, concurrency, job) {

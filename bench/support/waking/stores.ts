@@ -1,5 +1,5 @@
 /** The throwaway stores of the bench of waking, and the meters of their servers. */
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
@@ -9,7 +9,7 @@ import { startProxy } from '../../../test/support/servers/proxy.js'
 import { cpuUsOf, infoOf } from '../../../test/support/servers/redis-info.js'
 import { startRedis } from '../../../test/support/servers/redis-server.js'
 import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.js'
-import { sum } from '../workflows/flows.js'
+import { cpuUsOfPostgres } from '../postgres/cpu.js'
 import type { ClientName } from './clients.js'
 
 export interface Started {
@@ -33,7 +33,6 @@ export interface MeteredStore extends Store {
 
 /** PostgreSQL ends the reply to each call with this frame. */
 const READY_FOR_QUERY = 'Z\0\0\0\x05'
-const US_PER_CLOCK_TICK = 10_000
 
 export const redis: MeteredStore = {
   clients: ['millrace/redis', 'BullMQ', 'bee-queue'],
@@ -54,7 +53,6 @@ export const postgres: MeteredStore = {
   start: startPostgres,
   async startMetered() {
     const server = await startPostgres({ settings: { max_connections: '300' } })
-    const pid = Number.parseInt(await readFile(join(server.dir, 'postmaster.pid'), 'utf8'), 10)
     let calls = 0
     const proxy = await startTcpProxy(server.port, () => ({
       requests() {},
@@ -65,7 +63,7 @@ export const postgres: MeteredStore = {
     }))
     return {
       url: postgresUrl(proxy),
-      read: async () => ({ calls, cpuUs: await cpuUsOfFamily(pid) }),
+      read: async () => ({ calls, cpuUs: await cpuUsOfPostgres(server) }),
       stop: () => Promise.all([proxy.stop(), server.stop()]),
     }
   },
@@ -80,13 +78,3 @@ export const sqlite: Store = {
 }
 
 export const etcd: Store = { clients: ['millrace/etcd', 'etcd by hand'], start: startEtcd }
-
-/** The processor time of a process and of its children, also of those that have ended. */
-async function cpuUsOfFamily(pid: number): Promise<number> {
-  const numbersIn = async (path: string): Promise<number[]> =>
-    (await readFile(`/proc/${path}`, 'utf8')).trim().split(' ').map(Number)
-  const living = [pid, ...(await numbersIn(`${pid}/task/${pid}/children`))]
-  const times = await Promise.all(living.map((each) => numbersIn(`${each}/schedstat`).catch(() => [])))
-  const ticksOfEnded = sum((await numbersIn(`${pid}/stat`)).slice(15, 17))
-  return sum(times.map(([ns = 0]) => ns / 1000)) + ticksOfEnded * US_PER_CLOCK_TICK
-}

@@ -1,0 +1,82 @@
+/**
+ * The path that the README recommends on each store, beside plain `work` and other libraries.
+ *
+ * Each option takes a list: `recommended --stores redis,postgres --keys 1000 --lanes 10,64 --ms 0,10 --workers 1`.
+ * `--beside COMMIT` adds an earlier build, and `--only PATTERN` keeps the contenders whose names match.
+ */
+import { parseArgs } from 'node:util'
+import { installPeers, installServers } from './support/peers.js'
+import { type Entrant, entrantsOn } from './support/recommended/entrants.js'
+import { contender, type Load } from './support/recommended/fleet.js'
+import { STORES, type StoreName } from './support/recommended/stores.js'
+import { buildInTemp } from './support/release/last.js'
+import { runBench } from './support/runner.js'
+import type { Scenario } from './support/scenario.js'
+import { isTrial, ROUNDS } from './support/trial.js'
+
+/** A trial takes only the first value of the list. */
+function listOption(...values: number[]): { type: 'string'; default: string } {
+  return { type: 'string', default: String(isTrial ? values[0] : values) }
+}
+
+const { values: options } = parseArgs({
+  options: {
+    stores: { type: 'string', default: String(Object.keys(STORES)) },
+    keys: listOption(1_000, 1, 100_000),
+    lanes: listOption(10, 64),
+    ms: listOption(0, 10),
+    workers: listOption(1, 3),
+    beside: { type: 'string' },
+    only: { type: 'string', default: '' },
+  },
+})
+
+function numbersOf(option: keyof Load, min: number): number[] {
+  const numbers = options[option].split(',').map(Number)
+  if (numbers.every((each) => Number.isInteger(each) && each >= min)) return numbers
+  throw new RangeError(`--${option} must list integers of at least ${min}, not ${options[option]}`)
+}
+
+function storeNamed(name: string): StoreName {
+  if (Object.hasOwn(STORES, name)) return name as StoreName
+  throw new RangeError(`--stores must list some of ${Object.keys(STORES)}, not ${name}`)
+}
+
+function* loadsOn(store: StoreName): Generator<Load> {
+  for (const workers of numbersOf('workers', 1).filter((count) => count === 1 || store !== 'memory'))
+    for (const keys of numbersOf('keys', 1))
+      for (const lanes of numbersOf('lanes', 1)) for (const ms of numbersOf('ms', 0)) yield { workers, keys, lanes, ms }
+}
+
+installPeers()
+installServers()
+const builds = (options.beside?.split(',') ?? []).map((commit) => ({ commit, root: buildInTemp(commit) }))
+const scenarios: Scenario[] = []
+for (const name of options.stores.split(',').map(storeNamed)) {
+  const entrants = entrantsOn(name, builds).filter((entrant) => entrant.name.match(options.only))
+  if (entrants.length === 0) continue
+  const store = await STORES[name]()
+  for (const load of loadsOn(name)) {
+    scenarios.push({
+      title: `${name}: ${load.keys} keys, ${load.lanes} lanes, handlers of ${load.ms} ms, ${load.workers} workers`,
+      baseline: (entrants[0] as Entrant).name,
+      contenders: entrants.map((entrant) => contender(entrant, store, load)),
+    })
+  }
+}
+
+await runBench({
+  title: 'runWorker with perKey, a key, timeoutMs and the signal, on a backlog',
+  payload: '200 bytes of JSON',
+  durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
+  packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],
+  notes: [
+    'Each worker is a process, and has all the lanes. The servers run on loopback.',
+    'Only the recommended path gives the keys fair turns, except on etcd, which has no perKey.',
+    'groupmq runs one job of a key at a time, and pg-boss bounds the jobs of a key. The other contenders get no keys.',
+  ],
+  rounds: ROUNDS,
+  scenarios,
+})
+// This also ends the servers.
+process.exit()

@@ -1,0 +1,137 @@
+/** The libraries of the bench, each behind one interface. */
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import type { Backend } from 'millrace'
+import { ROOT } from '../../../test/releases/live/build-release.js'
+import { PAYLOAD, type Payload } from '../messages.js'
+import { importPeer } from '../peers.js'
+import { graphileUtils, graphileWorker, pgBossLoop, startBoss } from '../postgres/peers.js'
+import type { Stop } from '../postgres/product.js'
+import { beeQueue } from '../redis/bee-queue.js'
+import { bullmq } from '../redis/bullmq.js'
+import type { Product, Store } from '../redis/store.js'
+import { importFrom } from '../release/last.js'
+import { plainjob } from '../sqlite/plainjob.js'
+import type { StoreName } from './stores.js'
+
+/** A library, or one way to use a build of Millrace. */
+export interface Entrant {
+  readonly name: string
+  readonly store: StoreName
+  readonly millrace?: { readonly root: string; readonly isPlain: boolean }
+}
+
+type Handler = (payload?: Payload, signal?: AbortSignal) => Promise<void>
+
+export interface Client {
+  /** Enqueues one message for each item. */
+  add(keys: readonly string[]): Promise<unknown>
+  /** Works until the signal aborts. */
+  consume(lanes: number, handler: Handler, signal: AbortSignal): Promise<unknown>
+}
+
+type Open = (target: string, queue: string) => Promise<Client>
+
+const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
+  sqlite: { plainjob: async (path) => withoutKeys(await needed(await plainjob()).open(path, 'full')) },
+  redis: { BullMQ: onRedis(bullmq), groupmq: openGroupmq, 'bee-queue': onRedis(beeQueue) },
+  postgres: {
+    'pg-boss with groups': openPgBoss,
+    'graphile-worker': (url) => openGraphile(url, false),
+    'graphile-worker with batches': (url) => openGraphile(url, true),
+  },
+}
+
+export function entrantsOn(store: StoreName, earlier: readonly { commit: string; root: string }[]): Entrant[] {
+  const waysOf = (root: string, suffix: string): Entrant[] => [
+    { name: `recommended${suffix}`, store, millrace: { root, isPlain: false } },
+    { name: `plain work${suffix}`, store, millrace: { root, isPlain: true } },
+  ]
+  return [
+    ...waysOf(ROOT, ''),
+    ...earlier.flatMap(({ commit, root }) => waysOf(root, ` of ${commit}`)),
+    ...Object.keys(PEERS[store] ?? {}).map((name) => ({ name, store })),
+  ]
+}
+
+export async function openClient({ name, store, millrace }: Entrant, target: string, queue: string): Promise<Client> {
+  if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
+  const { root, isPlain } = millrace
+  const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
+  const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
+  const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
+  const jobs = new Queue<Payload>(queue, isPlain || store === 'etcd' ? { backend } : { backend, perKey: {} })
+  return {
+    add: (keys) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload: PAYLOAD } : { payload: PAYLOAD, key }))),
+    consume: (concurrency, handler, signal) =>
+      isPlain
+        ? jobs.work(({ payload }) => handler(payload), { concurrency, signal })
+        : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, timeoutMs: 10_000 }),
+  }
+}
+
+function needed<T>(peer: T | undefined): T {
+  return peer ?? assert.fail('the bench needs all its peers')
+}
+
+async function stopAtAbort(stop: Stop, signal: AbortSignal): Promise<void> {
+  if (!signal.aborted) await once(signal, 'abort')
+  await stop()
+}
+
+function withoutKeys({ enqueueAll, consume }: Pick<Store, 'enqueueAll' | 'consume'>): Client {
+  return { add: (keys) => enqueueAll(keys.map(() => PAYLOAD)), consume }
+}
+
+function onRedis(load: () => Promise<Product | undefined>): Open {
+  return async (url, queue) => {
+    const { hostname, port } = new URL(url)
+    const connection = await needed(await load()).connect({ host: hostname, port: Number(port) })
+    return withoutKeys(await connection.open(queue))
+  }
+}
+
+interface Groupmq {
+  Queue: new (options: object) => { add(job: object): Promise<unknown> }
+  Worker: new (options: object) => { run(): Promise<void>; close(withinMs: number): Promise<void> }
+}
+
+async function openGroupmq(url: string, namespace: string): Promise<Client> {
+  const { Queue, Worker } = needed(await importPeer<Groupmq>('groupmq'))
+  const { Redis } = await import('ioredis')
+  const queue = new Queue({ redis: new Redis(url, { maxRetriesPerRequest: null }), namespace })
+  return {
+    async add([first, ...others]) {
+      // The first call loads the script.
+      await queue.add({ groupId: first, data: PAYLOAD })
+      await Promise.all(others.map((groupId) => queue.add({ groupId, data: PAYLOAD })))
+    },
+    consume(concurrency, handler, signal) {
+      const worker = new Worker({ queue, concurrency, handler: ({ data }: { data: Payload }) => handler(data) })
+      void worker.run()
+      return stopAtAbort(() => worker.close(1_000), signal)
+    },
+  }
+}
+
+/** The bound of a group is wider than all lanes, so it holds no job back. */
+async function openPgBoss(url: string): Promise<Client> {
+  const boss = await startBoss(url)
+  await boss.createQueue('jobs')
+  const jobOf = (id: string): object => ({ data: PAYLOAD, group: { id } })
+  return {
+    add: (keys) => boss.insert('jobs', keys.map(jobOf)),
+    consume: (batchSize, handler, signal) =>
+      stopAtAbort(pgBossLoop(boss, { batchSize, groupConcurrency: 1_000 }, handler), signal),
+  }
+}
+
+async function openGraphile(url: string, hasBatches: boolean): Promise<Client> {
+  const utils = await graphileUtils(url)
+  await utils.migrate()
+  return {
+    add: (keys) => utils.addJobs(keys.map(() => ({ identifier: 'job', payload: PAYLOAD }))),
+    consume: async (lanes, handler, signal) =>
+      stopAtAbort(await graphileWorker({ hasBatches }).work(url, lanes, handler), signal),
+  }
+}

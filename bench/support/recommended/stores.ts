@@ -1,0 +1,74 @@
+/** The stores of the bench. A server ends with this process. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import pg from 'pg'
+import { startEtcd } from '../../../test/support/servers/etcd-server.js'
+import { startPostgres } from '../../../test/support/servers/postgres/server.js'
+import { cpuUsOf } from '../../../test/support/servers/redis-info.js'
+import { cpuUsOfPostgres } from '../postgres/cpu.js'
+import { Server } from '../redis/server.js'
+
+/** The place of one contender's queue. */
+export interface Place {
+  /** A URL, or the path of a file. */
+  readonly target: string
+  /** Runs before each round, so that no contender pays for the upkeep of another. */
+  tidy?(): Promise<unknown>
+  remove?(): unknown
+}
+
+export interface Store {
+  /** The most messages of a round. */
+  readonly backlog: number
+  newPlace(name: string): Promise<Place>
+  serverCpuUs?(): Promise<number>
+}
+
+async function memory(): Promise<Store> {
+  return { backlog: 50_000, newPlace: async () => ({ target: '' }) }
+}
+
+async function sqlite(): Promise<Store> {
+  return {
+    backlog: 20_000,
+    async newPlace() {
+      const folder = mkdtempSync(join(tmpdir(), 'millrace-bench-'))
+      return { target: join(folder, 'queue.db'), remove: () => rmSync(folder, { recursive: true }) }
+    },
+  }
+}
+
+async function redis(): Promise<Store> {
+  const server = await Server.start()
+  const { host, port } = server.address
+  return {
+    backlog: 30_000,
+    newPlace: async () => ({ target: `redis://${host}:${port}`, remove: () => server.clear() }),
+    serverCpuUs: async () => cpuUsOf(await server.info()),
+  }
+}
+
+async function postgres(): Promise<Store> {
+  const settings = { fsync: 'on', full_page_writes: 'on', max_connections: 250, autovacuum: 'off' }
+  const server = await startPostgres({ settings })
+  return {
+    backlog: 10_000,
+    async newPlace(name) {
+      await server.query(`CREATE DATABASE ${name}`)
+      const target = Object.assign(new URL(server.url), { pathname: name }).href
+      const admin = new pg.Client(target)
+      await admin.connect()
+      return { target, tidy: () => admin.query('VACUUM ANALYZE'), remove: () => admin.end() }
+    },
+    serverCpuUs: () => cpuUsOfPostgres(server),
+  }
+}
+
+async function etcd(): Promise<Store> {
+  const { url } = await startEtcd()
+  return { backlog: 5_000, newPlace: async () => ({ target: url }) }
+}
+
+export const STORES = { memory, sqlite, redis, postgres, etcd }
+export type StoreName = keyof typeof STORES

@@ -1,0 +1,59 @@
+/** One worker of a contender. It measures inside the handler, because a busy library may starve timers and messages. */
+import { type Client, type Entrant, openClient } from './entrants.js'
+
+const BATCH = 1_000
+
+/** The measurement begins after `skipped` messages, and ends after `most` more, or after `windowMs`. */
+type Round = Readonly<Record<'lanes' | 'ms' | 'skipped' | 'most' | 'windowMs', number>>
+type Reading = Readonly<Record<'handled' | 'at' | 'cpuUs', number>>
+
+let client: Client
+let added = 0
+
+function readingOf(handled: number): Reading {
+  const { user, system } = process.cpuUsage()
+  return { handled, at: performance.timeOrigin + performance.now(), cpuUs: user + system }
+}
+
+const verbs = {
+  async open(entrant: Entrant, target: string, queue: string): Promise<void> {
+    client = await openClient(entrant, target, queue)
+  },
+
+  async fill(count: number, keys: number): Promise<void> {
+    for (let left = count; left > 0; left -= BATCH)
+      await client.add(Array.from({ length: Math.min(left, BATCH) }, () => `tenant-${added++ % keys}`))
+  },
+
+  async work({
+    lanes,
+    ms,
+    skipped,
+    most,
+    windowMs,
+  }: Round): Promise<{ first: Reading; last: Reading; handled: number }> {
+    const stop = new AbortController()
+    let [handled, endsAt] = [0, Number.POSITIVE_INFINITY]
+    let first: Reading | undefined
+    let last: Reading | undefined
+    async function handle(): Promise<void> {
+      handled += 1
+      if (handled === skipped) [first, endsAt] = [readingOf(handled), Date.now() + windowMs]
+      else if (!last && (handled >= skipped + most || Date.now() >= endsAt)) {
+        last = readingOf(handled)
+        stop.abort()
+      }
+      if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms))
+    }
+    await client.consume(lanes, handle, stop.signal)
+    if (!first || !last) throw new Error('the worker has ended before the measurement')
+    return { first, last, handled }
+  },
+}
+
+export type Verbs = typeof verbs
+
+process.on('message', async ([verb, args]: [keyof Verbs, unknown[]]) => {
+  process.send?.({ result: await Reflect.apply(verbs[verb], verbs, args) })
+})
+process.on('disconnect', () => process.exit())

@@ -12,6 +12,7 @@ import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/differential/comparable.js'
 import { keyOutageSettings, keyOutageSteps, markSteps } from '../support/differential/outage-steps.system.js'
 import { Player } from '../support/differential/player.system.js'
+import { roundSettings, roundSteps } from '../support/differential/round-steps.system.js'
 import {
   deadSettings,
   deadSteps,
@@ -55,6 +56,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('storageLimits'), fc.tuple(deadSettings, deadSteps)],
     [having('outageMarks'), fc.tuple(settings, markSteps)],
     [having('keyOutages'), fc.tuple(keyOutageSettings, keyOutageSteps)],
+    [having('keyOutages'), fc.tuple(roundSettings, roundSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

@@ -32,7 +32,7 @@ const keyFailure = fc.record({
   probeMs: fc.constantFrom(0, HOUR_MS),
 })
 /** No delay reaches a time to live. Messages that such an end cuts short are due in the same millisecond, in any order. */
-const outage = fc.record({
+export const outage = fc.record({
   kind: fc.constant('requeue' as const),
   delayMs: fc.constantFrom(0, SHORT_MS, HOUR_MS, HOUR_MS),
   countAttempt: fc.constant(false),

@@ -83,7 +83,11 @@ export function playEnqueue(player: Player, sketches: readonly Sketch[], by: num
 
 export const claim = step('claim', fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() }), playClaim)
 
-async function playClaim(player: Player, request: { max: number; take: boolean; skipKeys?: string[] }, by: number) {
+export async function playClaim(
+  player: Player,
+  request: { max: number; take: boolean; skipKeys?: string[] },
+  by: number,
+) {
   const asked = { ...request, leaseMs: HOUR_MS, consumer: 'c' }
   const { claims, paused, limited, skipped, losses } = await player.change(by, (driver, token) =>
     driver.claim({ ...asked, token }),

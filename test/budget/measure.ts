@@ -29,6 +29,7 @@ interface Case {
 export const CASES: Record<string, Case> = {
   'a message': { args: ['message', 'run'] },
   'a message with a key under runWorker': { args: ['message', 'runWorker'] },
+  'a message on the recommended path, whose handler waits': { args: ['waiting'] },
   'a row': { args: ['row', 'run'] },
   'a row under runWorker': { args: ['row', 'runWorker'] },
   'a row with keepNames': { args: ['row', 'run'], keepNames: true },

@@ -4,9 +4,14 @@ import { GCProfiler, promiseHooks } from 'node:v8'
 import { promotedBytes } from '../../../bench/support/old-generation.js'
 import { type Build, messages, type Round, type Sink } from '../../../bench/support/release/loads.js'
 import { rows } from '../../../bench/support/release/rows.js'
+import { waitingHandlers } from '../waiting-handlers.js'
 
 const LANES = 8
-const LOADS = { message: (sink: Sink) => messages(sink, sink === 'runWorker'), row: rows }
+const LOADS = {
+  message: (sink: Sink) => messages(sink, sink === 'runWorker'),
+  row: rows,
+  waiting: () => waitingHandlers,
+}
 
 const [meter, load, sink] = process.argv.slice(2) as ['counts' | 'heap', keyof typeof LOADS, Sink]
 

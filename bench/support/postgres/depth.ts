@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { type Backend, type Delivery, type Entry, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
-import { startInProcess } from '../overview/servers.js'
 import type { Amounts, Contender, Scenario } from '../scenario.js'
 import { quantile } from '../statistics.js'
 import { scaled } from '../trial.js'
 import { numbers } from '../workflows/flows.js'
+import { startDashboard } from './dashboard.js'
 import { inBatches, PAYLOAD } from './product.js'
 import { vacuum } from './workers.js'
 
@@ -71,7 +71,7 @@ async function medianMs(call: () => Promise<unknown>): Promise<number> {
 
 /** Starts a new dashboard, which has no cached answers. */
 async function readPage(backend: Backend): Promise<Amounts> {
-  await using page = await startInProcess(backend)
+  await using page = await startDashboard(backend)
   const times: Record<string, number> = {}
   for (const [name, path] of Object.entries(READS)) times[`page: ${name}, ms`] = await page.get(path)
   return times

@@ -5,8 +5,9 @@
  */
 import type { Wish } from '../../contract/bookings.js'
 import type { Timer } from '../../contract/clock.js'
-import { msOf, type Terms } from '../../engine/work/rate-window.js'
+import { burstMsOf, msOf, type Terms } from '../../engine/work/rate-window.js'
 import type { Booker } from './booker.js'
+import { GROUP_SIZE } from './groups.js'
 import type { Answer, LimitStore } from './limit-store.js'
 import type { SharedValidity } from './shared-validity.js'
 
@@ -38,12 +39,19 @@ export function sliceMsOf({ perMs }: Terms, { tripMs }: LimitStore): number {
   return Math.min(Math.max(Math.min(perMs / 50, 100), 2 * tripMs), perMs / 4)
 }
 
+/** The pace makes up for so much delay. Otherwise each round trip would lower the rate. */
+export function slackMsOf(terms: Terms, store: LimitStore): number {
+  return 2 * sliceMsOf(terms, store)
+}
+
 /** The largest multiple of a cost up to `most`, and at least the cost itself. */
 export function chunkOf(cost: number, most: number): number {
   return cost && Math.max(cost, most - (most % cost))
 }
 
 export class Permits {
+  /** The calls of groups that have had their turn, and have not begun. */
+  #coming = 0
   #held: HeldPermit | undefined
   #last: Pick<HeldPermit, 'used' | 'endsAt'> = { used: 0, endsAt: 0 }
   #validMs = MIN_VALID_MS
@@ -58,12 +66,23 @@ export class Permits {
   delayMs(cost: number, now: number, waiting: number): number {
     const held = this.#held
     if (held && now <= held.endsAt && held.used + cost <= held.cost && held.epoch === this.booker.epoch)
-      return held.answer.answeredAt + held.answer.waitMs - now
+      return held.answer.answeredAt + held.answer.waitMs + this.offsetMsOf(held.used) - now
     this.#close(now)
     const expected = Math.max(waiting * cost, this.#last.used * (now <= this.#last.endsAt ? 2 : 1))
     const slice = sliceMsOf(this.terms, this.booker.store) / msOf(this.terms, 1)
-    const wishOf = (id: string): Wish => this.#wishFor(id, chunkOf(cost, Math.min(expected, slice)))
+    const chunk = chunkOf(cost, Math.min(this.#coming, GROUP_SIZE) || Math.min(expected, slice))
+    const wishOf = (id: string): Wish => this.#wishFor(id, chunk, this.offsetMsOf(chunk - cost))
     return this.booker.ask('permit', wishOf, (answer, epoch) => this.#hold(answer, epoch))
+  }
+
+  expectGroup(): void {
+    this.#coming += GROUP_SIZE
+  }
+
+  /** How long after the start of a permit the pace allows a call, if the earlier calls of that permit have cost so much. */
+  offsetMsOf(used: number): number {
+    const { terms, booker } = this
+    return Math.max(0, msOf(terms, used) - burstMsOf(terms) - slackMsOf(terms, booker.store))
   }
 
   /** Call it only when `delayMs` allows the cost. */
@@ -71,13 +90,14 @@ export class Permits {
     const held = this.#held as HeldPermit
     held.used += cost
     held.usedAt = now
+    this.#coming = Math.max(0, this.#coming - cost)
     if (cost > 0 && held.used >= held.cost) this.#close(now)
   }
 
-  #wishFor(id: string, cost: number): Wish {
+  #wishFor(id: string, cost: number, spanMs: number): Wish {
     const { limit, perMs } = this.terms
     const { tripMs } = this.booker.store
-    const validMs = 1.5 * tripMs + Math.max(this.#validMs, this.shared?.ms ?? 0) + marginMsOf(this.terms)
+    const validMs = spanMs + 1.5 * tripMs + Math.max(this.#validMs, this.shared?.ms ?? 0) + marginMsOf(this.terms)
     return { kind: 'permit', id, limit, perMs, cost, validMs, withinMs: WITHIN_MS + 2 * tripMs }
   }
 
@@ -86,6 +106,8 @@ export class Permits {
     const { clock } = this.booker.store
     const endsAt = answer.sentAt + answer.waitMs + validMs - marginMsOf(this.terms)
     const giveBack = (): void => {
+      // The missing calls may have been cancelled.
+      this.#coming = 0
       this.#close(Number.POSITIVE_INFINITY)
       this.booker.flush()
     }

@@ -3,6 +3,7 @@
  * service has refused. A release wastes the results of the later calls, so the rules ask for both.
  */
 import { type Deferred, deferred } from '../async/deferred.js'
+import { RecentMap } from '../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { cooldownKeyOf, sharesCooldown } from './claim-groups.js'
@@ -16,17 +17,14 @@ interface LearnedQuota {
   readonly coolsUntil: number
 }
 
-/** A key may never come again, so nothing else would remove its counts. */
-const MAX_KEYS = 10_000
-
 export class UnfinishedCalls {
   /** Includes the calls that wait to begin, or to run again. */
   readonly #open = new Set<Deliveries>()
   /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */
   readonly #waiting = new Set<HeldClaim>()
-  readonly #quotas = new Map<string, LearnedQuota>()
+  readonly #quotas = new RecentMap<string, LearnedQuota>()
   /** The ids of refused messages, until the service refuses one of them again. */
-  #refusedOnce: Set<string> | undefined = new Set()
+  #refusedOnce: RecentMap<string, true> | undefined = new RecentMap()
   #nextChange: Deferred<void> | undefined
 
   add(call: Deliveries): void {
@@ -105,7 +103,6 @@ export class UnfinishedCalls {
     const [quota, now] = [this.#find(held), held.queue.clock.now()]
     this.#onRefused(held.claim.id)
     if (quota && now < quota.coolsUntil) return
-    if (this.#quotas.size >= MAX_KEYS) this.#quotas.clear()
     const last = quota?.current ?? Number.POSITIVE_INFINITY
     this.#quotas.set(groupOf(held), { last, current: 0, coolsUntil: now + ms })
   }
@@ -116,8 +113,7 @@ export class UnfinishedCalls {
 
   #onRefused(id: string): void {
     if (this.#refusedOnce?.has(id)) this.#refusedOnce = undefined
-    if (this.#refusedOnce?.size === MAX_KEYS) this.#refusedOnce.clear()
-    this.#refusedOnce?.add(id)
+    this.#refusedOnce?.set(id, true)
   }
 
   #isWaiting(held: HeldClaim): boolean {

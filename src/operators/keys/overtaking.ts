@@ -3,10 +3,11 @@
  *
  * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
  */
+import { RecentMap } from '../../engine/async/recent-map.js'
 import type { AnyDelivery } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 
-/** A key may never come again, so nothing else would remove its entry. */
+/** Each arrival sets an index, and a full `RecentMap` is too slow for that. */
 const MAX_KEYS = 10_000
 
 interface Position {
@@ -23,7 +24,7 @@ interface Requeued {
 
 export class Overtaking {
   /** The first requeued message of each key. Only its return proves that no other worker has finished it in time. */
-  readonly #requeued = new Map<unknown, Requeued>()
+  readonly #requeued = new RecentMap<unknown, Requeued>()
   readonly #positions = new WeakMap<HeldClaim, Position>()
   #hasWarned = false
 
@@ -38,7 +39,6 @@ export class Overtaking {
     const first = this.#requeued.get(key)
     if (first) first.isOvertaken ||= endedAs === 'acked' && id !== first.id
     else if (endedAs === 'requeued') this.#requeued.set(key, { id, attempt, isOvertaken: false })
-    if (this.#requeued.size > MAX_KEYS) this.#requeued.clear()
   }
 
   onArrival(key: unknown, { id, held }: AnyDelivery): void {

@@ -1,5 +1,5 @@
 /** A crawler: four pages at a time, each page once, retries for a flaky server, dead letters for broken links. */
-import { consume, Queue } from 'millrace'
+import { deadLetter, mergeMap, pipe, Queue, retryLater, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 const site: Record<string, string[]> = { '/': ['/docs', '/blog'], '/docs': ['/', '/gone'], '/blog': ['/docs'] }
@@ -20,10 +20,13 @@ await using pages = new Queue<string>('pages', { backend: memoryBackend() })
 const visit = (urls: string[]) => pages.enqueueAll(urls.map((url) => ({ payload: url, id: url })))
 
 await visit(['/'])
-const { acked } = await consume(pages.source({ until: 'idle' }), async ({ payload }) => visit(await linksOf(payload)), {
-  concurrency: 4,
-  retry: { baseMs: 10 },
-  deadLetter: { when: (error) => error instanceof RangeError },
+const crawling = pipe(
+  pages.source({ until: 'idle' }),
+  deadLetter({ when: (error) => error instanceof RangeError }),
+  retryLater({ baseMs: 10 }),
+  mergeMap(async ({ payload }) => visit(await linksOf(payload)), 4),
+)
+const { acked } = await runWorker(crawling, {
   onFailure: ({ id, error, next }) => console.log(`${id}: ${error}, next: ${next}`),
 })
 console.log(acked, 'pages')

@@ -1,5 +1,5 @@
 /** Orders: express ones first, a reminder later, and no reminder for an order that is paid in the meantime. */
-import { consume, Queue } from 'millrace'
+import { mergeMap, Queue, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 await using jobs = new Queue<string>('jobs', { backend: memoryBackend() })
@@ -11,8 +11,8 @@ await jobs.enqueueAll([
 ])
 console.log('customer 2 has paid:', await jobs.cancel('bill-2'))
 
-// 'idle' waits for what is delayed, too. A real worker leaves `until` out, and runs until its signal aborts.
-await consume(jobs.source({ until: 'idle' }), ({ payload }) => console.log(payload))
+// 'idle' waits for what is delayed, too. A real worker leaves `until` out, and runs until SIGTERM.
+await runWorker(jobs.source({ until: 'idle' }).pipe(mergeMap(({ payload }) => console.log(payload), 1)))
 
 // Prints:
 // customer 2 has paid: cancelled

@@ -1,5 +1,5 @@
 /** A producer waits for the result of its message. The worker may be another process. */
-import { mergeMap, pipe, Queue, run } from 'millrace'
+import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 await using reports = new Queue<{ month: string }>('reports', { backend: memoryBackend(), maxDeliveries: 1 })
@@ -10,13 +10,12 @@ async function build(month: string): Promise<{ url: string }> {
 }
 
 const stop = new AbortController()
-const worker = run(
-  pipe(
-    reports.source(),
-    mergeMap(({ payload }) => build(payload.month), 4, { storeResult: true }),
-  ),
-  { signal: stop.signal, onFailure: ({ error }) => console.log(`failed: ${error}`) },
-)
+const worker = reports.runWorker(({ payload }) => build(payload.month), {
+  concurrency: 4,
+  storeResult: true,
+  signal: stop.signal,
+  onFailure: ({ error }) => console.log(`failed: ${error}`),
+})
 
 for (const month of ['2026-11', 'soon']) {
   const { id } = await reports.enqueue({ month })

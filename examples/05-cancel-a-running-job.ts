@@ -1,6 +1,6 @@
 /** Cancels a job that runs already. Any process can do it; the handler's signal aborts. */
 import { setTimeout } from 'node:timers/promises'
-import { consume, Queue } from 'millrace'
+import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 await using videos = new Queue<string>('videos', { backend: memoryBackend() })
@@ -17,10 +17,14 @@ async function convert(name: string, signal: AbortSignal): Promise<void> {
   await setTimeout(60_000, undefined, { signal })
 }
 
-await consume(videos.source({ until: 'idle' }), ({ payload, signal }) => convert(payload, signal), {
+const stop = new AbortController()
+const worker = videos.runWorker(({ payload, signal }) => convert(payload, signal), {
   afterAbort: 'discard',
+  signal: stop.signal,
 })
 console.log(await videos.outcome('video-1'), await videos.outcome('video-2'))
+stop.abort()
+await worker
 
 // Prints:
 // converting holiday.mp4

@@ -1,6 +1,6 @@
 /** A row and its message in one transaction of your own; the effect and its ack in another. Both are all or nothing. */
 import Database from 'better-sqlite3'
-import { consume, type Delivery, Queue } from 'millrace'
+import { type Delivery, mergeMap, Queue, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 
 const db = new Database('shop.db')
@@ -25,7 +25,7 @@ const pack = db.transaction((delivery: Delivery<string>) => {
   if (delivery.ackIn(db) !== 'settled') throw new Error('the claim is gone')
   db.prepare('INSERT INTO parcels VALUES (?)').run(delivery.payload)
 })
-await consume(orders.source({ until: 'idle' }), (delivery) => pack.immediate(delivery), { concurrency: 2 })
+await runWorker(orders.source({ until: 'idle' }).pipe(mergeMap((delivery) => pack.immediate(delivery), 2)))
 
 console.log(db.prepare('SELECT (SELECT count(*) FROM orders) orders, count(*) parcels FROM parcels').get())
 await orders.close()

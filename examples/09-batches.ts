@@ -1,5 +1,5 @@
 /** Inserts rows by the hundred. Each row is a message, and is settled by itself. */
-import { batch, type Delivery, drain, mergeMap, pipe, Queue } from 'millrace'
+import { batch, type Delivery, mergeMap, pipe, Queue, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 await using rows = new Queue<number>('rows', { backend: memoryBackend() })
@@ -12,8 +12,8 @@ async function insertAll(deliveries: readonly Delivery<number>[]): Promise<void>
   console.log(`insert ${deliveries.length - bad.length} rows`)
 }
 
-const flow = pipe(rows.source(), batch({ size: 100, withinMs: 20 }), mergeMap(insertAll, 1))
-const { acked, deadLettered } = await drain(flow)
+const flow = pipe(rows.source({ until: 'empty' }), batch({ size: 100, withinMs: 20 }), mergeMap(insertAll, 1))
+const { acked, deadLettered } = await runWorker(flow)
 console.log({ acked, deadLettered })
 
 // Prints:

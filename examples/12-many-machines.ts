@@ -1,5 +1,5 @@
 /** Workers on many machines share a queue on Redis or etcd. Only the backend differs from the other examples. */
-import { consume, Queue } from 'millrace'
+import { mergeMap, pipe, Queue, runWorker } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { redisBackend } from 'millrace/redis'
 
@@ -11,9 +11,12 @@ for (const backend of [redis, etcd]) {
   await orders.enqueueAll(['A-1', 'B-2', 'C-3', 'D-4'].map((sku) => ({ payload: sku, id: sku })))
 
   const shipped: string[] = []
-  const work = () => consume(orders.source({ until: 'idle' }), ({ payload }) => shipped.push(payload))
+  const shipping = pipe(
+    orders.source({ until: 'idle' }),
+    mergeMap(({ payload }) => shipped.push(payload), 1),
+  )
   // Each worker would be a process of its own.
-  await Promise.all([work(), work()])
+  await Promise.all([runWorker(shipping), runWorker(shipping)])
   console.log(shipped.sort().join(' '))
   await backend.close()
 }

@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { consume, Queue, RetryAfter } from 'millrace'
+import { mergeMap, pipe, Queue, RetryAfter, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 
 await using pages = new Queue<string>('pages', {
@@ -20,7 +20,7 @@ async function crawl({ payload }: { payload: string }): Promise<void> {
 /** Stands for `fetch`. */
 const statusOf = async (_page: string) => 200
 
-if (process.send) await consume(pages.source({ until: 'idle' }), crawl, { concurrency: 4 })
+if (process.send) await runWorker(pipe(pages.source({ until: 'idle' }), mergeMap(crawl, 4)))
 else {
   const hosts = ['a.example', 'b.example']
   const all = hosts.flatMap((key) => Array.from({ length: 7 }, (_, page) => ({ payload: `${key}/${page}`, key })))

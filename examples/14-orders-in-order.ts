@@ -1,6 +1,6 @@
 /** A shop: the orders of each customer run one after the other, and those of different customers side by side. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { consume, Queue } from 'millrace'
+import { mergeMap, pipe, Queue, retryLater, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 const orders = new Queue<string>('orders', { backend: memoryBackend(), perKey: { concurrency: 1 } })
@@ -11,9 +11,10 @@ await orders.enqueueAll(['anna', 'ben', 'eva'].flatMap((key) => steps.map((paylo
 const done: Record<string, string[]> = { anna: [], ben: [], eva: [] }
 let [working, mostWorking] = [0, 0]
 
-await consume(
+const flow = pipe(
   orders.source({ until: 'idle' }),
-  async ({ payload, key = '', attempt }) => {
+  retryLater({ baseMs: 20 }),
+  mergeMap(async ({ payload, key = '', attempt }) => {
     working += 1
     mostWorking = Math.max(mostWorking, working)
     await sleep(5)
@@ -21,9 +22,9 @@ await consume(
     // Her next step waits until this one has succeeded. The other customers go on.
     if (key === 'eva' && payload === 'pay' && attempt === 1) throw new Error('card refused')
     done[key]?.push(payload)
-  },
-  { concurrency: 8, retry: { baseMs: 20 }, onFailure: ({ error }) => console.log(String(error)) },
+  }, 8),
 )
+await runWorker(flow, { onFailure: ({ error }) => console.log(String(error)) })
 for (const [customer, events] of Object.entries(done)) console.log(`${customer}: ${events.join(', ')}`)
 console.log('at once:', mostWorking)
 await orders.close()

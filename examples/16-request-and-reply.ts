@@ -1,5 +1,5 @@
 /** A request waits for the value that its handler returns. On Redis, the handler may run on another machine. */
-import { consume, Queue } from 'millrace'
+import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
 await using prices = new Queue<string>('prices', { backend: memoryBackend() })
@@ -8,13 +8,15 @@ function priceOf({ payload }: { payload: string }): number {
   if (payload !== 'tea') throw new Error(`we sell no ${payload}`)
   return 3
 }
-const requests = prices.source()
-void consume(requests, priceOf, { onFailure: () => {} }) // The requester gets the error, so we need no warning.
+const stop = new AbortController()
+// The requester gets the error, so we need no warning.
+const worker = prices.runWorker(priceOf, { signal: stop.signal, onFailure: () => {} })
 
 console.log('tea costs', await prices.request<number>('tea'))
 await prices.request('gold').catch((error) => console.log(error.name))
 
-await requests.stop()
+stop.abort()
+await worker
 await prices.request('tea', { timeoutMs: 100 }).catch((error) => console.log(error.name))
 
 // Prints:

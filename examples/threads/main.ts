@@ -1,5 +1,5 @@
 /** Runs handlers in threads. The main thread stays free, so it renews the leases, and can end a thread that never answers. */
-import { consume, Queue } from 'millrace'
+import { mergeMap, pipe, Queue, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Piscina } from 'piscina'
 
@@ -14,11 +14,15 @@ await using jobs = new Queue<string>('jobs', { backend: memoryBackend(), maxDeli
 const names = ['loop', 'crash', 'hoard', 'count']
 await jobs.enqueueAll(names.map((name) => ({ id: name, payload: name })))
 
-await consume(jobs.source({ until: 'empty' }), ({ payload, signal }) => pool.run(payload, { signal }), {
-  concurrency: pool.maxThreads,
-  timeoutMs: 5_000,
-  storeResult: true,
-})
+const flow = pipe(
+  jobs.source({ until: 'empty' }),
+  mergeMap(({ payload, signal }) => pool.run(payload, { signal }), {
+    concurrency: pool.maxThreads,
+    timeoutMs: 5_000,
+    storeResult: true,
+  }),
+)
+await runWorker(flow)
 await pool.destroy()
 
 for (const name of names) {

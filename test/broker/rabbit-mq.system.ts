@@ -11,6 +11,7 @@ import {
   mapPayload,
   merge,
   mergeMap,
+  Outage,
   pipe,
   Queue,
   type QueueSource,
@@ -245,15 +246,18 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
 
   // RabbitMQ 3.10 has no timeout for a single queue.
   if (major >= 4)
-    it('names the consumer timeout that a wait has outlasted, and loses no message', async () => {
-      const { sourceOf } = await declare(['1'], { ...QUORUM, 'x-consumer-timeout': 1_000 })
-      const warnings: string[] = []
-      const source = sourceOf({ onWarning: ({ message }) => warnings.push(message) })
-      const work = ({ attempt }: Delivery<number>) =>
-        attempt === 1 ? Promise.reject(new RetryAfter(600_000)) : void source.stop({ drainMs: BUSY_MS })
-      expect(await consume(source, work)).toMatchObject({ acked: 1 })
-      expect(warnings).toContainEqual(expect.stringContaining('consumer_timeout of 1000 ms'))
-    })
+    it.each([new RetryAfter(600_000), new Outage()])(
+      'names the consumer timeout that the wait of a $name has outlasted, and counts an attempt',
+      async (error) => {
+        const { sourceOf } = await declare(['1'], { ...QUORUM, 'x-consumer-timeout': 1_000 })
+        const warnings: string[] = []
+        const source = sourceOf({ onWarning: ({ message }) => warnings.push(message) })
+        const work = ({ attempt }: Delivery<number>) =>
+          attempt === 1 ? Promise.reject(error) : void source.stop({ drainMs: BUSY_MS })
+        expect(await consume(source, work, { outlastOutages: error instanceof Outage })).toMatchObject({ acked: 1 })
+        expect(warnings).toContainEqual(expect.stringContaining('consumer_timeout of 1000 ms'))
+      },
+    )
 
   describe.each(Object.entries(KINDS))('the order of a %s queue', (_, args) => {
     const COUNT = 400

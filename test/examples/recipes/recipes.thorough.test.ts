@@ -60,6 +60,12 @@ const RECIPES: Record<string, Recipe> = {
     from: 'for await (const delivery of views',
     queue: 'views',
   },
+  'a loop that outlasts outages': {
+    page: 'manual/recipes',
+    from: 'for await (const order of pipe(',
+    queue: 'orders',
+    names: ({ handler }) => ({ ship: handler }),
+  },
   'a filter that makes dead letters': {
     page: 'manual/own-operators',
     from: 'const parseNumbers',

@@ -14,6 +14,7 @@
  *   rxjs.system.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
+ *   signals/                signals beside Fastify and Nest, and under npm and node --watch
  *   orms/outage.system.test.ts  Prisma and Sequelize, while their PostgreSQL stops
  *
  * Only `npm run test:release` runs these:

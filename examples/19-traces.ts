@@ -1,6 +1,6 @@
 /** One line gives a queue its traces. A trace follows the message through a retry and into the next queue. */
 import { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node'
-import { consume, Queue } from 'millrace'
+import { mergeMap, pipe, Queue, retryLater, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { openTelemetry } from 'millrace/otel'
 
@@ -13,15 +13,16 @@ await using orders = new Queue<string>('orders', options)
 await using parcels = new Queue<string>('parcels', options)
 
 await orders.enqueue('tea')
-await consume(
+const packing = pipe(
   orders.source({ until: 'idle' }),
-  ({ attempt, payload, forward }) => {
+  retryLater({ baseMs: 10 }),
+  mergeMap(({ attempt, payload, forward }) => {
     if (attempt === 1) throw new RangeError('out of stock')
     return forward(parcels, payload)
-  },
-  { retry: { baseMs: 10 }, onFailure: () => {} },
+  }, 1),
 )
-await consume(parcels.source({ until: 'empty' }), () => {})
+await runWorker(packing, { onFailure: () => {} })
+await runWorker(parcels.source({ until: 'empty' }).pipe(mergeMap(() => {}, 1)))
 
 function print(parentId: string | undefined, indent: string): void {
   for (const span of exporter.getFinishedSpans().filter((each) => each.parentSpanContext?.spanId === parentId)) {

@@ -22,7 +22,8 @@ const flow = pipe(
     storeResult: true,
   }),
 )
-await runWorker(flow)
+// These jobs call no service, so a timeout means a bad job and not an outage.
+await runWorker(flow, { outlastOutages: false })
 await pool.destroy()
 
 for (const name of names) {

@@ -1,7 +1,8 @@
 /** One worker of a contender. It measures inside the handler, because a busy library may starve timers and messages. */
 import { type Client, type Entrant, openClient } from './entrants.js'
 
-const BATCH = 1_000
+/** etcd takes no more in one call. */
+const BATCH = 500
 
 /** The measurement begins after `skipped` messages, and ends after `most` more, or after `windowMs`. */
 type Round = Readonly<Record<'lanes' | 'ms' | 'skipped' | 'most' | 'windowMs', number>>

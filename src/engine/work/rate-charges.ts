@@ -22,8 +22,6 @@ export interface Quota {
   readonly coolsUntil?: number
   /** When the pace allows the next value, at the earliest. */
   dueAt(now: number): number
-  /** So many lanes downstream wait for a value. */
-  onDemand?(freeLanes: number): void
   coolDown(ms: number, now: number): void
   /** Whether a new quota could take the place of this one. */
   isIdle(now: number): boolean

@@ -5,9 +5,8 @@
  */
 import type { Wish } from '../../contract/bookings.js'
 import type { Timer } from '../../contract/clock.js'
-import { burstMsOf, msOf, type Terms } from '../../engine/work/rate-window.js'
+import { msOf, type Terms } from '../../engine/work/rate-window.js'
 import type { Booker } from './booker.js'
-import { GROUP_SIZE } from './groups.js'
 import type { Answer, LimitStore } from './limit-store.js'
 import type { SharedValidity } from './shared-validity.js'
 
@@ -16,6 +15,8 @@ const WITHIN_MS = 50
 /** How long a permit lasts beyond its round trip. The time doubles while permits end unused, as on a busy event loop. */
 const MIN_VALID_MS = 15
 const MAX_VALID_MS = 2_000
+const MAX_SLICE_MS = 100
+const GROUP_SIZES = [5, 4, 3, 2]
 
 /** Instants are by the clock of this process. */
 interface HeldPermit {
@@ -36,12 +37,13 @@ export function marginMsOf({ perMs }: Terms): number {
 
 /** At a high rate, one turn or permit covers the calls of so long a time. That bounds the requests to the store. */
 export function sliceMsOf({ perMs }: Terms, { tripMs }: LimitStore): number {
-  return Math.min(Math.max(Math.min(perMs / 50, 100), 2 * tripMs), perMs / 4)
+  return Math.min(Math.max(Math.min(perMs / 50, MAX_SLICE_MS), 2 * tripMs), perMs / 4)
 }
 
-/** The pace makes up for so much delay. Otherwise each round trip would lower the rate. */
-export function slackMsOf(terms: Terms, store: LimitStore): number {
-  return 2 * sliceMsOf(terms, store)
+/** If `burst` allows, so many calls share a turn and a permit. Whole groups must fill a window, or the rest of that window would be lost. */
+export function groupOf(terms: Terms): number {
+  const most = Math.min(terms.burst, Math.min(MAX_SLICE_MS, terms.perMs / 10) / msOf(terms, 1))
+  return GROUP_SIZES.find((size) => size <= most && terms.limit % size === 0) ?? 0
 }
 
 /** The largest multiple of a cost up to `most`, and at least the cost itself. */
@@ -50,8 +52,6 @@ export function chunkOf(cost: number, most: number): number {
 }
 
 export class Permits {
-  /** The calls of groups that have had their turn, and have not begun. */
-  #coming = 0
   #held: HeldPermit | undefined
   #last: Pick<HeldPermit, 'used' | 'endsAt'> = { used: 0, endsAt: 0 }
   #validMs = MIN_VALID_MS
@@ -66,23 +66,12 @@ export class Permits {
   delayMs(cost: number, now: number, waiting: number): number {
     const held = this.#held
     if (held && now <= held.endsAt && held.used + cost <= held.cost && held.epoch === this.booker.epoch)
-      return held.answer.answeredAt + held.answer.waitMs + this.offsetMsOf(held.used) - now
+      return held.answer.answeredAt + held.answer.waitMs - now
     this.#close(now)
     const expected = Math.max(waiting * cost, this.#last.used * (now <= this.#last.endsAt ? 2 : 1))
-    const slice = sliceMsOf(this.terms, this.booker.store) / msOf(this.terms, 1)
-    const chunk = chunkOf(cost, Math.min(this.#coming, GROUP_SIZE) || Math.min(expected, slice))
-    const wishOf = (id: string): Wish => this.#wishFor(id, chunk, this.offsetMsOf(chunk - cost))
+    const slice = Math.max(groupOf(this.terms), sliceMsOf(this.terms, this.booker.store) / msOf(this.terms, 1))
+    const wishOf = (id: string): Wish => this.#wishFor(id, chunkOf(cost, Math.min(expected, slice)))
     return this.booker.ask('permit', wishOf, (answer, epoch) => this.#hold(answer, epoch))
-  }
-
-  expectGroup(): void {
-    this.#coming += GROUP_SIZE
-  }
-
-  /** How long after the start of a permit the pace allows a call, if the earlier calls of that permit have cost so much. */
-  offsetMsOf(used: number): number {
-    const { terms, booker } = this
-    return Math.max(0, msOf(terms, used) - burstMsOf(terms) - slackMsOf(terms, booker.store))
   }
 
   /** Call it only when `delayMs` allows the cost. */
@@ -90,14 +79,13 @@ export class Permits {
     const held = this.#held as HeldPermit
     held.used += cost
     held.usedAt = now
-    this.#coming = Math.max(0, this.#coming - cost)
     if (cost > 0 && held.used >= held.cost) this.#close(now)
   }
 
-  #wishFor(id: string, cost: number, spanMs: number): Wish {
+  #wishFor(id: string, cost: number): Wish {
     const { limit, perMs } = this.terms
     const { tripMs } = this.booker.store
-    const validMs = spanMs + 1.5 * tripMs + Math.max(this.#validMs, this.shared?.ms ?? 0) + marginMsOf(this.terms)
+    const validMs = 1.5 * tripMs + Math.max(this.#validMs, this.shared?.ms ?? 0) + marginMsOf(this.terms)
     return { kind: 'permit', id, limit, perMs, cost, validMs, withinMs: WITHIN_MS + 2 * tripMs }
   }
 
@@ -106,8 +94,6 @@ export class Permits {
     const { clock } = this.booker.store
     const endsAt = answer.sentAt + answer.waitMs + validMs - marginMsOf(this.terms)
     const giveBack = (): void => {
-      // The missing calls may have been cancelled.
-      this.#coming = 0
       this.#close(Number.POSITIVE_INFINITY)
       this.booker.flush()
     }

@@ -8,9 +8,8 @@ import type { Wish } from '../../contract/bookings.js'
 import type { Quota } from '../../engine/work/rate-charges.js'
 import { burstMsOf, msOf, type RateGate, type Terms } from '../../engine/work/rate-window.js'
 import { Booker } from './booker.js'
-import { GROUP_SIZE, type Grouping, groupingOf } from './groups.js'
 import type { LimitStore } from './limit-store.js'
-import { chunkOf, marginMsOf, Permits, slackMsOf, sliceMsOf } from './permits.js'
+import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
 
 /** The store gives out no later turns, because those of a worker that stops are lost. */
 const TURN_WITHIN_MS = 2_000
@@ -20,10 +19,8 @@ export class SharedQuota implements Quota {
   readonly calls: RateGate
   readonly passesAsCalls: RateGate
   readonly #booker: Booker
-  readonly #permits: Permits
-  /** `left` is the cost that the last turn still covers. */
-  #turn = { left: 0, from: 0, epoch: 0, waitMs: 0, grouping: 'nothing' as Grouping }
-  #freeLanes = 0
+  /** The cost that the last turn still covers. */
+  #turn = { left: 0, from: 0, epoch: 0, hasWaited: false }
   /** When the next turn would be due if this process were alone. */
   #dueAt = Number.NEGATIVE_INFINITY
 
@@ -31,20 +28,19 @@ export class SharedQuota implements Quota {
     readonly terms: Terms,
     readonly store: LimitStore,
     key: string | undefined,
-    readonly mayGroup: boolean,
   ) {
     const untilTurn = (cost: number, now: number): number => this.#msUntilTurn(cost, now)
-    const untilPermit = (cost: number, now: number): number => this.#permits.delayMs(cost, now, this.calls.line.size)
+    const untilPermit = (cost: number, now: number): number => permits.delayMs(cost, now, this.calls.line.size)
     const untilBoth = (cost: number, now: number): number => untilTurn(cost, now) || untilPermit(cost, now)
     // A key's value waits for its permit too. In a lane, it would block other keys.
     this.passes = gateOf(key === undefined ? untilTurn : untilBoth, (cost, now) => this.#useTurn(cost, now))
-    this.calls = gateOf(untilPermit, (cost, now) => this.#permits.use(cost, now))
+    this.calls = gateOf(untilPermit, (cost, now) => permits.use(cost, now))
     this.passesAsCalls = gateOf(untilBoth, (cost, now) => {
       this.passes.add(cost, now)
       this.calls.add(cost, now)
     })
     this.#booker = new Booker(store, key, [this.calls, this.passes, this.passesAsCalls])
-    this.#permits = new Permits(terms, this.#booker, key === undefined ? undefined : store.validity)
+    const permits = new Permits(terms, this.#booker, key === undefined ? undefined : store.validity)
   }
 
   get coolsUntil(): number {
@@ -55,10 +51,6 @@ export class SharedQuota implements Quota {
     return Math.max(this.#dueAt - this.#slackMs, now - burstMsOf(this.terms) - this.#slackMs)
   }
 
-  onDemand(freeLanes: number): void {
-    this.#freeLanes = freeLanes
-  }
-
   coolDown(ms: number, now: number): void {
     this.#booker.coolDown(ms, now)
   }
@@ -67,41 +59,36 @@ export class SharedQuota implements Quota {
     return this.#booker.isIdle(now)
   }
 
+  /** The pace makes up for so much delay. Otherwise each round trip would lower the rate. */
   get #slackMs(): number {
-    return slackMsOf(this.terms, this.store)
+    return 2 * sliceMsOf(this.terms, this.store)
   }
 
   #msUntilTurn(cost: number, now: number): number {
-    const { left, from, epoch, waitMs } = this.#turn
-    const dueAt = this.#turn.grouping === 'nothing' ? from : Math.max(from, this.dueAt(now))
-    if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, dueAt - now)
+    const { left, from, epoch, hasWaited } = this.#turn
+    if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, from - now)
     const { limit, perMs } = this.terms
-    const sliceMs = sliceMsOf(this.terms, this.store)
-    const grouping = this.mayGroup ? groupingOf(this.terms, { sliceMs, waitMs, freeLanes: this.#freeLanes }) : 'nothing'
-    const sharesPermit = grouping === 'turn-and-permit'
-    const chunk = chunkOf(cost, grouping === 'nothing' ? sliceMs / msOf(this.terms, 1) : GROUP_SIZE)
-    const spanMs = sharesPermit ? this.#permits.offsetMsOf(chunk - cost) + this.store.tripMs : 0
+    const slice = chunkOf(cost, sliceMsOf(this.terms, this.store) / msOf(this.terms, 1))
+    // Below the limit, each worker would save up the rest of its group.
+    const chunk = hasWaited ? Math.max(slice, chunkOf(cost, groupOf(this.terms))) : slice
     const wish: Wish = {
       kind: 'turn',
       limit,
       perMs,
-      cost: Math.max(0, chunk - left) * (1 + (marginMsOf(this.terms) + spanMs) / perMs),
+      cost: Math.max(0, chunk - left) * (1 + marginMsOf(this.terms) / perMs),
       withinMs: TURN_WITHIN_MS,
-      // A group spends the slack on its own calls.
-      catchUpMs: burstMsOf(this.terms) + (sharesPermit ? 0 : this.#slackMs),
+      catchUpMs: burstMsOf(this.terms) + this.#slackMs - msOf(this.terms, chunk - slice),
     }
     return this.#booker.ask(
       'turn',
       () => wish,
       ({ sentAt, waitMs }, epoch) => {
-        this.#turn = { left: chunk, from: sentAt + waitMs, epoch, waitMs, grouping }
+        this.#turn = { left: chunk, from: sentAt + waitMs, epoch, hasWaited: waitMs > 0 }
       },
     )
   }
 
   #useTurn(cost: number, now: number): void {
-    const { left, grouping } = this.#turn
-    if (grouping === 'turn-and-permit' && left === GROUP_SIZE) this.#permits.expectGroup()
     this.#turn.left -= cost
     this.#dueAt = Math.max(this.#dueAt, now - burstMsOf(this.terms)) + msOf(this.terms, cost)
   }

@@ -1,4 +1,4 @@
-/** A quick shared limit books its calls in groups. The pipeline is that of the README. */
+/** A quick shared limit with a `burst` books its calls in groups. The pipeline is that of the README. */
 import { batch, flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
@@ -6,7 +6,7 @@ import { upTo, wait } from '../../support/pipelines.js'
 import { type Fleet, onFleet, type Worker } from './fleet.js'
 import { peakOf, shareOf } from './windows.js'
 
-const RATE = { limit: 50, perMs: 1_000 }
+const RATE = { limit: 50, perMs: 1_000, burst: 5 }
 
 async function start(
   fleet: Fleet,
@@ -31,7 +31,7 @@ it.each([1, 3])(
       await wait(5_000)
       const { calls, network } = fleet
       expect(network.requests / calls.length).toBeLessThanOrEqual(0.5)
-      expect([peakOf(calls, 1_000), peakOf(calls, 10)]).toEqual([50, 3])
+      expect([peakOf(calls, 1_000), peakOf(calls.slice(20), 10)]).toEqual([50, 5])
       expect(shareOf(calls, RATE, 0, 5_000)).toBeGreaterThan(0.93)
       for (const worker of workers) expect(fleet.callsOf(worker).length).toBeGreaterThan(220 / count)
     }),
@@ -46,15 +46,14 @@ it('a worker with one lane gets its share beside the groups of another', () =>
   }))
 
 it.each([
-  ['few lanes', { concurrency: 2, rate: RATE }],
-  ['a slow limit', { rate: { limit: 20, perMs: 1_000 } }],
-  ['a limit that groups cannot fill', { rate: { limit: 54, perMs: 1_000 } }],
-  ['a short window', { rate: { limit: 25, perMs: 500 } }],
+  ['no burst', { rate: { ...RATE, burst: 1 } }],
+  ['a slow limit', { rate: { ...RATE, limit: 15 } }],
+  ['a limit that groups cannot fill', { rate: { ...RATE, limit: 53 } }],
 ])('with %s, the calls come one by one', (_, options) =>
   onFleet(async (fleet) => {
     await start(fleet, 1, options)
     await wait(450)
-    expect(peakOf(fleet.calls.slice(5), 10)).toBe(1)
+    expect(peakOf(fleet.calls.slice(8), 10)).toBe(1)
   }),
 )
 

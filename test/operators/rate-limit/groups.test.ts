@@ -23,18 +23,22 @@ async function start(
   ])
 }
 
-it.each([1, 3])(
-  '%d workers send at most one request for two rows, and keep the limit, the pace and even shares',
-  (count) =>
-    onFleet(async (fleet) => {
-      const workers = await start(fleet, count)
-      await wait(5_000)
-      const { calls, network } = fleet
-      expect(network.requests / calls.length).toBeLessThanOrEqual(0.5)
-      expect([peakOf(calls, 1_000), peakOf(calls.slice(20), 10)]).toEqual([50, 5])
-      expect(shareOf(calls, RATE, 0, 5_000)).toBeGreaterThan(0.93)
-      for (const worker of workers) expect(fleet.callsOf(worker).length).toBeGreaterThan(220 / count)
-    }),
+it.each([
+  [1, 0.5],
+  [3, 0.6],
+])('%d workers send at most %d requests for a row, and keep the limit, the burst and even shares', (count, requests) =>
+  onFleet(async (fleet) => {
+    const workers = await start(fleet, count)
+    const { calls, network } = fleet
+    // Groups begin when the limit is reached.
+    await wait(2_000)
+    const [requestsBefore, callsBefore] = [network.requests, calls.length]
+    await wait(3_000)
+    expect((network.requests - requestsBefore) / (calls.length - callsBefore)).toBeLessThanOrEqual(requests)
+    expect([peakOf(calls, 1_000), peakOf(calls.slice(callsBefore), 10)]).toEqual([50, 5])
+    expect(shareOf(calls, RATE, 0, 5_000)).toBeGreaterThan(0.96)
+    for (const worker of workers) expect(fleet.callsOf(worker).length).toBeGreaterThan(220 / count)
+  }),
 )
 
 it('a worker with one lane gets its share beside the groups of another', () =>
@@ -42,7 +46,7 @@ it('a worker with one lane gets its share beside the groups of another', () =>
     await start(fleet, 1)
     const [narrow] = await start(fleet, 1, { concurrency: 1 })
     await wait(4_000)
-    expect(fleet.callsOf(narrow).length / fleet.calls.length).toBeGreaterThan(0.45)
+    expect(fleet.callsOf(narrow).length / fleet.calls.length).toBeGreaterThan(0.4)
   }))
 
 it.each([

@@ -5,6 +5,7 @@ import {
   mapBatch,
   mapPayload,
   mergeMap,
+  Outage,
   outlastOutages,
   pipe,
   RetryAfter,
@@ -130,7 +131,10 @@ describe('after a RetryAfter', () => {
       expect(saved).toEqual(upTo(4))
     }))
 
-  it('a part that records its progress keeps it, and the process warns', () =>
+  it.each([
+    ['without', []],
+    ['with', [outlastOutages()]],
+  ])('a part keeps the progress that it records %s outlastOutages, and the process warns', (_, policies) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 0)
       const sent: number[] = []
@@ -138,9 +142,10 @@ describe('after a RetryAfter', () => {
         sent.push(payload.shift())
         if (payload.length > 0) throw new RetryAfter(100)
       }
-      await work([chunks, mergeMap(sendOne, 1)])
+      await work([...policies, chunks, mergeMap(sendOne, 1)])
       expect([sent, warnings]).toEqual([upTo(4), inPlace])
-    }))
+    }),
+  )
 
   it.each([1, 2])('a batch of %i gets its rows as they were', (size) =>
     marbles(async (helpers) => {
@@ -190,6 +195,35 @@ describe('in an outage', () => {
     }),
   )
 })
+
+it.each([
+  ['an outage', outlastOutages(), new Outage('closed'), 4],
+  ['a refused batch', batch({ size: 100, withinMs: 5 }), new RetryAfter(100), 300],
+])('%s repeats no finished part, although the parts are large', (_, operator, error, count) =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, count)
+    let [calls, saved] = [0, 0]
+    function save(value) {
+      if (++calls === 3) throw error
+      saved += [value].flat().length
+    }
+    await work([flatMapPayload(() => upTo(count).map(() => new Array(2_500).fill(0))), operator, mergeMap(save, 1)])
+    expect(saved).toBe(count)
+  }),
+)
+
+it('an outage makes a step record no messages that wait in their store anyway', () =>
+  marbles(async ({ testQueue }) => {
+    const [queue, payloads] = [testQueue(''), []]
+    await queue.enqueue({ price: 5 })
+    function convert({ payload }) {
+      payload.price *= 100
+      if (payloads.push(payload) < 3) throw new Outage('closed')
+    }
+    await run(pipe(queue.source(), outlastOutages(), mergeMap(convert, 1)), { signal: stopAt(9_000), ...quiet })
+    // A record would have undone the change of a failed call.
+    expect(payloads.map(({ price }) => price)).toEqual([500, 500, 500])
+  }))
 
 it('a payload keeps its state across retryInPlace, and the process warns', () =>
   marbles(async (helpers) => {

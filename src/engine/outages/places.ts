@@ -4,8 +4,7 @@
  * After `delivery.fail`, in a loop and in `through`, Millrace cannot repeat the call, so the message always goes back.
  */
 import type { AnyDelivery } from '../claims/delivery.js'
-import { PartClaim } from '../claims/part-claim.js'
-import { cursorKeepsParts, MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
+import { cursorKeepsParts, isFresh, MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
 
 /** One message or part whose service fails. */
 export interface OutageCase {
@@ -32,12 +31,6 @@ export function staysInLane({
   if (isFresh(delivery) || inLaneMs >= delivery.held.options.maxLeaseMs) return false
   if (outageMs <= MAX_SHORT_WAIT_MS) return true
   return repeatsStages(delivery) && !needsEvidence && (blocksNobody || hasSpareLane)
-}
-
-/** A whole message that has passed no stage and no async function, or the split of such a message. Its release repeats nothing. */
-export function isFresh({ held, root }: AnyDelivery): boolean {
-  const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
-  return isWhole && root.callsPassed === 0
 }
 
 /** A release repeats a stage, an async function or finished parts. The split of a resumable message does not count. */

@@ -12,7 +12,7 @@ import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import { type Decision, fail, isOutage } from '../claims/failure.js'
 import { PartClaim } from '../claims/part-claim.js'
-import type { RefusedCall } from '../cooldowns/rules.js'
+import { isFresh, type RefusedCall } from '../cooldowns/rules.js'
 import type { LaneTimer } from '../events/meter.js'
 import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
 import { countCall } from './counted-call.js'
@@ -81,8 +81,8 @@ export abstract class Calls<R> {
 
   /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user has asked for the repeat. */
   tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
-    // Programs without `outlastOutages` rely on a part that keeps its changes.
-    const isKnown = !this.isBatch && (isAsked ?? (!this.#guard && members[0]?.held instanceof PartClaim))
+    // Programs note their progress in a part. Without that note, a part that is larger than its quota would never end.
+    const isKnown = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
     const repeat = isKnown ? 'asked' : 'needed'
     const mayRepeat = (): boolean => members.every((member) => this.#inputs.tryRestore(member, repeat))
     return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
@@ -90,7 +90,8 @@ export abstract class Calls<R> {
 
   /** Ends a member as the policies have decided. In an outage, the guard may keep the member for `outlast` instead. */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
-    if (isOutage(decision) && this.#inputs.tryRestore(member, 'outage'))
+    // A fresh message waits in its store. An attempt to restore it would make the step record all later payloads.
+    if (isOutage(decision) && !isFresh(member) && this.#inputs.tryRestore(member, 'outage'))
       return void this.#guardLane().onOutage(member, error)
     return this.settle([member], () => fail(member, error, decision), error)
   }

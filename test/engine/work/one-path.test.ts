@@ -120,7 +120,7 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         expect(seen.warnings).toContain('MILLRACE_PAYLOAD_CHANGED')
       }))
 
-    it('gets a part as it was after a short RetryAfter, unless the pipeline has no outlastOutages', () =>
+    it('keeps the changes of a part after a short RetryAfter, except in a batch', () =>
       play(1, async ({ work }) => {
         const prices: number[] = []
         async function save({ payload }) {
@@ -128,7 +128,7 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
           if (prices.push(payload.price) === 3) throw new RetryAfter(2_000)
         }
         await work([flatMapPayload(() => upTo(3).map(() => ({ price: 5 }))), ...stepsOf(save)], 9_000)
-        expect(prices).toEqual([500, 500, 500, sinkName === 'run' && !name.includes('batch') ? 50_000 : 500])
+        expect(prices).toEqual([500, 500, 500, name.includes('batch') ? 500 : 50_000])
       }))
 
     it(

@@ -105,8 +105,10 @@ export class ChangePlay {
     throw this.#errorOf(step)
   }
 
-  #errorOf({ trouble }: ChangingStep): Error {
-    if (trouble === '429') return new RetryAfter(2_000)
+  #errorOf({ trouble, kind }: ChangingStep): Error {
+    // A single part that waits in its lane keeps its changes on purpose.
+    const isSinglePart = kind !== 'batch' && this.scenario.source.includes('file')
+    if (trouble === '429') return new RetryAfter(2_000, isSinglePart ? { inPlace: false } : {})
     if (trouble === 'one error') return new Error('a conflict')
     return Object.assign(new Error('no answer'), { code: trouble === 'outage' ? 'ECONNREFUSED' : 'ETIMEDOUT' })
   }

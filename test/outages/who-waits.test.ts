@@ -3,7 +3,20 @@ import { flatMapPayload, mergeMap, outlastOutages } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, inHours, lastOf, MINUTE, now, orders, runFor, SECOND, service } from './kit.js'
+import {
+  downUntil,
+  FAILURES,
+  HOUR,
+  inHours,
+  lastOf,
+  MINUTE,
+  now,
+  orders,
+  paidStage,
+  runFor,
+  SECOND,
+  service,
+} from './kit.js'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, call, upstream = []) =>
@@ -50,6 +63,17 @@ describe('a key that is down', () => {
     }),
   )
 })
+
+it('a quiet worker with a stage keeps serving a healthy key beside 30 keys that are down', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const { queue, send } = await orders(helpers, 60, KEYS, (n) => (n < 60 ? `tenant ${n % 30}` : 'ben'))
+    const call = service(({ key }) => key !== 'ben', FAILURES['answers 500'])
+    void wait(MINUTE).then(() => send(60))
+    void wait(3 * MINUTE).then(() => send(61))
+    await work(3 * MINUTE + 2 * SECOND, queue, call, [paidStage()])
+    expect([...call.doneAt.keys()]).toEqual([60, 61])
+  }),
+)
 
 it.each([
   ['a key', KEYS, () => 'anna'],

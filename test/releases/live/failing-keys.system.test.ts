@@ -46,4 +46,29 @@ describe.each(['sqlite', 'redis', 'postgres'] as const)('0.9.0 on %s', (kind) =>
     await endNext(today, { kind: 'requeue', delayMs: HOUR_MS, countAttempt: true })
     expect(await claim(today, 9)).toMatchObject([{ id: 'a3' }])
   })
+
+  async function withStalledMessages(...ids: string[]) {
+    const store = empty(kind)
+    const [old, today] = [new Process('d6b27d38', store), new Process(TODAY, store)]
+    await old.ask('call', 'q', 'configure', { perKey: { concurrency: 2, whenFailed: 'wait' } })
+    await enqueue(today, ...ids)
+    for (const _ of ids) await endNext(today, outage(HOUR_MS))
+    return { old, today }
+  }
+
+  it('ends the delay of a stalled message, and the key keeps its concurrency', async () => {
+    const { old, today } = await withStalledMessages('a1')
+    await enqueue(today, 'a2', 'a3')
+    await old.ask('call', 'q', 'retry', 'a1')
+    expect(await claim(old, 9)).toHaveLength(2)
+  })
+
+  it('closes a key whose messages are stalled, and no message stays held back when the key opens', async () => {
+    const { old, today } = await withStalledMessages('a1', 'a2')
+    await enqueue(today, 'a3')
+    await old.ask('drive', 'q', 'resume', 'a')
+    const entries = ['a', 'b'].map((key) => ({ payload: 1, key }))
+    await today.ask('call', 'q', 'enqueueAll', entries)
+    expect(await claim(today, 9)).toHaveLength(3)
+  })
 })

@@ -119,3 +119,11 @@ describe.for([
     expect(await costOf(() => pass(3))).toBeLessThan(1.5 * early)
   })
 })
+
+it('a claim does not read the keys of the next priority for each message', async () => {
+  const { client, enqueue, costOf } = await open({ perKey }, (number) => ({ key: `k${number}`, priority: 101 }))
+  await enqueue(600, { key: 'urgent', priority: 100 })
+  const alone = await costOf(() => client.claim(100))
+  await enqueue(100)
+  expect(await costOf(() => client.claim(100))).toBeLessThan(2 * alone)
+})

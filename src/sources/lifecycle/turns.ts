@@ -14,15 +14,18 @@ export function* inTurn(
   skipKeys?: readonly string[],
 ): Generator<Message> {
   const skipped = skipKeys && new Set(skipKeys)
+  let readsAhead = keyQueues.behind !== undefined
   for (let left = max; left > 0; ) {
     const round = keyQueues.nextRound(left, skipped)
     if (round.length === 0) return
-    const repeats = keyQueues.behind ? repeatsOf(queue, keyQueues, round, left) : 0
+    const repeats = readsAhead ? repeatsOf(queue, keyQueues, round, left) : 0
     for (const message of repeats > 0 ? [...round, ...laterRounds(keyQueues, round, repeats)] : round) {
       left -= 1
       yield message
-      // An expired message has not used the turn of its key.
-      if (message.state !== 'claimed') break
+      if (message.state === 'claimed') continue
+      // An expired message has not used the turn of its key, so the later messages were read in vain.
+      readsAhead = false
+      break
     }
   }
 }

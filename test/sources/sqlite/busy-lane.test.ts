@@ -23,6 +23,17 @@ it('a claim writes few counters, and does not read the oldest outcome again in t
   )
 })
 
+it('a claim does not read the backlog of a key again for each expired message', { tags: 'slow' }, async () => {
+  const client = new Client(backendOn(freshPath()))
+  await client.driver.configure({ perKey: { concurrency: null, whenFailed: 'wait' } })
+  await client.enqueue(...Array.from({ length: 1_100 }, (_, index) => ({ id: `m${index}`, key: 'a', ttlMs: 1 })))
+  const storedAt = Date.now()
+  await until('the messages have expired', () => Date.now() > storedAt + 5)
+  using reads = vi.spyOn(Statements.prototype, 'rows')
+  expect(await client.claim(100)).toEqual([])
+  expect(reads.mock.results.flatMap(({ value }) => value).length).toBeLessThan(2_000)
+})
+
 describe('an enqueue without an id', () => {
   async function opened(): Promise<Queue<number>> {
     const queue = new Queue<number>('q', { backend: backendOn(freshPath()) })

@@ -6,7 +6,7 @@ import { backendOn, freshPath, lock, queueOn } from './rig.js'
 
 const { setImmediate } = globalThis
 
-// As Jest does by default. Vitest leaves `nextTick` alone.
+// Vitest needs the real `nextTick`, so `children/mocked-timers.ts` fakes that function.
 beforeEach(() => void vi.useFakeTimers({ toNotFake: ['queueMicrotask'] }))
 afterEach(() => void vi.useRealTimers())
 

@@ -6,7 +6,10 @@ import { sqliteBackend } from 'millrace/sqlite'
 mock.timers.enable()
 const queue = new Queue<string>('q', { backend: sqliteBackend(process.argv[2] as string) })
 await queue.enqueue('a')
+// Jest fakes this function too.
+const nextTick = mock.method(process, 'nextTick', () => {})
 await consume(queue.source({ until: 'empty' }), async () => {})
+nextTick.mock.restore()
 process.send?.((await queue.stats()).ackedTotal)
 await queue.close()
 process.disconnect()

@@ -126,3 +126,12 @@ describe('an ack', () => {
     expect(await client.ack(fresh)).toBe('acked')
   })
 })
+
+it('a take makes room for the next enqueue of another queue object', async () => {
+  const backend = backendOn(freshPath())
+  const options = { limits: { maxLength: 1 } }
+  const [producer, consumer] = [queueOn(backend, options), queueOn(backend, options)]
+  await producer.enqueue('a')
+  await consumer.tryTake()
+  expect(await producer.enqueue('b')).toMatchObject({ status: 'enqueued' })
+})

@@ -5,6 +5,9 @@ const ORIGIN = /\b[a-z]{2,12}:\/\/[^\s/?#,;"'<>]+/gi
 /** Without a dot, a host could be any word. */
 const BARE_HOST = /^[\w-]+\.[\w.:-]+$/
 const IP_ADDRESS = /^[\d.]+$|:/
+/** The words of Node and of curl. */
+const ADDRESS_IN_TEXT =
+  /(?:getaddrinfo \w+|resolve host:) (?<hostname>[\w.-]+)|connect (?:E\w+ \S+:|to \S+ port )(?<port>\d+)/
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443', 'ws:': '80', 'wss:': '443' }
 
 /**
@@ -12,12 +15,19 @@ const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'https:
  * cost a good message its attempts. With `mayGuess`, any URL with the port of the error counts. Throws if a getter of the error does.
  */
 export function namesAddress(error: unknown, payload: unknown, mayGuess = false): boolean {
-  const errors = errorsIn(error, payload).filter(({ hostname, port }) => hostname ?? port)
-  if (errors.length === 0) return false
+  const all = errorsIn(error, payload)
+  const errors = all.filter(({ hostname, port }) => hostname ?? port)
+  if (errors.length === 0) return all.some(({ message }) => namesAddressIn(String(message), payload))
   const texts = textsIn(payload)
   const fits = (url: URL, each: Fields): boolean =>
     isUnknown(url, each) || isClosed(url, each, texts) || (mayGuess && portOf(url) === String(each['port']))
   return texts.flatMap(urlsIn).some((url) => errors.some((each) => fits(url, each)))
+}
+
+/** A wrapper may keep only the text of an error. A text is weak evidence of an outage, so any URL with its port counts. */
+function namesAddressIn(text: string, payload: unknown): boolean {
+  const address = ADDRESS_IN_TEXT.exec(text)?.groups
+  return address !== undefined && namesAddress({ code: 'ENOTFOUND', ...address }, payload, true)
 }
 
 function urlsIn(text: string): URL[] {

@@ -5,14 +5,13 @@ import type { Finding } from '../../contract/finding.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
+import { isAbandoned } from './abandoned.js'
 import { findBlocker, isolationAdvice } from './blocker.js'
-import { type Facts, FEW, WAIT_MS, waiting } from './facts.js'
+import { type Facts, FEW, LONG_WAIT_MS, WAIT_MS, waiting } from './facts.js'
 import { forecastOf } from './forecast.js'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
 import { isStalledByOutage } from './outage.js'
 
-/** A shorter wait may be a burst, or a deploy. */
-const LONG_WAIT_MS = 10_000
 /** Random arrivals vary by the root of their number. A lull within this many deviations does not mean that a backlog shrinks. */
 const DEVIATIONS = 3
 /** The store cannot see the limits inside a worker. */
@@ -39,17 +38,6 @@ export function backlog(facts: Facts): Finding | undefined {
 function isSteady({ samples }: Trend): boolean {
   const intervals = samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
   return 2 * intervals.filter(({ arrived, finished }) => arrived > finished).length >= intervals.length
-}
-
-/** No sample shows a consumer or a limit, or the last such sign is long ago. */
-function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {
-  const lastSign = samples.findLastIndex(({ stats: then }: Sample) => {
-    const isHeld = then.ready > 0 && then.limited === then.ready
-    // A failed attempt changes no total.
-    const hasFailed = then.ready > stats.ready && then.delayed < stats.delayed
-    return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
-  })
-  return lastSign === -1 || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
 }
 
 function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): boolean {

@@ -14,6 +14,8 @@ import { amount, duration } from '../words.js'
 
 /** A consumer with a free lane takes a message sooner than this. */
 export const WAIT_MS = 1_000
+/** A shorter wait may be a burst, or a deploy. */
+export const LONG_WAIT_MS = 10_000
 /** Fewer events than this may be chance. */
 export const FEW = 3
 /** A few bad messages cannot explain this many failures with hardly a success. */

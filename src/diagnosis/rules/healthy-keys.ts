@@ -4,6 +4,7 @@
  */
 import type { Sample } from '../evidence.js'
 import { trendOf } from '../trend.js'
+import { hasNoWorker } from './abandoned.js'
 import type { Facts } from './facts.js'
 
 /** A key opens for each probe, so a backlog counts only if this many samples in a row show it. */
@@ -12,7 +13,8 @@ const STEADY_SAMPLES = 5
 export function ofHealthyKeys(facts: Facts): Facts {
   const { settings, hold, failingKeys, trend } = facts
   const isKeyCooling = hold?.limit === 'retryAfter' && hold.key !== undefined
-  if (!trend || !settings.perKey || facts.stats.paused || !(failingKeys || isKeyCooling)) return facts
+  if (!trend || !settings.perKey || facts.stats.paused || !(failingKeys || isKeyCooling) || hasNoWorker(facts))
+    return facts
   const samples = trend.samples.map((sample) => withoutHeldKeys(sample, facts))
   const { stats } = samples.at(-1) as Sample
   const backlog = Math.min(...samples.slice(-STEADY_SAMPLES).map((each) => each.stats.ready))

@@ -1,0 +1,29 @@
+/**
+ * Decides whether the workers of a queue have gone.
+ */
+import type { Sample } from '../evidence.js'
+import { type Trend, trafficBetween } from '../trend.js'
+import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.js'
+
+/** No sample shows a consumer or a limit, or the last such sign is long ago. */
+export function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {
+  const lastSign = samples.findLastIndex(({ stats: then }: Sample) => {
+    const isHeld = then.ready > 0 && then.limited === then.ready
+    // A failed attempt changes no total.
+    const hasFailed = then.ready > stats.ready && then.delayed < stats.delayed
+    return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
+  })
+  return lastSign === -1 || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
+}
+
+/** Messages wait, and no worker claims or reports. The store still remembers failing keys then, but nobody probes those keys. */
+export function hasNoWorker(facts: Facts): boolean {
+  const { pipelines, stats, trend } = facts
+  return (
+    pipelines.length === 0 &&
+    !stats.paused &&
+    stats.oldestReadyAgeMs >= WAIT_MS &&
+    trend !== undefined &&
+    isAbandoned(facts, trend)
+  )
+}

@@ -10,6 +10,8 @@ import { describeReason } from './causes/describe.js'
 const SAMPLE = 16
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200
+/** Masking a whole page of HTML takes milliseconds. Each half of this length still holds the longest URL that gets a mask. */
+const MAX_MASKED_LENGTH = 8_500
 /** How long a probe may take beyond its `timeoutMs`, as far as the report is concerned. */
 const PROBE_MS = 30_000
 
@@ -155,5 +157,5 @@ export function isDownForAll({ outage, succeeded, succeededAt = 0 }: StepDetails
 
 /** Keeps the end, which has the innermost cause. Without the copy, the pieces would keep the whole text in memory. */
 export function shortError(text: string): string {
-  return structuredClone(shortened(printable(text), MAX_ERROR_LENGTH))
+  return structuredClone(shortened(printable(shortened(text, MAX_MASKED_LENGTH)), MAX_ERROR_LENGTH))
 }

@@ -26,6 +26,8 @@ interface QueueState {
   readonly whenReady: (signal?: AbortSignal) => Promise<void> | undefined
   /** Returns an error once the queue is closed. */
   readonly closedError: () => Error | undefined
+  /** Sends the settlements that linger, so that no change overtakes them. */
+  readonly endLingering: () => void
   readonly request: <R>(verb: Verb<R>, options: CallOptions) => Promise<R>
 }
 
@@ -94,6 +96,7 @@ export class CallOrder {
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
+    this.#queue.endLingering()
     const error = this.#queue.closedError()
     return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs)
   }

@@ -157,4 +157,44 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The tests expect a split to start over after a stop, which made a mailing send all its mails again.',
     line: 'only a requeued dead letter starts from its beginning',
   },
+  {
+    tests: {
+      d6b27d38: [
+        'a key is named > if its calls hang',
+        'the warning and the report give a handler the same name',
+        'a backend that keeps no lengths of keys',
+      ],
+    },
+    reason: 'The tests expect the words of a warning or an error. Codes and fields are unchanged.',
+    line: 'Texts say "handler"',
+  },
+  {
+    tests: { d6b27d38: ['the rows of a file as they were, also late in the file'] },
+    reason: 'The tests allow no warning. The saved rows are the same.',
+    line: 'a-step-that-changes-its-payload), and warns',
+  },
+  {
+    tests: { d6b27d38: ['with two workers, the remedy in a'] },
+    reason:
+      'The tests expect an action that forces a probe. That needed a cooldown, by which one broken worker halted all others.',
+    line: 'has no `remedy.action`',
+  },
+  {
+    tests: {
+      d6b27d38: ['with keys > repeat few paid calls upstream of', 'a step gives way to untried keys ever more rarely'],
+    },
+    reason:
+      'The tests count the repeats of a stage. Each probe may now repeat that stage, but the repeats do not grow with the backlog.',
+    line: 'so their stages may run again',
+  },
+  {
+    tests: { d6b27d38: ['with a stage upstream of the service, waits out a long outage in its store'] },
+    reason: 'The test names the place where a file waits. That file now keeps its finished stages in its lanes.',
+    line: 'may stay in the worker',
+  },
+  {
+    tests: { d6b27d38: ['uses more keys for limits on claims'] },
+    reason: 'The test lists the keys of a queue on Redis, and the format has grown by one.',
+    line: 'On Redis, a queue may have one more key',
+  },
 ]

@@ -6,8 +6,8 @@ import { checkOutRelease, ROOT } from '../live/build-release.js'
 /** The conformance suite lies in `src`, but it is a test of the release too. */
 const SUITE = join('src', 'testing', 'conformance')
 const QUICK_TEST = /(?<!\.system|\.timed|\.release)\.test(-d)?\.ts$/
-/** These folders test the repository, its tools and its page. */
-const NOT_THE_LIBRARY = /^test\/(house|package|releases|simulation|demo|page)\//
+/** These folders test the repository, its tools, its page and its exact costs. */
+const NOT_THE_LIBRARY = /^test\/(house|package|releases|simulation|demo|page|budget)\//
 /** An import of a value from `src`, other than an entry point or a helper of the conformance suite. */
 const INNER_IMPORT = /^import (?!type )[^']*'(\.\.\/)+src\/(?!index\.js|testing\/conformance\/)/m
 

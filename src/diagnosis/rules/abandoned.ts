@@ -7,10 +7,11 @@ import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.js'
 
 /** No sample shows a consumer or a limit, or the last such sign is long ago. */
 export function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {
-  const lastSign = samples.findLastIndex(({ stats: then }: Sample) => {
+  const lastSign = samples.findLastIndex(({ stats: then }: Sample, index) => {
     const isHeld = then.ready > 0 && then.limited === then.ready
     // A failed attempt changes no total.
-    const hasFailed = then.ready > stats.ready && then.delayed < stats.delayed
+    const next = samples[index + 1]?.stats ?? stats
+    const hasFailed = [next, stats].some(({ ready, delayed }) => then.ready > ready && then.delayed < delayed)
     return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
   })
   return lastSign === -1 || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS

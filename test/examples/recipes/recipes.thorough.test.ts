@@ -195,7 +195,7 @@ const RECIPES: Record<string, Recipe> = {
   },
   'a handler inside an RxJS operator': {
     page: 'manual/rxjs',
-    from: 'await run(orders.source().pipe(rx.mergeMap(handle',
+    from: 'await runWorker(orders.source().pipe(rx.mergeMap(handle',
     queue: 'orders',
     names: ({ handler }) => ({ ship: handler }),
   },
@@ -209,10 +209,12 @@ const RECIPES: Record<string, Recipe> = {
   },
   'a queue for dead letters': {
     page: 'manual/failures',
-    from: 'const flow = pipe(\n  cards',
+    from: 'await runWorker(pipe(\n  cards',
     queue: 'cards',
     names: ({ call }, { testQueue }) => ({
-      charge: (card) => call(card).catch((error) => Promise.reject(card % 2 ? new RangeError('refused') : error)),
+      CardExpired: RangeError,
+      charge: ({ payload: card }) =>
+        call(card).catch((error) => Promise.reject(card % 2 ? new RangeError('refused') : error)),
       refused: testQueue(''),
     }),
     deadIn: 'refused',
@@ -228,23 +230,23 @@ const RECIPES: Record<string, Recipe> = {
   },
   'a forward': {
     page: 'manual/queue',
-    from: 'await orders.work(({ payload, forward })',
+    from: 'await orders.runWorker(({ payload, forward })',
     queue: 'orders',
     names: (week, helpers) => ({ parcels: targetOf(week, helpers), pack: (order) => order }),
   },
   'a generator that yields its cursor': {
     page: 'manual/splits',
     from: 'async function* importRows',
-    until: 'await imports.work',
-    within: '$ await imports.work(importRows, { resumable: true, signal })',
+    until: 'await imports.runWorker',
+    within: '$ await imports.runWorker(importRows, { resumable: true, signal })',
     queue: 'imports',
-    names: ({ write }) => ({ table: { push: write } }),
+    names: ({ write }) => ({ table: { push: write }, deploy: { abort() {} }, end: { abort() {} } }),
     payloads: FILES,
     effects: NUMBERS,
   },
   'a handler that advances its cursor': {
     page: 'manual/splits',
-    from: 'imports.work(async ({ payload, cursor',
+    from: 'imports.runWorker(async ({ payload, cursor',
     within: 'await $',
     queue: 'imports',
     names: ({ call }) => ({

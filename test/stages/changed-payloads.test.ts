@@ -212,6 +212,20 @@ it.each([
   }),
 )
 
+it.each([1, 4])('an outage at the first row leaves a session that all rows share as it is, with %i lanes', (lanes) =>
+  marbles(async (helpers) => {
+    const { work } = await fileOf(helpers, 5)
+    const [session, tokens] = [{ token: 0 }, []]
+    async function save({ payload }) {
+      const count = tokens.push(payload.session.token++)
+      await wait(10)
+      if (count === 1) throw new Outage('closed')
+    }
+    await work([outlastOutages(), flatMapPayload(() => upTo(5).map((id) => ({ id, session }))), mergeMap(save, lanes)])
+    expect(tokens).toEqual(upTo(6))
+  }),
+)
+
 it('an outage makes a step record no messages that wait in their store anyway', () =>
   marbles(async ({ testQueue }) => {
     const [queue, payloads] = [testQueue(''), []]

@@ -6,7 +6,7 @@
  */
 import { parseArgs } from 'node:util'
 import { installPeers, installServers } from './support/peers.js'
-import { type Entrant, entrantsOn } from './support/recommended/entrants.js'
+import { entrantsOn } from './support/recommended/entrants.js'
 import { contender, type Load } from './support/recommended/fleet.js'
 import { STORES, type StoreName } from './support/recommended/stores.js'
 import { buildInTemp } from './support/release/last.js'
@@ -54,13 +54,15 @@ const builds = (options.beside?.split(',') ?? []).map((commit) => ({ commit, roo
 const scenarios: Scenario[] = []
 for (const name of options.stores.split(',').map(storeNamed)) {
   const entrants = entrantsOn(name, builds).filter((entrant) => entrant.name.match(options.only))
-  if (entrants.length === 0) continue
   const store = await STORES[name]()
   for (const load of loadsOn(name)) {
+    // groupmq runs one job of a key at a time, so its lanes need as many keys.
+    const fit = entrants.filter((entrant) => entrant.name !== 'groupmq' || load.keys >= load.lanes * load.workers)
+    if (!fit[0]) continue
     scenarios.push({
       title: `${name}: ${load.keys} keys, ${load.lanes} lanes, handlers of ${load.ms} ms, ${load.workers} workers`,
-      baseline: (entrants[0] as Entrant).name,
-      contenders: entrants.map((entrant) => contender(entrant, store, load)),
+      baseline: fit[0].name,
+      contenders: fit.map((entrant) => contender(entrant, store, load)),
     })
   }
 }

@@ -86,6 +86,33 @@ it.each([
   }),
 )
 
+describe('a worker that begins with a run of failing messages finds a good one within seconds', () => {
+  const tenantOf = (n) => (n < 300 ? `tenant ${n % 100}` : 'ben')
+
+  it.each([
+    ['without keys', undefined, () => []],
+    ['without keys, behind a stage', undefined, () => [paidStage()]],
+    ['of 100 keys, behind a stage', tenantOf, () => [paidStage()]],
+  ])('if 300 messages %s get a 500', { tags: 'slow' }, (_, keyOf, upstream) =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 300, keyOf && KEYS, keyOf)
+      const call = service(({ payload }) => payload < 300, FAILURES['answers 500'])
+      void wait(2 * SECOND).then(() => send(300))
+      await work(20 * SECOND, queue, call, upstream())
+      expect(call.doneAt.size).toBe(1)
+    }),
+  )
+
+  it('if 60 messages without keys have been refused for minutes, and those get few calls', { tags: 'slow' }, () =>
+    inHours(async (helpers) => {
+      const [{ queue, send }, call] = [await orders(helpers, 60), service(({ payload }) => payload < 60)]
+      void wait(3 * MINUTE).then(() => send(60))
+      await work(3 * MINUTE + 2 * SECOND, queue, call)
+      expect([call.doneAt.size, call.failures < 240]).toEqual([1, true])
+    }),
+  )
+})
+
 describe('a worker for which nothing succeeds', () => {
   it.each([
     ['with keys', KEYS, (n) => `tenant ${n % 3}`],

@@ -70,15 +70,18 @@ describe('the search for a bad row', () => {
       expect(sorted(saved)).toEqual(inCents(20, 7))
     }))
 
-  it('ends although its messages go back, because a stage has made the inner objects that have changed', () =>
+  it('runs a stage twice at most if objects inside its results change, and resets no session of a message', () =>
     marbles(async ({ testQueue }) => {
       const [queue, saved] = [testQueue('', undefined, { maxDeliveries: 1 }), []]
       await queue.enqueueAll(upTo(20).map((payload) => ({ payload })))
-      const load = mapPayload((price) => ({ line: { price } }))
-      const save = saveCents(saved, 7, ({ line }) => line)
+      const sessions = upTo(20).map(() => ({ calls: 0 }))
+      const [loads, calls] = [new Array(20).fill(0), new Array(20).fill(0)]
+      const load = mapPayload((price) => ++loads[price] && { id: price, line: { price }, session: sessions[price] })
+      const save = saveCents(saved, 7, ({ id, line, session }) => ++calls[id] && ++session.calls && line)
       const flow = pipe(queue.source(), load, batch({ size: 20, withinMs: 5 }), mergeMap(save, 1))
       await run(flow, { signal: stopAt(9_000), ...quiet })
       expect([sorted(saved), (await queue.stats()).dead]).toEqual([inCents(20, 7), 1])
+      expect([Math.max(...loads), sessions.map((each) => each.calls)]).toEqual([2, calls])
     }))
 
   it('restores a date', () =>

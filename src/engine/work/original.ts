@@ -70,7 +70,11 @@ export class Original {
     // The fields of a connection mirror the world outside.
     const writesAll = reach === 'instances' && !objects.some((each) => each instanceof EventEmitter)
     const writable = changed.filter(({ object, isInInstance }) => writesAll || (!isInInstance && isData(object)))
-    if (reach === 'top' && writable.some((each) => each !== this)) return 'foreign'
+    if (reach === 'top' && writable.some((each) => each !== this)) {
+      // The message goes back now. If a later payload holds one of these objects, no stage has made that object anew.
+      for (const object of objects.slice(1)) owners.set(object, 'shared')
+      return 'foreign'
+    }
     if (reach !== 'nothing') for (const { object, fields } of writable) write(object, fields)
     if (changed.some((each) => each.#hasChanged)) return 'changed'
     if (objects.some(isStream)) return 'unknown'

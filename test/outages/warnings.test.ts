@@ -1,6 +1,6 @@
 /** An outage has one warning, which no other warning contradicts or hides. */
 import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../support/pipelines.js'
 import { downUntil, FAILURES, inHours, MINUTE, now, paidStage, SECOND, service } from './kit.js'
 
@@ -63,6 +63,42 @@ it.each(Object.entries(FAILURES))(
       ])
     }),
 )
+
+it('a key that fails often does not hide a key that hangs', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const calls = { a: downUntil(9 * MINUTE), b: downUntil(9 * MINUTE, FAILURES.hangs), c: () => {} }
+    const step = mergeMap((delivery) => calls[delivery.key](delivery), 8, { timeoutMs: 30 * SECOND })
+    const { warnings } = await play(helpers, 4 * MINUTE, [step])
+    expect(warnings.filter(({ kind }) => kind.endsWith(':outage')).map(({ message }) => message)).toEqual([
+      expect.stringMatching(/of key "a".*seems to be down for this key/),
+      expect.stringContaining('of key "b"'),
+    ])
+  }),
+)
+
+describe('failures that cost attempts', () => {
+  const reject = () => Promise.reject(new Error('wrong password'))
+  const failedOf = ({ warnings }) => warnings.flatMap(({ kind, message }) => (kind.includes('FAILED') ? message : []))
+
+  it('get a warning of their own if they hit all messages', () =>
+    inHours(async (helpers) => {
+      expect(failedOf(await play(helpers, 16 * SECOND, [mergeMap(reject, 8)]))).toEqual([
+        expect.stringContaining('of key "a" failed on attempt 1'),
+        expect.stringMatching(/new messages have all failed in "handler".*pause the queue.*wrong password/),
+      ])
+    }))
+
+  it.each([
+    ['other keys succeed', ({ key }) => key === 'c' || reject(), {}],
+    ['onFailure gets them', reject, { onFailure() {} }],
+    ['they are an outage', FAILURES['answers 500'], {}],
+  ])('get none if %s', { tags: 'slow' }, (_, call, options) =>
+    inHours(async (helpers) => {
+      const { kinds } = await play(helpers, 30 * SECOND, [mergeMap(call, 8)], options)
+      expect(kinds).not.toContain('MILLRACE_FAILED:all-calls')
+    }),
+  )
+})
 
 it('the warning and the report give a handler the same name', () =>
   inHours(async (helpers) => {

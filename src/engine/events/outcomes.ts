@@ -40,6 +40,12 @@ export class Outcomes {
   /** Only the largest calls are timed, because a smaller batch is quicker. */
   #timed = { size: 0, count: 0, firstMs: 0, latestMs: [] as number[] }
 
+  /** Present while all calls fail, and hardly any message waits out an outage instead of losing an attempt. */
+  get massFailure(): { readonly count: number; readonly error: string } | undefined {
+    if (Math.min(this.newFailures, this.#failedSinceWait) < MANY_OTHER_FAILURES) return undefined
+    return { count: this.newFailures, error: this.#lastError ?? 'unknown' }
+  }
+
   onCall(members: number, repeated: number): void {
     this.#counts.calls += 1
     this.#counts.repeated += repeated

@@ -11,8 +11,7 @@ export const OUTLAST_ADVICE =
 /** `'total'`: no call of the step has succeeded since the outage began. */
 export type Extent = 'partial' | 'total'
 
-export interface Outage extends OfMessage {
-  readonly key: string | undefined
+export interface Outage extends Pick<Failure, 'id' | 'key'> {
   readonly step: string
   readonly extent: Extent
   readonly ms: number
@@ -30,6 +29,14 @@ export const FAILURES = {
   batch: {
     code: 'MILLRACE_FAILED',
     text: describeFailure,
+  },
+  /** Under `runWorker`, many new messages in a row have failed in one step, and not because of an outage. */
+  'all-calls': {
+    code: 'MILLRACE_FAILED',
+    per: 'step',
+    text: ({ step, count, error }: { step: string; count: number; error: string }) =>
+      `the last ${count} new messages have all failed in ${describeName(stepTitle(step))}, and use up their attempts. ` +
+      `If a password has expired or a deploy has a bug, pause the queue until you have mended that. The latest error: ${error}`,
   },
   /** A message has failed for good. If its error looks like an outage, the warning suggests `outlastOutages`. Event: `failed`. */
   'last-attempt': {
@@ -61,12 +68,7 @@ export const FAILURES = {
   outage: {
     code: 'MILLRACE_OUTAGE',
     per: ['step', 'extent'],
-    text: ({ id, key, step, extent, ms, reason, seemsDown }: Outage) => {
-      const who = `message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
-      const advice = seemsDown ? 'Its service seems to be down' : 'If its service is up, the message may be bad'
-      const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
-      return `${who} waits out an outage in ${describeName(stepTitle(step))}, for ${Math.round(ms / 1_000)} s so far, and loses no attempt.${others} ${advice}: ${reason}`
-    },
+    text: describeOutage,
   },
   'circuit-opened': {
     code: 'MILLRACE_CIRCUIT_OPENED',
@@ -102,6 +104,16 @@ export const FAILURES = {
       `the cleanUp of message ${describeName(id)} has failed: ${describeReason(error)}`,
   },
 } satisfies Causes
+
+function describeOutage({ step, extent, ms, reason, seemsDown, ...message }: Outage): string {
+  const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
+  const scope = extent === 'partial' && message.key !== undefined ? ' for this key' : ''
+  const advice = seemsDown ? `The service seems to be down${scope}` : 'If its service is up, the message may be bad'
+  return (
+    `${describeWork(message)} waits out an outage in ${describeName(stepTitle(step))}, and loses no attempt. ` +
+    `The failures began ${Math.round(ms / 1_000)} s ago.${others} ${advice}: ${reason}`
+  )
+}
 
 function describeFailure(failure: Failure & { readonly couldOutlast: boolean }): string {
   const { attempt, error, couldOutlast } = failure

@@ -61,7 +61,7 @@ describe('a loop', () => {
       expectObservable(queue.acks).toBe('-----(ab)-(cd)')
     }))
 
-  it('that settles each batch gets batches of more than 1,000, and no warning', () =>
+  it('that settles each batch gets batches of more than 1,000, and no warning', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const warnings = recordWarnings()
       const source = (await queueOf(helpers, 1_200)).source({ until: 'empty' })
@@ -71,7 +71,8 @@ describe('a loop', () => {
         for (const member of members) void member.ack()
       }
       expect([sizes, warnings()]).toEqual([[1_100, 100], []])
-    }))
+    }),
+  )
 
   it('gets all that take lets through', () =>
     marbles(async ({ testQueue }) => {

@@ -80,13 +80,14 @@ describe('failures that cost attempts', () => {
   const reject = () => Promise.reject(new Error('wrong password'))
   const failedOf = ({ warnings }) => warnings.flatMap(({ kind, message }) => (kind.includes('FAILED') ? message : []))
 
-  it('get a warning of their own if they hit all messages', () =>
+  it('get a warning of their own if they hit all messages', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
       expect(failedOf(await play(helpers, 16 * SECOND, [mergeMap(reject, 8)]))).toEqual([
         expect.stringContaining('of key "a" failed on attempt 1'),
         expect.stringMatching(/new messages have all failed in "handler".*pause the queue.*wrong password/),
       ])
-    }))
+    }),
+  )
 
   it.each([
     ['other keys succeed', ({ key }) => key === 'c' || reject(), {}],

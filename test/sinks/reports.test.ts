@@ -275,7 +275,7 @@ describe('the bottleneck is', () => {
       expect(bottleneck).toMatchObject({ step: { name: 'enrich' }, sentence: expect.stringMatching(/in order/) })
     }))
 
-  it('the process, if its handlers block the event loop', async () => {
+  it('the process, if its handlers block the event loop', { tags: 'slow' }, async () => {
     await using queue = new Queue<number>('q', { backend: memoryBackend() })
     await queue.enqueueAll(upTo(1_000).map((payload) => ({ payload })))
     // biome-ignore lint/plugin: the pause is the handler's work, and bounds nothing

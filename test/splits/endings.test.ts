@@ -157,14 +157,15 @@ describe('the warning of a stop', () => {
     }),
   )
 
-  it('does not come for inner parts that the drain finishes', () =>
+  it('does not come for inner parts that the drain finishes', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 1_000)
       const { acked } = await work([...inner, mergeMap(({ payload }) => payload === 0 && wait(9), 1)], 5, {
         drainMs: 99,
       })
       expect([acked, warnings]).toEqual([1, []])
-    }))
+    }),
+  )
 
   it.each([
     ['comes after 3 s of skipping', [0], 3_000, 1],

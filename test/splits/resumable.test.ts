@@ -50,7 +50,7 @@ describe('a stop', () => {
       expect(await Promise.race([work(steps, 10, { drainMs: 9_000 }), wait(20)])).toMatchObject({ released: 1 })
     }))
 
-  it('leaves no claim and acks no unfinished file, at any instant', () =>
+  it('leaves no claim and acks no unfinished file, at any instant', { tags: 'slow' }, () =>
     cancelSweep({
       arrivals: 'a',
       frames: 6,
@@ -60,7 +60,8 @@ describe('a stop', () => {
         const split = flatMapPayload((_, { id }) => [id, id, id], { resumable })
         return pipe(source, split, mergeMap(save, 2))
       },
-    }))
+    }),
+  )
 
   it('keeps counting the progress', () =>
     marbles(async (helpers) => {
@@ -104,7 +105,7 @@ describe('a failure', () => {
       expect([await state(), sorted(save.done)]).toEqual(['done', upTo(200)])
     }))
 
-  it('of the reader saves the rows that wait in a batch', () =>
+  it('of the reader saves the rows that wait in a batch', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { work, state } = await fileOf(helpers, 1_000)
       const save = worker(1)
@@ -114,7 +115,8 @@ describe('a failure', () => {
       }
       await work([flatMapPayload(breaksOff, { resumable }), batch({ size: 500, withinMs: 100 }), mergeMap(save, 1)])
       expect([await state(), save.done]).toEqual(['done', upTo(1_000)])
-    }))
+    }),
+  )
 
   it.each([
     [true, upTo(20)],

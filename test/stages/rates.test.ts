@@ -230,7 +230,7 @@ describe('a batch whose members hold the next messages back', () => {
     }))
 })
 
-it('batches of many keys do not go back to the queue again and again while their lane is busy', () =>
+it('batches of many keys do not go back to the queue again and again while their lane is busy', { tags: 'slow' }, () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 60)
     const byKey = batch<number>({ size: 20, withinMs: 10, by: ({ payload }) => payload % 30 })
@@ -238,4 +238,5 @@ it('batches of many keys do not go back to the queue again and again while their
       pipe(queue.source({ maxLeaseMs: 60_000 }), byKey, mergeMap(worker(1_500), 1)),
     )
     expect([acked, released]).toEqual([60, 19])
-  }))
+  }),
+)

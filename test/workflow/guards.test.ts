@@ -114,7 +114,7 @@ describe('a run refuses', () => {
     }),
   )
 
-  it('a queue that is ephemeral only in the store, in the same way in each replay', () =>
+  it('a queue that is ephemeral only in the store, in the same way in each replay', { tags: 'slow' }, () =>
     inVirtualTime(async ({ backend, play }) => {
       await new Queue('a', { backend, ephemeral: true }).enqueue(0)
       const to = new Queue('a', { backend })
@@ -124,7 +124,8 @@ describe('a run refuses', () => {
         return reason
       })
       expect(result).toContain('not ephemeral')
-    }))
+    }),
+  )
 
   it('an input that can never fit into its queue', () =>
     inVirtualTime(async ({ task, play }) => {

@@ -118,7 +118,7 @@ describe('the calls to the store', () => {
     expect(many).toBeLessThan(0.2)
   })
 
-  it('are a claim, an ack and the next claim for a step of a chain', async () => {
+  it('are a claim, an ack and the next claim for a step of a chain', { tags: 'slow' }, async () => {
     const chain = (length: number) =>
       callsOf(async (run, twice) => {
         for (const n of range(length)) await run.step(`s${n}`, twice, n)

@@ -39,7 +39,9 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect((await ask('/workflows/order/run?id=done')).status.end).toEqual({ state: 'done', result: 'done' })
   })
 
-  it('lists a queued run, says why it waits, sends it a value, and cancels the run before it', async () => {
+  it('lists a queued run, says why it waits, sends it a value, and cancels the run before it', {
+    tags: 'slow',
+  }, async () => {
     const { order, ask } = setUp()
     await order.configure({ perKey: { concurrency: 1 } })
     for (const id of ['first', 'r']) await order.start('wait', { id, key: 'acme' })

@@ -85,7 +85,7 @@ describe('mapParts', () => {
       expect([sizes, save.done.map(({ parts }) => parts)]).toEqual([[10], upTo(5).map(upTo)])
     }))
 
-  it('bounds its claims behind a slow handler', () =>
+  it('bounds its claims behind a slow handler', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 100)
       const { acked } = await drain(
@@ -97,7 +97,8 @@ describe('mapParts', () => {
       )
       expect(acked).toBe(100)
       expect(seen.mostClaims).toBeLessThanOrEqual(2 * (4 + 1) + 1)
-    }))
+    }),
+  )
 
   it('keeps its inner pipeline at work while the handler takes a burst of finished messages', { tags: 'slow' }, () =>
     marbles(async (helpers) => {

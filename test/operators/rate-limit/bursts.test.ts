@@ -12,7 +12,7 @@ describe.each([
 ])('a limit %s', (_, workers) => {
   const limited = (backend, options) => rateLimit({ name: 'api', ...(workers > 1 && { backend }), ...options })
 
-  it('lets a burst pass at once, and then keeps its pace', () =>
+  it('lets a burst pass at once, and then keeps its pace', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(60))
       const daily = { limit: 1_000, perMs: 86_400_000, burst: 50 }
@@ -21,7 +21,8 @@ describe.each([
       expect(fleet.calls).toHaveLength(50)
       await wait(86_400)
       expect(fleet.calls).toHaveLength(51)
-    }))
+    }),
+  )
 
   it('with bursts loses no time to a second limit, and keeps both windows', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {

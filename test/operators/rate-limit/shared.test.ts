@@ -300,7 +300,7 @@ describe('two different limits with one name', () => {
     }),
   )
 
-  it('cause no warning if one has replaced the other', () =>
+  it('cause no warning if one has replaced the other', { tags: 'slow' }, () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(40))
       for (const limit of [10, 3]) {
@@ -310,5 +310,6 @@ describe('two different limits with one name', () => {
         await fleet.stop()
       }
       expect(fleet.warnings).toEqual([])
-    }))
+    }),
+  )
 })

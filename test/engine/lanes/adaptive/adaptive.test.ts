@@ -200,7 +200,7 @@ describe('the report', () => {
       expect(drawReport(reports.at(-1))).toContain('adaptive has found 6 of at most 6 lanes')
     }))
 
-  it('calls a saturated service a limit, also in the sum of two workers', () => {
+  it('calls a saturated service a limit, also in the sum of two workers', { tags: 'slow' }, () => {
     const backend = memoryBackend()
     return scene({ capacity: 4, backend }, async ({ send, work, service, reports, rateFor }) => {
       await send(400)

@@ -12,7 +12,7 @@ import { REAL_CLOCK } from '../../contract/clock.js'
 
 const NAMES = ['SIGTERM', 'SIGINT'] as const
 const ECHO_MS = 500
-/** After the last worker, an echo may really be the program's way to exit. So the echo still ends the process, but this much later. */
+/** After the last worker, an echo still ends the process, but this much later. */
 const CLEAN_UP_MS = 10_000
 /** Marks our listeners, also for a second copy of the package. */
 const OURS = Symbol.for('millrace.signal-listener')
@@ -45,8 +45,13 @@ export class ProcessSignals {
     this.#isReleased = true
     process.off('SIGTERM', this.#listener)
     const echoMs = this.#first?.name === 'SIGINT' && this.shouldExit ? this.#first.echoEndsAt - REAL_CLOCK.now() : 0
-    if (echoMs > 0) REAL_CLOCK.after(echoMs, () => this.#stopListening(), { unref: true })
-    else this.#stopListening()
+    if (echoMs <= 0) return this.#stopListening()
+    const end = (): void => {
+      stopWatching()
+      this.#stopListening()
+    }
+    const stopWatching = beforeOwnSignal(end)
+    REAL_CLOCK.after(echoMs, end, { unref: true })
   }
 
   #onSignal(name: Name, number: number | undefined): void {
@@ -58,7 +63,7 @@ export class ProcessSignals {
     REAL_CLOCK.afterMicrotasks(() => {
       this.#otherListeners = countOtherListeners(first.name)
     })
-    if (this.#isReleased) this.#passOn(name, isResend)
+    if (this.#isReleased) passOnLater(name)
     else if (isResend || now < first.echoEndsAt) this.#stop.abort()
     else {
       this.#stopListening()
@@ -66,19 +71,27 @@ export class ProcessSignals {
     }
   }
 
-  /** No worker is left, so the signal belongs to the program. */
-  #passOn(name: Name, isResend: boolean): void {
-    const send = (): void => {
-      this.#stopListening()
-      process.kill(process.pid, name)
-    }
-    if (isResend) send()
-    else REAL_CLOCK.after(CLEAN_UP_MS, () => process.listenerCount(name) === 0 && send(), { unref: true })
-  }
-
   #stopListening(): void {
     for (const name of NAMES) process.off(name, this.#listener)
   }
+}
+
+/** A program may exit by a signal to itself. Node tells a listener no sender, so only the call shows that such a signal is no echo. */
+function beforeOwnSignal(notify: () => void): () => void {
+  const { kill } = process
+  const watched: typeof kill = (pid, signal) => {
+    if (pid === process.pid) notify()
+    return kill.call(process, pid, signal)
+  }
+  process.kill = watched
+  return () => {
+    if (process.kill === watched) process.kill = kill
+  }
+}
+
+function passOnLater(name: Name): void {
+  const send = () => process.listenerCount(name) === 0 && process.kill(process.pid, name)
+  REAL_CLOCK.after(CLEAN_UP_MS, send, { unref: true })
 }
 
 function countOtherListeners(name: Name): number {

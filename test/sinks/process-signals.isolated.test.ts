@@ -1,9 +1,16 @@
-/** Which second signal comes from the user. `test/package/signals` sends real signals. */
+/**
+ * Which second signal comes from the user, and when a late worker stops. `test/package/signals` sends real signals.
+ *
+ * This file runs alone, because a process remembers its signal, and would stop the workers of the next file.
+ */
 import { EventEmitter } from 'node:events'
 import { constants } from 'node:os'
+import { identity, take, takeUntil, tap, timer } from 'rxjs'
 import { beforeEach, expect, it, vi } from 'vitest'
+import { mergeMap, Queue, runWorker } from '../../src/index.js'
 import { ProcessSignals } from '../../src/sinks/shutdown/process-signals.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { memoryBackend } from '../../src/sources/memory/index.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
 
 /** Takes the listeners of signals, so that the test runner hears none. */
 let emitter: EventEmitter
@@ -61,4 +68,48 @@ it('after the last worker, an echo leaves ten seconds for the clean-up, and the 
     expect(process.kill).not.toHaveBeenCalled()
     await pass(2)
     expect(process.kill).toHaveBeenCalledExactlyOnceWith(process.pid, 'SIGINT')
+  }))
+
+it("after the last worker, the program's own SIGINT goes to Node at once", () =>
+  onFakeClock(async () => {
+    const { kill } = process
+    const signals = new ProcessSignals()
+    await interrupt(1)
+    signals.release()
+    process.kill(process.pid + 1, 'SIGINT')
+    expect(emitter.eventNames()).toEqual(['SIGINT'])
+    process.kill(process.pid, 'SIGINT')
+    expect(emitter.eventNames()).toEqual([])
+    expect(kill).toHaveBeenLastCalledWith(process.pid, 'SIGINT')
+    expect(process.kill).toBe(kill)
+  }))
+
+it('a worker that starts after the signal gets a short time if its program may end it, and otherwise none', () =>
+  onFakeClock(async () => {
+    const backend = memoryBackend()
+    const work = async (name: string, operator, options = {}) => {
+      const queue = new Queue(name, { backend, onWarning: () => {} })
+      await queue.enqueue('job')
+      const elapsed = stopwatch()
+      const flow = queue.source().pipe(mergeMap(() => pass(100), 1))
+      const { acked } = await runWorker(flow.pipe(operator), options)
+      return `${name}: ${acked} in ${Math.round(elapsed())} ms`
+    }
+    await Promise.all([work('first', identity), pass(200).then(() => interrupt(1_000))])
+    const kill = new AbortController()
+    void pass(300).then(() => kill.abort())
+    const ends = await Promise.all([
+      work('endless', identity),
+      work('take', take(1)),
+      work('takeUntil', takeUntil(timer(200))),
+      work('killSignal', identity, { killSignal: kill.signal }),
+      work('tap', tap(vi.fn())),
+    ])
+    expect(ends).toEqual([
+      'endless: 0 in 0 ms',
+      'take: 1 in 100 ms',
+      'takeUntil: 1 in 200 ms',
+      'killSignal: 1 in 300 ms',
+      'tap: 1 in 2000 ms',
+    ])
   }))

@@ -43,6 +43,16 @@ describe('a message', () => {
   )
 })
 
+it('after an outage, a file without a cursor passes a service that fails now and then', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    let calls = 0
+    const call = service(() => now() < MINUTE || ++calls % 50 === 0, FAILURES['answers 500'])
+    const { queue } = await orders(helpers, 1)
+    expect(await work(3 * MINUTE, queue, call, [flatMapPayload(() => upTo(300))])).toMatchObject({ acked: 1 })
+    expect(calls).toBeLessThan(310)
+  }),
+)
+
 describe('a key that is down', () => {
   it('gets one probe for all workers, also after a deploy', { tags: 'slow' }, () =>
     inHours(async (helpers) => {

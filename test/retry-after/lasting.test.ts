@@ -56,6 +56,35 @@ describe('without a header', () => {
     }))
 })
 
+describe('a quota without a header stays in full use', () => {
+  /** Allows three calls in two seconds. */
+  function quota() {
+    const used: number[] = []
+    return (now) => {
+      const window = Math.floor(now / 2_000)
+      used[window] = (used[window] ?? 0) + 1
+      return used[window] > 3 && new RetryAfter(null)
+    }
+  }
+
+  it('by a handler that only polls', { tags: 'slow' }, () =>
+    play(Array(20).fill('a'), async ({ work }) => {
+      const poll = (call) => [
+        mergeMap((each) => call(each).then(() => each.requeue({ delayMs: 1_000, countAttempt: false })), 2),
+      ]
+      expect((await work(2 * MINUTE, quota(), poll)).passed.length).toBeGreaterThan(170)
+    }),
+  )
+
+  it('if some workers always lose the race for that quota', { tags: 'slow' }, () =>
+    play(Array(200).fill(undefined), async ({ work }) => {
+      const refusalOf = quota()
+      const workers = await Promise.all(upTo(8).map(() => work(2 * MINUTE, refusalOf, (call) => [mergeMap(call, 2)])))
+      expect(workers.flatMap(({ passed }) => passed).length).toBeGreaterThan(170)
+    }),
+  )
+})
+
 it('a wait that the service names does not grow', () =>
   play(['a'], async ({ work }) => {
     expect((await work(MINUTE, () => new RetryAfter('1'))).refused).toHaveLength(Math.ceil(MINUTE / 1_100))

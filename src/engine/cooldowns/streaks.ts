@@ -44,7 +44,8 @@ export class Streaks {
     const doublings = this.#ofKeys.has(keyOf(member)) ? -1 : ++this.#keysInARow - SEVERAL_KEYS
     const streak = this.#streakOf(keyOf(member), now)
     const pastMs = streak.waitedMs - Math.max(0, streak.until - now)
-    const ms = isGuess ? Math.max(askedMs, Math.min(MAX_GUESS_MS, Math.round(GROWTH * pastMs))) : askedMs
+    const guessMs = Math.round(GROWTH * Math.min(pastMs, waitedMsOf(member, askedMs, now)))
+    const ms = isGuess ? Math.max(askedMs, Math.min(MAX_GUESS_MS, guessMs)) : askedMs
     if (now >= streak.until) streak.waits += 1
     streak.waitedMs = pastMs + ms
     streak.until = now + ms
@@ -65,6 +66,14 @@ export class Streaks {
     this.#ofKeys.set(key, streak)
     return streak
   }
+}
+
+/**
+ * Estimates how long one message has been refused, by any worker. A worker that always loses the race for a small quota sees no success,
+ * but it keeps getting new messages. Its wait must not grow, because that wait stops the other workers too.
+ */
+function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: number, now: number): number {
+  return LASTING_WAITS * firstWaitMs * (1 + GROWTH) ** (claim.deliveryCount - LASTING_WAITS) + now - sentAt
 }
 
 /** The key that a `RetryAfter` of this member cools down. */

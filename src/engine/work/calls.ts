@@ -136,7 +136,7 @@ export abstract class Calls<R> {
     this.#listeners = undefined
     this.#isInCall = false
     for (const listener of listeners) listener(end)
-    this.step.streaks?.onSuccess(end.succeeded)
+    this.step.streaks?.onSuccess(end.as === 'postponed' ? this.deliveries : end.succeeded)
     if (this.#guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
     if (end.as === 'postponed') for (const member of this.deliveries) guardOf(member)?.onPostponed(member, this.step)
   }

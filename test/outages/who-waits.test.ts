@@ -1,5 +1,5 @@
 /** Only the party at fault waits: the message, its key or the worker. `npm run simulate -- --scale` plays these rules at full size. */
-import { flatMapPayload, mergeMap, outlastOutages } from 'millrace'
+import { broadcast, flatMapPayload, mergeMap, outlastOutages } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../support/pipelines.js'
@@ -50,6 +50,19 @@ it('after an outage, a file without a cursor passes a service that fails now and
     const { queue } = await orders(helpers, 1)
     expect(await work(3 * MINUTE, queue, call, [flatMapPayload(() => upTo(300))])).toMatchObject({ acked: 1 })
     expect(calls).toBeLessThan(310)
+  }),
+)
+
+it.each([
+  ['with keys', KEYS, (n) => `tenant ${n % 5}`],
+  ['without keys', {}, undefined],
+])('a broadcast %s repeats no healthy branch while another branch is down', { tags: 'slow' }, (_, options, keyOf) =>
+  inHours(async (helpers) => {
+    let mails = 0
+    const { queue } = await orders(helpers, 40, options, keyOf)
+    const branches = broadcast([mergeMap(async () => ++mails, 8), mergeMap(downUntil(2 * MINUTE), 8)])
+    const { acked } = await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), branches), { isolateKeys: true })
+    expect([acked, mails]).toEqual([40, 40])
   }),
 )
 

@@ -100,8 +100,16 @@ describe('a shared limit', () => {
     play(upTo(200).map(String), async ({ work, queue }) => {
       const refusalOf = (now) => now < 2 * MINUTE && new RetryAfter(30_000)
       const { refused, passed } = await work(3 * MINUTE, refusalOf, limitedOn(queue.backend))
-      expect(refused.length).toBeLessThan(50)
+      // An open limit lets 800 calls through.
+      expect(refused.length).toBeLessThan(160)
       expect(passed).toHaveLength(200)
+    }),
+  )
+
+  it('delays a healthy key behind 30 refused ones only by seconds', { tags: 'slow' }, () =>
+    play([...upTo(30).map(String), 'healthy'], async ({ work, queue }) => {
+      const refusalOf = (_, key) => key !== 'healthy' && new RetryAfter(2 * MINUTE)
+      expect((await work(10_000, refusalOf, limitedOn(queue.backend))).passed).toHaveLength(1)
     }),
   )
 

@@ -13,9 +13,9 @@ const MAX_GUESS_MS = 60_000
 /** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */
 const LASTING_MS = 600_000
 const LASTING_WAITS = 10
-/** This many keys in a row close a shared limit for a second, and each further key doubles that time. */
+/** This many keys in a row close a shared limit. That time grows slowly, because healthy keys may wait behind dozens without credit. */
 const SEVERAL_KEYS = 3
-const MAX_CLOSED_MS = 30_000
+const CLOSED_MS_PER_KEY = 100
 
 interface Streak {
   waits: number
@@ -41,7 +41,7 @@ export class Streaks {
   onRefused(member: AnyDelivery, askedMs: number, isGuess: boolean): { ms: number; closedMs: number } {
     const { queue, reporter } = member.held
     const now = queue.clock.now()
-    const doublings = this.#ofKeys.has(keyOf(member)) ? -1 : ++this.#keysInARow - SEVERAL_KEYS
+    const keys = this.#ofKeys.has(keyOf(member)) ? 0 : ++this.#keysInARow
     const streak = this.#streakOf(keyOf(member), now)
     const pastMs = streak.waitedMs - Math.max(0, streak.until - now)
     const guessMs = Math.round(GROWTH * Math.min(pastMs, waitedMsOf(member, askedMs, now)))
@@ -51,7 +51,7 @@ export class Streaks {
     streak.until = now + ms
     if (pastMs >= LASTING_MS && streak.waits >= LASTING_WAITS)
       reporter.warn('lasting-refusal', { id: member.id, key: keyOf(member), ms: pastMs })
-    return { ms, closedMs: doublings < 0 ? 0 : Math.min(ms, MAX_CLOSED_MS, 1_000 * 2 ** doublings) }
+    return { ms, closedMs: keys < SEVERAL_KEYS ? 0 : Math.min(ms, CLOSED_MS_PER_KEY * keys) }
   }
 
   onSuccess(members: Deliveries): void {

@@ -1,5 +1,5 @@
 /** Only the party at fault waits: the message, its key or the worker. `npm run simulate -- --scale` plays these rules at full size. */
-import { broadcast, flatMapPayload, mergeMap, outlastOutages } from 'millrace'
+import { broadcast, flatMapPayload, mergeMap, outlastOutages, route } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../support/pipelines.js'
@@ -23,15 +23,21 @@ const work = (ms: number, queue, call, upstream = []) =>
   runFor(ms, queue.source().pipe(outlastOutages(), ...upstream, mergeMap(call, 16)), { isolateKeys: true })
 
 describe('a message', () => {
-  it('gets at most 100 calls that may have had an effect in its day, despite deploys', { tags: 'slow' }, () =>
-    marbles(
-      async (helpers) => {
-        const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
-        for (const _ of upTo(25)) await work(HOUR, queue, call)
-        expect([queue.inspect().stats.dead, call.failures > 50, call.failures <= 100]).toEqual([1, true, true])
-      },
-      { maxFrames: 26 * HOUR },
-    ),
+  it.each([
+    ['as a whole', []],
+    ['for a row', [flatMapPayload(() => [0])]],
+  ])(
+    'gets at most 100 calls %s that may have had an effect in its day, despite deploys',
+    { tags: 'slow' },
+    (_, upstream) =>
+      marbles(
+        async (helpers) => {
+          const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
+          for (const _ of upTo(25)) await work(HOUR, queue, call, upstream)
+          expect([queue.inspect().stats.dead, call.failures > 50, call.failures <= 100]).toEqual([1, true, true])
+        },
+        { maxFrames: 26 * HOUR },
+      ),
   )
 
   it('with a refused connection goes on within half a minute, even after hours', { tags: 'slow' }, () =>
@@ -63,6 +69,36 @@ it.each([
     const branches = broadcast([mergeMap(async () => ++mails, 8), mergeMap(downUntil(2 * MINUTE), 8)])
     const { acked } = await runFor(3 * MINUTE, queue.source().pipe(outlastOutages(), branches), { isolateKeys: true })
     expect([acked, mails]).toEqual([40, 40])
+  }),
+)
+
+it.each([
+  ['a stage before a route', 3 * MINUTE, (paid, down) => [paid, route(() => 'down', { down })]],
+  [
+    'a stage in its branch',
+    3 * MINUTE,
+    (paid, down) => [route(() => 'down', { down: (each) => each.pipe(paid, down) })],
+  ],
+  [
+    'another branch of a broadcast',
+    20 * MINUTE,
+    (paid, down) => [
+      broadcast([
+        (each) =>
+          each.pipe(
+            paid,
+            mergeMap(() => {}, 4),
+          ),
+        down,
+      ]),
+    ],
+  ],
+])('a backlog that waits for a branch does not repeat %s in each round', { tags: 'slow' }, (_, ms, stepsOf) =>
+  inHours(async (helpers) => {
+    const [{ queue }, paid] = [await orders(helpers, 30), paidStage()]
+    const steps = stepsOf(paid, mergeMap(downUntil(ms), 4))
+    expect(await runFor(ms + 2 * MINUTE, queue.source().pipe(outlastOutages(), ...steps))).toMatchObject({ acked: 30 })
+    expect(paid.calls).toBeLessThanOrEqual(2 * 30)
   }),
 )
 

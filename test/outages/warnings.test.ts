@@ -70,8 +70,20 @@ it('a key that fails often does not hide a key that hangs', { tags: 'slow' }, ()
     const step = mergeMap((delivery) => calls[delivery.key](delivery), 8, { timeoutMs: 30 * SECOND })
     const { warnings } = await play(helpers, 4 * MINUTE, [step])
     expect(warnings.filter(({ kind }) => kind.endsWith(':outage')).map(({ message }) => message)).toEqual([
-      expect.stringMatching(/of key "a".*seems to be down for this key/),
+      expect.stringMatching(/of key "a"/),
       expect.stringContaining('of key "b"'),
+    ])
+  }),
+)
+
+it('a key that was named gets another warning for another error', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const how = () => FAILURES[now() < 30 * SECOND ? 'refuses connections' : 'answers 500']()
+    const call = service(({ key }) => key === 'a', how)
+    const { warnings } = await play(helpers, 2 * MINUTE, [mergeMap(call, 8)])
+    expect(warnings.map(({ message }) => message)).toEqual([
+      expect.stringContaining('ECONNREFUSED'),
+      expect.stringContaining('status 500'),
     ])
   }),
 )

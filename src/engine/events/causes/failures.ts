@@ -17,6 +17,8 @@ export interface Outage extends Pick<Failure, 'id' | 'key'> {
   readonly ms: number
   readonly reason: string
   readonly seemsDown: boolean
+  /** The step still works for other keys. */
+  readonly isOfKey: boolean
 }
 
 export const FAILURES = {
@@ -36,7 +38,7 @@ export const FAILURES = {
     per: 'step',
     text: ({ step, count, error }: { step: string; count: number; error: string }) =>
       `the last ${count} new messages have all failed in ${describeName(stepTitle(step))}, and use up their attempts. ` +
-      `If a password has expired or a deploy has a bug, pause the queue until you have mended that. The latest error: ${error}`,
+      `If a password has expired or a deploy has a bug, pause the queue with queue.pause() or millrace pause. The latest error: ${error}`,
   },
   /** A message has failed for good. If its error looks like an outage, the warning suggests `outlastOutages`. Event: `failed`. */
   'last-attempt': {
@@ -105,13 +107,13 @@ export const FAILURES = {
   },
 } satisfies Causes
 
-function describeOutage({ step, extent, ms, reason, seemsDown, ...message }: Outage): string {
+function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, ...message }: Outage): string {
   const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
-  const scope = extent === 'partial' && message.key !== undefined ? ' for this key' : ''
+  const scope = isOfKey ? ' for this key' : ''
   const advice = seemsDown ? `The service seems to be down${scope}` : 'If its service is up, the message may be bad'
   return (
     `${describeWork(message)} waits out an outage in ${describeName(stepTitle(step))}, and loses no attempt. ` +
-    `The failures began ${Math.round(ms / 1_000)} s ago.${others} ${advice}: ${reason}`
+    `Its failures began ${Math.round(ms / 1_000)} s ago.${others} ${advice}: ${reason}`
   )
 }
 

@@ -13,8 +13,8 @@ setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
 const FILES = 40
-/** A lane or a generator may still refer to its last value. */
-const LAST_VALUES = 8
+/** A lane or a generator may still refer to its last value. Under `runWorker` a split has eight lanes, and the stage behind it has two. */
+const LAST_VALUES = 8 + 2
 
 interface File {
   readonly id: number

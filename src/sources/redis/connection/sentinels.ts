@@ -179,7 +179,8 @@ export class Sentinels {
     for (const other of others as Buffer[][]) {
       const fields = other.map(String)
       const field = (key: string) => fields[fields.indexOf(key) + 1] ?? ''
-      if (!field('flags').includes('disconnected')) this.#discover(field('ip'), field('port'))
+      // A sentinel that has just started or restarted is only `disconnected`, and no later event would name it.
+      if (!field('flags').includes('s_down')) this.#discover(field('ip'), field('port'))
     }
     if (this.#retryAt === 0) this.#listen(timeouts)
   }

@@ -69,6 +69,20 @@ describe.concurrent('SENTINEL FAILOVER', () => {
     expect(await onNewMaster.size()).toBe(2)
   })
 
+  it('is heard from a sentinel that was restarting when the client began', async ({ expect, onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const { options, sentinels } = await rig.use(startSentinel({ sentinels: 2 }))
+    const [known, other] = sentinels as [RedisServer, RedisServer]
+    const peers = async () => String(await known.command('SENTINEL', 'SENTINELS', options.name as string))
+    await other.kill()
+    await expect.poll(peers).toContain('disconnected')
+    const queue = rig.queue(rig.backend({ ...options, sentinels: options.sentinels?.slice(0, 1) }))
+    await queue.size()
+    await other.restart()
+    const clients = () => queue.size().then(() => other.command('CLIENT', 'LIST'))
+    await expect.poll(clients).toContain('cmd=subscribe')
+  })
+
   it('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const { options, sentinels, replica, refusePromotion } = await rig.use(startSentinel())

@@ -70,7 +70,7 @@ it('a key that fails often does not hide a key that hangs', { tags: 'slow' }, ()
     const step = mergeMap((delivery) => calls[delivery.key](delivery), 8, { timeoutMs: 30 * SECOND })
     const { warnings } = await play(helpers, 4 * MINUTE, [step])
     expect(warnings.filter(({ kind }) => kind.endsWith(':outage')).map(({ message }) => message)).toEqual([
-      expect.stringMatching(/of key "a"/),
+      expect.stringMatching(/of key "a".*seems to be down for this key/),
       expect.stringContaining('of key "b"'),
     ])
   }),
@@ -98,6 +98,16 @@ describe('failures that cost attempts', () => {
         expect.stringContaining('of key "a" failed on attempt 1'),
         expect.stringMatching(/new messages have all failed in "handler".*pause the queue.*wrong password/),
       ])
+    }),
+  )
+
+  it('get that warning only once if no further message fails', { tags: 'slow' }, () =>
+    inHours(async ({ testQueue }) => {
+      const kinds: string[] = []
+      const queue = testQueue('', undefined, { onWarning: ({ kind }) => kinds.push(kind) })
+      await queue.enqueueAll(upTo(20).map((payload) => ({ payload })))
+      await queue.runWorker(reject, { signal: stopAt(5 * MINUTE), handleSignals: false })
+      expect(kinds.filter((kind) => kind.endsWith(':all-calls'))).toHaveLength(1)
     }),
   )
 

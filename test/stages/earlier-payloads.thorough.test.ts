@@ -13,8 +13,10 @@ setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
 const FILES = 40
-/** A lane or a generator may still refer to its last value. Under `runWorker` a split has eight lanes, and the stage behind it has two. */
-const LAST_VALUES = 8 + 2
+/** A lane or a generator may still refer to its last value. */
+const LAST_VALUES = 8
+/** Under `runWorker`, the eight files that this split keeps vary, so they may not include the last file of another lane. */
+const KEEPS_ONE_MORE = 'a resumable mapParts with cleanUp and setAside'
 
 interface File {
   readonly id: number
@@ -104,7 +106,7 @@ const SET_UPS: Record<string, SetUp> = {
 }
 
 describe.each(Object.entries(SET_UPS))('under %s', (_, { sink, middleware, downloads }) => {
-  it.each(Object.entries(STEPS))('%s frees its input before the ack', (_, stepsOf) =>
+  it.each(Object.entries(STEPS))('%s frees its input before the ack', (name, stepsOf) =>
     marbles(async ({ testQueue }) => {
       const queue = testQueue<number>('', undefined, { middleware })
       await queue.enqueueAll(upTo(FILES).map((id) => ({ payload: id, key: `${id % 2}` })))
@@ -138,7 +140,7 @@ describe.each(Object.entries(SET_UPS))('under %s', (_, { sink, middleware, downl
       await running
 
       expect(claimed).toBe(FILES)
-      expect(kept).toBeLessThanOrEqual(LAST_VALUES)
+      expect(kept).toBeLessThanOrEqual(LAST_VALUES + Number(sink === m.runWorker && name === KEEPS_ONE_MORE))
     }),
   )
 })

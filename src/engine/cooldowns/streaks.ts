@@ -16,6 +16,7 @@ const LASTING_WAITS = 10
 /** This many keys in a row close a shared limit. That time grows slowly, because healthy keys may wait behind dozens without credit. */
 const SEVERAL_KEYS = 3
 const CLOSED_MS_PER_KEY = 100
+const MAX_CLOSED_MS = 30_000
 
 interface Streak {
   waits: number
@@ -51,7 +52,7 @@ export class Streaks {
     streak.until = now + ms
     if (pastMs >= LASTING_MS && streak.waits >= LASTING_WAITS)
       reporter.warn('lasting-refusal', { id: member.id, key: keyOf(member), ms: pastMs })
-    return { ms, closedMs: keys < SEVERAL_KEYS ? 0 : Math.min(ms, CLOSED_MS_PER_KEY * keys) }
+    return { ms, closedMs: keys < SEVERAL_KEYS ? 0 : Math.min(ms, MAX_CLOSED_MS, CLOSED_MS_PER_KEY * keys) }
   }
 
   onSuccess(members: Deliveries): void {

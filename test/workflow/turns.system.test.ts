@@ -57,6 +57,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
       const store = empty(kind)
       const backend = store.backend()
       const log = join(mkdtempSync(join(tmpdir(), 'millrace-turns-')), 'work')
+      const args = [store.url, log, String(MAX_RUNNING)]
       const limits = { perKey: { concurrency: PER_KEY }, limits: { maxRunning: MAX_RUNNING } }
       const flow = new Workflow<Kind>('limited', { backend, ...limits })
       for (const n of range(RUNS)) await flow.start(KINDS[n % 4], { id: `r${n}`, key: n % 3 === 0 ? 'b' : 'a' })
@@ -81,7 +82,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
       }
       const strikeAgainAndAgain = async (life: number) => {
         for (; !isOver; life += 3) {
-          const worker = new Child<number>(program, [store.url, log])
+          const worker = new Child<number>(program, args)
           if (life % 2 === 0) {
             await strike(worker, 'SIGSTOP', life)
             await sleep(FREEZE_MS)
@@ -99,7 +100,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
       expect(mostAtOnce(lines, () => true)).toBe(MAX_RUNNING)
       for (const key of ['a', 'b'])
         expect(mostAtOnce(lines, (run) => keyOf.get(run) === key)).toBeLessThanOrEqual(PER_KEY)
-      const last = new Child(program, [store.url, log])
+      const last = new Child(program, args)
       await expect.poll(() => new World(backend).ticketsOf(flow)).toEqual({ queued: 0, placed: 0 })
       await last.kill()
       expect(Math.min(faults.SIGKILL, faults.SIGSTOP)).toBeGreaterThan(0)

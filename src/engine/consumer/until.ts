@@ -49,9 +49,10 @@ export class Until {
   async mustClaimAgain(reply: ClaimReply): Promise<boolean> {
     const { drain, triesOnce, overridesIdle } = this.ending
     if (!triesOnce) {
-      if (!this.isWatching) return false
+      const { queue, workload } = this.context
+      if (!this.isWatching || queue.clock.now() < workload.expectsReturnsUntil) return false
       // A message that this consumer held during the claim may have held its FIFO group back, and a broker does not say so.
-      if (this.#wasBusy && isBroker(this.context.queue)) return true
+      if (this.#wasBusy && isBroker(queue)) return true
       // A paused queue grants nothing, but may hold messages, and so does one at a limit.
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
       if (mayHoldMore && !(await this.#isEmpty())) return false

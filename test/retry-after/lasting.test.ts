@@ -113,6 +113,14 @@ describe('a shared limit', () => {
     }),
   )
 
+  it('closes for half a minute at most, even after hundreds of refused keys', { tags: 'slow' }, () =>
+    play(upTo(400).map(String), async ({ work, queue }) => {
+      const { refused } = await work(30 * MINUTE, () => new RetryAfter(60 * MINUTE), limitedOn(queue.backend))
+      expect(refused).toHaveLength(400)
+      expect(Math.max(...refused.slice(1).map((at, index) => at - refused[index]))).toBeLessThan(32_000)
+    }),
+  )
+
   it('stays open for keys that are always refused', { tags: 'slow' }, () =>
     play(upTo(20).map(String), async ({ work, queue }) => {
       await queue.enqueue(0, { key: 'healthy', delayMs: 5 * MINUTE })

@@ -13,10 +13,8 @@ setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
 const FILES = 40
-/** A lane or a generator may still refer to its last value. */
+/** An operator or a generator may still refer to its last value. */
 const LAST_VALUES = 8
-/** Under `runWorker`, the eight files that this split keeps vary, so they may not include the last file of another lane. */
-const KEEPS_ONE_MORE = 'a resumable mapParts with cleanUp and setAside'
 
 interface File {
   readonly id: number
@@ -44,6 +42,7 @@ async function* passAll(deliveries: AsyncIterable<m.Delivery<File>>) {
 /** The `cleanUp` and the `setAside` of a split need their payloads until the parts have ended. */
 const STEPS: Record<string, (other: m.Queue<unknown>) => unknown[]> = {
   'a stage': () => [shrink()],
+  'a stage with many idle lanes': () => [shrink({ concurrency: FILES })],
   'an ordered stage': () => [shrink({ ordered: true })],
   'a stage with a prefetch': () => [shrink({ prefetch: 4 })],
   'a stage with a changing concurrency': () => [shrink({ concurrency: new rx.BehaviorSubject(2) })],
@@ -106,7 +105,7 @@ const SET_UPS: Record<string, SetUp> = {
 }
 
 describe.each(Object.entries(SET_UPS))('under %s', (_, { sink, middleware, downloads }) => {
-  it.each(Object.entries(STEPS))('%s frees its input before the ack', (name, stepsOf) =>
+  it.each(Object.entries(STEPS))('%s frees its input before the ack', (_, stepsOf) =>
     marbles(async ({ testQueue }) => {
       const queue = testQueue<number>('', undefined, { middleware })
       await queue.enqueueAll(upTo(FILES).map((id) => ({ payload: id, key: `${id % 2}` })))
@@ -140,7 +139,7 @@ describe.each(Object.entries(SET_UPS))('under %s', (_, { sink, middleware, downl
       await running
 
       expect(claimed).toBe(FILES)
-      expect(kept).toBeLessThanOrEqual(LAST_VALUES + Number(sink === m.runWorker && name === KEEPS_ONE_MORE))
+      expect(kept).toBeLessThanOrEqual(LAST_VALUES)
     }),
   )
 })

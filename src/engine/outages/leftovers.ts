@@ -1,50 +1,46 @@
 /**
  * Decides which waiting messages a source with `until: 'empty'` leaves in its queue.
  *
- * A cron job must end although a tenant is gone, and a backfill must finish although its database restarts. So the source stays for
- * a large backlog whose connections are refused, and for the messages of a service that has come back.
+ * A cron job must end although a tenant is gone, and a backfill must finish although its database restarts. So the source waits
+ * some minutes for a failing key, and longer for a large backlog. It also waits for the messages of a service that has come back.
  */
 import type { StoreClaim } from '../claims/store-claim.js'
 import type { Service } from './service.js'
 import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS } from './waits.js'
 
-/** A large backlog has more messages than these: for one key, or for all keys while none succeeds. */
-const MAX_OF_ONE = 100
-const MAX_OF_ALL = 200
+/** A key that has failed for longer counts as gone. The store keeps that age, so the next run does not wait again. */
+const GONE_AFTER_MS = 300_000
+const LARGE_BACKLOG = 500
 
 export class Leftovers {
-  /** By service: how many messages wait behind the first that it has refused since its last success. */
-  readonly #backlogs = new WeakMap<Service, number>()
+  /** The ids of the messages that wait with others of their key for a service that takes no calls. */
+  readonly #backlog = new Set<string>()
+  readonly #down = new WeakSet<Service>()
   #lastDueAt = Number.NEGATIVE_INFINITY
 
   constructor(readonly all: Service) {}
 
-  staysFor(service: Service): boolean {
-    return this.#backlogOf(service) > MAX_OF_ONE || this.#backlogOf(this.all) > MAX_OF_ALL
+  /** Such a key must stay open. A closed key keeps its backlog ready, so the queue would never be empty. */
+  leavesKeyOf({ claim: { keyOutage } }: StoreClaim): boolean {
+    return keyOutage !== undefined && keyOutage.ms > GONE_AFTER_MS && this.#backlog.size < LARGE_BACKLOG
   }
 
-  /** Only the queue of a key has a backlog, and the messages that an earlier run has left are no part of that backlog. */
-  onWait(root: StoreClaim, service: Service, delayMs: number, hasKeyQueue: boolean): void {
+  onWait(root: StoreClaim, service: Service, delayMs: number): void {
     if (service.mayBeUp) return
-    if (!this.#backlogs.has(service)) this.#backlogs.set(service, 0)
-    else if (hasKeyQueue && !root.claim.outage)
-      for (const each of [service, this.all]) this.#backlogs.set(each, this.#backlogOf(each) + 1)
-    this.#lastDueAt = Math.max(this.#lastDueAt, root.queue.clock.now() + Math.min(delayMs, MAX_PROBE_WAIT_MS))
-    if (this.staysFor(service)) this.#stay(root)
+    const { claim, queue } = root
+    if (service.isDown || this.all.isDown) this.#down.add(service)
+    this.#lastDueAt = Math.max(this.#lastDueAt, queue.clock.now() + Math.min(delayMs, MAX_PROBE_WAIT_MS))
+    if (this.#backlog.size >= LARGE_BACKLOG) this.#awaitReturns(root)
+    else if ((claim.keyOutage?.failures ?? 0) > 1) this.#backlog.add(claim.id)
   }
 
   onSuccess(root: StoreClaim, service: Service | undefined): void {
-    this.#backlogs.delete(this.all)
-    if (!service || !this.#backlogs.delete(service)) return
-    if (service.counts.collapses + this.all.counts.collapses > 0) this.#stay(root)
+    this.#backlog.delete(root.claim.id)
+    if (service && this.#down.delete(service)) this.#awaitReturns(root)
   }
 
   /** The margin covers a probe that goes behind its key's wait, and the time that a requeue needs to reach the store. */
-  #stay({ workload }: StoreClaim): void {
+  #awaitReturns({ workload }: StoreClaim): void {
     workload.expectsReturnsUntil = Math.max(workload.expectsReturnsUntil, this.#lastDueAt + 2 * FIRST_WAIT_MS)
-  }
-
-  #backlogOf(service: Service): number {
-    return this.#backlogs.get(service) ?? 0
   }
 }

@@ -28,12 +28,13 @@ describe.each(['refuses connections', 'answers 500'])('a cron job whose tenant %
 })
 
 it.each([
-  ['without perKey', {}, () => 'gone'],
-  ['with a key for each message', { perKey: {} }, String],
-])('a cron job %s leaves even a large backlog', { tags: 'slow' }, (_, options, keyOf) =>
+  ['without perKey', 600, 30, {}, () => 'gone'],
+  ['with a key for each message', 250, 30, { perKey: {} }, String],
+  ['with a key for each message', 600, 90, { perKey: {} }, String],
+])('a cron job %s leaves %i messages within %i s', { tags: 'slow' }, (_, count, seconds, options, keyOf) =>
   inHours(async (helpers) => {
-    const { queue } = await orders(helpers, 250, options, keyOf)
-    expect((await runOnce(queue, downUntil(HOUR))).ms).toBeLessThan(30 * SECOND)
+    const { queue } = await orders(helpers, count, options, keyOf)
+    expect((await runOnce(queue, downUntil(HOUR))).ms).toBeLessThan(seconds * SECOND)
   }),
 )
 

@@ -86,7 +86,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    *
    * @example
    * ```ts
-   * await consume(orders.source({ group: 'mail' }), ({ payload }) => sendMail(payload), { signal: shutdown })
+   * await runWorker(pipe(orders.source({ group: 'mail' }), mergeMap(sendMail, 8)))
    * ```
    */
   source(options: TopicSourceOptions): QueueSource<T> {

@@ -15,6 +15,7 @@ import ts from 'typescript'
 import { blocks, type Name, type ReferencePage, ROOT } from '../page.js'
 import { parse } from './comments.js'
 import { commentOf, sectionOf, sectionsIn, spellOutMethods } from './declarations.js'
+import { inTiers } from './tiers.js'
 
 /** These types are not exported, so the reference spells each out where it is used. */
 const INLINED = [
@@ -104,7 +105,8 @@ export async function apiPages(): Promise<ReferencePage[]> {
     if (entry !== 'millrace') return pageOf(basename(entry), entry, opening, exports)
     return PAGES_OF_ROOT.toReversed().map((page) => {
       const own = exports.filter((each) => PAGES_OF_ROOT.find(({ source }) => source.test(fileOf(each))) === page)
-      return pageOf(page.file, page.title, 'Import these names from `millrace`.', own)
+      const { overview, sorted } = inTiers(own)
+      return pageOf(page.file, page.title, blocks('Import these names from `millrace`.', overview), sorted)
     })
   })
 }

@@ -1,0 +1,30 @@
+/** Begins a page with the few names that most programs need. Each name stays on its page, so no address changes. */
+import { code } from '../page.js'
+
+export const TIERS = {
+  'Begin here':
+    'Queue Delivery EnqueueOptions runWorker pipe mergeMap mapPayload flatMapPayload batch rateLimit RetryAfter',
+  'More shapes': 'Topic filter mapBatch batchSignal mapParts checkpoint merge route broadcast concatMap oneAtATime',
+  'Failures and tuning': 'retryLater retryInPlace deadLetter Outage BatchError adaptive drawReport ignoreWarnings',
+  'Scripts and streams': 'drain collect forEach toQueue toReadable through handle mergeMapSettled',
+  'Rarely needed with `runWorker`': 'run consume gracefulShutdown outlastOutages bulkhead circuitBreaker',
+}
+
+export function inTiers<E extends { readonly name: string }>(exports: readonly E[]): { overview: string; sorted: E[] } {
+  const byName = new Map(exports.map((each) => [each.name, each]))
+  const tiers = Object.entries(TIERS)
+    .map(([title, names]) => ({ title, names: names.split(' ').filter((name) => byName.has(name)) }))
+    .filter(({ names }) => names.length > 0)
+  const lines = tiers.map(({ title, names }) => `- **${title}:** ${names.map(linkTo).join(', ')}`)
+  const first = tiers.flatMap(({ names }) => names.flatMap(withOptions)).flatMap((name) => byName.get(name) ?? [])
+  return { overview: lines.join('\n'), sorted: [...new Set([...first, ...exports])] }
+}
+
+function linkTo(name: string): string {
+  return `[${code(name)}](#${name})`
+}
+
+/** `BatchOptions` follows `batch`. */
+function withOptions(name: string): string[] {
+  return [name, `${name.charAt(0).toUpperCase()}${name.slice(1)}Options`]
+}

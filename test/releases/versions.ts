@@ -10,6 +10,7 @@ export const SAME_FORMAT = [
   '45f73e93',
   'b358e522',
   'd6b27d38',
+  'd4b738d4',
 ]
 /** The releases that have closures, a history of messages, and PostgreSQL. */
 export const WITH_CLOSURES = SAME_FORMAT.slice(2)
@@ -24,6 +25,8 @@ export const WITH_PREVIOUS_TAG = SAME_FORMAT.slice(5)
 export const WITH_SPLITS = SAME_FORMAT.slice(6)
 /** The releases that note an outage in the log of a message, and keep counts and owners in a cursor. */
 export const WITH_OUTAGES = SAME_FORMAT.slice(7)
+/** The releases that mark a message in an outage, and keep a record of each failing key. */
+export const WITH_MARKS = SAME_FORMAT.slice(8)
 export const NEWEST = SAME_FORMAT.at(-1) as string
 export const TODAY = 'today'
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Redis } from 'ioredis'
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import type { ClaimReply, RequestToken } from '../../../src/contract/driver.js'
+import type { RequestToken } from '../../../src/contract/driver.js'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
@@ -71,12 +71,6 @@ function asRefusal(error: Error): string {
   return error.name
 }
 
-/** The claims of the last release have no `ttlLeftMs`. */
-function withoutNewFields(answer: unknown): unknown {
-  const { claims } = Object(answer) as Partial<ClaimReply>
-  return claims ? { ...Object(answer), claims: claims.map(({ ttlLeftMs: _, ...claim }) => claim) } : answer
-}
-
 /** Fulfils with a function that makes a call on both servers, and compares the answers. Some calls are sent twice. */
 async function open(random: Random, name: string, inlet = name): Promise<(call: Call) => Promise<void>> {
   const clients = sides.map(({ admin, backend }) => {
@@ -99,7 +93,7 @@ async function open(random: Random, name: string, inlet = name): Promise<(call: 
           return call(client, token).catch(asRefusal)
         }),
       )
-      expect(withoutNewFields(today), `the answer to call ${seq}`).toEqual(released)
+      expect(today, `the answer to call ${seq}`).toEqual(released)
     } while (random.chance(0.1))
   }
 }

@@ -9,6 +9,7 @@ import {
   SAME_FORMAT,
   WITH_CLOSURES,
   WITH_GENERATIONS,
+  WITH_MARKS,
   WITH_OUTAGES,
   WITH_SPLITS,
   WITH_TURNS,
@@ -85,6 +86,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ),
   ...Object.fromEntries(
     WITH_OUTAGES.map((release) => [`${release}-outages`, (store) => write(release, store, ['fillOutages'])]),
+  ),
+  ...Object.fromEntries(
+    WITH_MARKS.map((release) => [`${release}-marks`, (store) => write(release, store, ['fillMarks'])]),
   ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {

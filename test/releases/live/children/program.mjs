@@ -9,6 +9,7 @@ import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillImports } from './fill-imports.js'
+import { fillMarks } from './fill-marks.js'
 import { fillOutages } from './fill-outages.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
@@ -195,6 +196,8 @@ const tasks = {
   fillImports: () => fillImports(millrace, backend),
 
   fillOutages: () => fillOutages(millrace, backend),
+
+  fillMarks: () => fillMarks(millrace, backend),
 
   importFile: (name, options) => importFile(millrace, backend, name, options),
 

@@ -1,3 +1,4 @@
+import { delay as realDelay } from 'abort-controller-x'
 import { batch, consume, type Delivery, drain, mergeMap, pipe, Queue, retryLater } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -148,7 +149,34 @@ describe('a marble test that fails', () => {
     const test = marbles(({ testQueue, expectObservable }) => {
       expectObservable(pipe(testQueue('a|').source(), mergeMap(takes(0), 1))).toBe('-(a|)')
     })
-    await expect(test).rejects.toThrow(/^marbles differ\n {2}expected \[1:a {2}1:\|\]\n {2}actual {3}\[0:a {2}1:\|\]$/)
+    await expect(test).rejects.toThrow(/^marbles differ\n {2}expected \[1:a {2}1:\|\]\n {2}actual {3}\[0:a {2}1:\|\]\n/)
+  })
+
+  it.each([
+    ['a late result', '----a', '------a'],
+    ['a group', '-(ab)-|', '-a----#'],
+    ['a long wait', '----a', '----- 49996ms a'],
+    ['no result', '--a', '-'],
+  ])('draws %s below the expected diagram', async (_, expected, actual) => {
+    const test = marbles(({ cold, expectObservable }) => expectObservable(cold(actual)).toBe(expected))
+    await expect(test).rejects.toThrow(`\n  expected ${expected}\n  actual   ${actual}\n`)
+  })
+
+  it('draws a value with its letter, and blames no timer if only the values differ', async () => {
+    const test = marbles(({ cold, expectObservable }) =>
+      expectObservable(cold('-a-b', { a: [1], b: [3] })).toBe('-x-y', { x: [1], y: [2] }),
+    )
+    await expect(test).rejects.toThrow(/expected -x-y\n {2}actual {3}-x-\?$/)
+  })
+
+  it('names a real timer as the likely cause of a missing result', async () => {
+    const test = marbles(({ testQueue, expectObservable, expectSubscriptions }) => {
+      const queue = testQueue('-a')
+      const work = ({ signal }: Delivery<string>) => realDelay(signal, 3_600_000)
+      expectSubscriptions(queue.claimsOf('a')).toBe('-^--!')
+      expectObservable(pipe(queue.source(), mergeMap(work, 1)), '^-----!').toBe('----a')
+    })
+    await expect(test).rejects.toThrow(/expected -\^--!\n {2}actual {3}-\^----!\n\n.*likely cause is a real timer/)
   })
 
   it('shows a claim that was never settled', async () => {

@@ -1,0 +1,41 @@
+/**
+ * Draws timelines in the marble syntax of RxJS, so that the same frame stands in the same column of each.
+ */
+
+export interface Marble {
+  readonly frame: number
+  /** One character, such as `a`, `|` or `^`. */
+  readonly mark: string
+}
+
+/** A longer pause is written as a time, such as `500ms`. */
+const MAX_DASHES = 20
+
+export function drawMarbles(timelines: readonly (readonly Marble[])[]): string[] {
+  const frames = [...new Set(timelines.flat().map(({ frame }) => frame))].sort((one, other) => one - other)
+  let rows = timelines.map(() => ({ drawn: '', pause: '' }))
+  let nextFrame = 0
+  for (const frame of frames) {
+    const cells = timelines.map((marbles) => cellOf(marbles, frame))
+    const width = Math.max(...cells.map(({ length }) => length))
+    const gap = drawPause(frame - nextFrame)
+    // A pause is drawn only when a marble follows it, so that each row ends with its last marble.
+    rows = rows.map(({ drawn, pause }, index) => {
+      const cell = cells[index] ?? ''
+      const rest = '-'.repeat(width - cell.length)
+      return cell ? { drawn: drawn + pause + gap + cell, pause: rest } : { drawn, pause: pause + gap + rest }
+    })
+    // In RxJS, a group such as `(ab)` takes one frame for each of its four characters.
+    nextFrame = Math.max(nextFrame, frame) + width
+  }
+  return rows.map(({ drawn }) => drawn || '-')
+}
+
+function cellOf(marbles: readonly Marble[], frame: number): string {
+  const marks = marbles.flatMap((marble) => (marble.frame === frame ? marble.mark : [])).join('')
+  return marks.length > 1 ? `(${marks})` : marks
+}
+
+function drawPause(frames: number): string {
+  return frames > MAX_DASHES ? ` ${frames}ms ` : '-'.repeat(Math.max(0, frames))
+}

@@ -2,6 +2,7 @@
  * Watches the RxJS operators behind a handler. They hold results of messages that are already acked. So a stop lets these operators
  * finish, or warns that results are lost.
  */
+import { deliveriesOf } from '../claims/delivery.js'
 import type { Scope } from '../consumer/scope.js'
 import { type Origin, Tail, warnOfCut } from '../consumer/tail.js'
 import { chainOf, type Link, ScopedSubscriber } from './subscribers.js'
@@ -11,6 +12,8 @@ import { holdsValues, letComplete, noteWiring, watchWork } from './wiring.js'
 const feedsOf = new WeakMap<Link, Set<OperatorTail>>()
 
 export class OperatorTail extends Tail {
+  /** Called when a result has reached a plain `subscribe()`, and the operators on its way have no work left. */
+  readonly idleListeners = new Set<() => void>()
   /** The open subscriptions of this pipeline, which include this one. */
   readonly #feeds: Set<OperatorTail>
   /** The index of the first subscriber that gets results. */
@@ -25,6 +28,7 @@ export class OperatorTail extends Tail {
     this.isAtWork = watchWork(chain.slice(1))
     this.holdsResults = () => holdsValues(chain.slice(this.#firstResults), 1)
     this.onStop = (sourcesCompleted) => letComplete(root, sourcesCompleted)
+    if (!feedsOf.has(root) && !(root instanceof ScopedSubscriber)) watchResults(root)
     this.#feeds = (feedsOf.get(root) ?? new Set()).add(this)
     feedsOf.set(root, this.#feeds)
     noteWiring(chain)
@@ -66,5 +70,19 @@ export class OperatorTail extends Tail {
     const seesAll = this.origin && this.chain.at(-1) instanceof ScopedSubscriber
     if (isCut || isAborted)
       warnOfCut([...this.#feeds, seesAll ? undefined : border.tail], isCut ? 'grace' : 'source-signal')
+  }
+}
+
+function watchResults(root: Link): void {
+  const { next } = root
+  root.next = (value) => {
+    next.call(root, value)
+    for (const feed of feedsOf.get(root) ?? []) {
+      if (feed.origin || feed.idleListeners.size === 0 || deliveriesOf(value).length > 0) continue
+      // The promise of a handler completes just after its value.
+      queueMicrotask(() => {
+        if (!feed.holdsResults()) for (const listener of feed.idleListeners) listener()
+      })
+    }
   }
 }

@@ -25,8 +25,8 @@ export const PIPELINES = {
   'no-handle': {
     code: 'MILLRACE_ONE_AT_A_TIME',
     text: () =>
-      'an RxJS operator gets one message at a time, because it cannot ask for more. ' +
-      'Write mergeMap(handle(work), n) with the handle of millrace, or give the source a credit.',
+      'an RxJS operator acks nothing, and gets one message at a time. Import mergeMap or concatMap from millrace instead of rxjs, ' +
+      'or wrap your handler: handle(work). If your code acks by itself, give the source a credit.',
   },
   /** `switchMap` has cancelled a handler for the next message. */
   switched: {

@@ -23,6 +23,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { failuresOf, untilAborted } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { filled } from '../../support/queues.js'
 
 describe('route and broadcast', () => {
   it('route gives each branch its own batch and lanes, and claims no more than all hold', () =>
@@ -45,6 +46,16 @@ describe('route and broadcast', () => {
       const branches = route(({ id }: Delivery<number>) => id as '0', { 0: mergeMap(worker<number>(1), 1) })
       expect(await drain(pipe(queue.source(), branches), quiet)).toMatchObject({ acked: 1, requeued: 1 })
     }))
+
+  it('route takes the name of a field, and fails a payload whose field names no branch', async () => {
+    const { source } = await filled({ kind: 'mail' }, { kind: 7 }, { kind: 'constructor' }, {}, null)
+    const errors: string[] = []
+    const flow = pipe(source, route('kind', { mail: mergeMap(() => 'sent', 1), 7: mergeMap(() => 'seven', 1) }))
+    expect(await collect(flow, { onFailure: ({ error }) => errors.push(error.message) })).toEqual(['sent', 'seven'])
+    expect(errors).toEqual(
+      ['"constructor"', 'undefined', 'undefined'].map((name) => `route() has no branch ${name} for the field "kind"`),
+    )
+  })
 
   it('broadcast acks after the slowest branch, and fails once', () =>
     marbles(async (helpers) => {

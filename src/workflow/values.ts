@@ -2,17 +2,11 @@
  * Stores and loads the values of a run: its input, its results, and the values that it receives or emits.
  */
 
-import { type AsyncCodec, type Codec, json } from '../contract/codec.js'
+import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codec.js'
 import { encodeBy } from '../contract/codec-calls.js'
 import { InvalidOptionError } from '../contract/errors.js'
 import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claims/report.js'
-import {
-  type EncodedValue,
-  encodeJson,
-  type StoredValue,
-  unwrapEncoded,
-  wrapEncoded,
-} from '../engine/store/stored-result.js'
+import { type EncodedValue, type StoredValue, unwrapEncoded, wrapEncoded } from '../engine/store/stored-result.js'
 import { tooLarge } from './records.js'
 
 /** Copies a value. Throws a `PayloadError` if the codec cannot hold it, and a `LimitError` if it is too large. */
@@ -22,8 +16,10 @@ export function storeValue(
   codec: Codec<unknown> | undefined,
 ): StoredValue {
   if (value === undefined) return { result: undefined }
+  // A reader without the codec could not open a wrapped value.
+  if (codec === LOOSE_JSON_CODEC) return storeValue(new Encoded(codec.encode(value)), field, undefined)
   const encoded = codec && wrapEncoded(codec.name, encodeNow(codec, value))
-  const bytes = encodeJson(encoded ? encoded.result : value, field)
+  const bytes = encodeJson(encoded ? encoded.result : value, field, 'codec')
   if (bytes.byteLength > MAX_REPORTED_BYTES)
     throw tooLarge(`the ${field}`, bytes.byteLength, 'the limit of a workflow', MAX_REPORTED_BYTES)
   return encoded ?? { result: json().decode(bytes) }

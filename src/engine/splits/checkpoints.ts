@@ -10,8 +10,10 @@
  *     another item follows ──the second read finds the same item──▶ the source has changed: start from the beginning
  *                          └─the second read finds a third item───▶ the items vary: trust the checkpoint
  */
+
+import { encodeJson } from '../../contract/codec.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
-import { decodeResult, encodeJson } from '../store/stored-result.js'
+import { decodeResult } from '../store/stored-result.js'
 
 /** A checkpoint, or the beginning of the split. */
 interface Start {

@@ -3,7 +3,7 @@
  */
 
 import { requireFeature } from '../../contract/checks.js'
-import { bytes, type Codec, Encoded, json } from '../../contract/codec.js'
+import { bytes, type Codec, Encoded, json, LOOSE_JSON_CODEC } from '../../contract/codec.js'
 import { asBytes, callCodec, decodeBy, encodeBy } from '../../contract/codec-calls.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { LimitError, SchemaError } from '../../contract/errors.js'
@@ -24,6 +24,8 @@ export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessa
   if (payload instanceof Unchecked) return messageOf(queue, entry, payload.bytes)
   if (payload instanceof Encoded) return prepareEncoded(queue, entry, payload.bytes)
   const codec = queue.codec ?? likelyCodec(payload)
+  // A schema that wants a `Date` would pass here, and then make a dead letter of the stored string.
+  if (codec === LOOSE_JSON_CODEC) return prepareEncoded(queue, entry, LOOSE_JSON_CODEC.encode(payload))
   const encode = () => andThen(encodeBy(codec, payload), (encoded) => messageOf(queue, entry, bytesOf(queue, encoded)))
   return queue.options.schema ? andThen(validate(queue.options.schema, payload), encode) : encode()
 }

@@ -2,7 +2,8 @@
  * A queue that knows the type of its handler's result.
  */
 import type { Delivery } from '../contract/delivery.js'
-import type { SinkSummary } from '../contract/events.js'
+import type { FailureOf, SinkSummary } from '../contract/events.js'
+import type { MessageStatus } from '../contract/message-status.js'
 import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
@@ -35,7 +36,7 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   /** As `queue.work`, but `storeResult` is on unless you turn it off. */
   override async work<Resumable extends boolean = false>(
     handler: TaskHandler<I, O, Resumable>,
-    options: ConsumeOptions & { readonly resumable?: Resumable } = {},
+    options: ConsumeOptions<FailureOf<I>> & { readonly resumable?: Resumable } = {},
   ): Promise<SinkSummary> {
     const checked = checkOptions<ConsumeOptions>(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
@@ -44,7 +45,7 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   /** As `queue.runWorker`, but `storeResult` is on unless you turn it off. */
   override async runWorker<Resumable extends boolean = false>(
     handler: TaskHandler<I, O, Resumable>,
-    options: QueueWorkerOptions & { readonly resumable?: Resumable } = {},
+    options: QueueWorkerOptions<FailureOf<I>> & { readonly resumable?: Resumable } = {},
   ): Promise<SinkSummary> {
     const checked = checkOptions<QueueWorkerOptions>(options, 'runWorker', queueWorkerOptions)
     return super.runWorker(handler, { ...checked, storeResult: checked.storeResult ?? true })
@@ -54,6 +55,10 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   override request<R>(payload: Input<I, In>, options?: RequestOptions): Promise<R>
   override request(payload: Input<I, In>, options?: RequestOptions): Promise<unknown> {
     return super.request(payload, options)
+  }
+
+  override get(id: string): Promise<MessageStatus<I, O> | undefined> {
+    return super.get(id) as Promise<MessageStatus<I, O> | undefined>
   }
 
   override outcome(id: string, options?: ReceiveOptions): Promise<TaskOutcome<O>> {

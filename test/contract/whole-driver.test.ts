@@ -40,3 +40,22 @@ it('a driver with private fields gets stand-ins for the verbs that it lacks, and
   expect([lacksVerb(driver, 'finished'), lacksVerb(driver, 'inspect')]).toEqual([true, false])
   expect(opened.map(({ retry }) => retry)).toEqual([undefined, undefined])
 })
+
+it('queue.get() shows what a driver without inspect and finished knows', async () => {
+  const backend = backendWith((driver) => Object.assign(driver, { inspect: undefined, finished: undefined }))
+  await using queue = new Queue('q', { backend })
+  const ids = ['done', 'dead', 'claimed', 'paused']
+  await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
+  await (await queue.receive()).ack(7)
+  await (await queue.receive()).deadLetter('no')
+  const claimed = await queue.receive()
+  await queue.pause()
+  expect(await Promise.all([...ids, 'unknown'].map((id) => queue.get(id)))).toEqual([
+    { id: 'done', state: 'done', result: 7 },
+    { id: 'dead', state: 'dead', reason: 'no' },
+    { id: 'claimed', state: 'claimed', payload: 'claimed', attempts: 1 },
+    { id: 'paused', state: 'ready', payload: 'paused', attempts: 0 },
+    undefined,
+  ])
+  await claimed.ack()
+})

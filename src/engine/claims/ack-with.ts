@@ -46,7 +46,8 @@ export function ackWithoutResult(
   result: { readonly isWanted: boolean },
 ): Promise<unknown> {
   const { id, attempt } = held.claim
-  if (result.isWanted) held.reporter.onFailed({ ...keyOf(held), id, attempt, error, next: 'none', delayMs: 0 })
+  if (result.isWanted)
+    held.reporter.onFailed({ ...keyOf(held), id, attempt, error, next: 'none', delayMs: 0 }, held.payload)
   return held.settle({ kind: 'ack', result: encodeResultError(error) })
 }
 

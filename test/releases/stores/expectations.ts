@@ -52,6 +52,14 @@ export async function expectEveryKind(backend: Backend, { keepsClaims }: { keeps
     limits: { maxLength: 100, maxClaimed: null },
     retention: { maxOutcomes: 1_000 },
   })
+  expect(
+    await Promise.all(['retried', 'done-with-result', 'dead', 'never stored'].map((id) => kinds.get(id))),
+  ).toMatchObject([
+    { state: 'ready', payload: 'retried', attempts: 1 },
+    { state: 'done', result: { total: 7 } },
+    { state: 'dead', payload: 'dead', reason: 'broken' },
+    undefined,
+  ])
   await expectWaiting(kinds, keepsClaims)
   await expectEnded(kinds)
   await expectDead(kinds)

@@ -1,5 +1,6 @@
 /** A backend closes each connection that it opens. */
 import { run } from 'millrace'
+import { Schedules } from 'millrace/workflow'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
@@ -21,6 +22,34 @@ beforeAll(async () => {
 afterAll(() => server.stop())
 
 const freshRig = () => new Rig(onTestFinished)
+
+it('forty idle queues with their workers, and twenty schedules, need two connections', async () => {
+  const rig = freshRig()
+  const proxy = await rig.use(startProxy(server.port))
+  const backend = rig.backend(proxy.url)
+  const stop = new AbortController()
+  const { signal } = stop
+  const served = new Set<string>()
+  const serve = ({ queue }) => served.add(queue)
+  const queues = Array.from({ length: 40 }, () => rig.queue(backend))
+  const schedules = new Schedules('application', { backend })
+  const workers = [
+    schedules.work({ signal }),
+    ...queues.map((queue, n) =>
+      n % 2 ? queue.work(serve, { signal }) : queue.runWorker(serve, { signal, handleSignals: false }),
+    ),
+  ]
+  // Each schedule and each worker serves one message, so that all have opened what they need.
+  for (const queue of queues.slice(0, 20)) await schedules.set(queue.name, queue, 'a', { everyMs: 200 })
+  for (const queue of queues.slice(20)) await queue.enqueue('a')
+  await until('each worker has had a message', () => served.size === 40)
+  for (const queue of queues.slice(0, 20)) await schedules.set(queue.name, queue, 'a', { everyMs: 86_400_000 })
+  for (const queue of queues) await expect.poll(() => queue.stats()).toMatchObject({ ready: 0, claimed: 0 })
+
+  expect(proxy.connections).toBe(2)
+  stop.abort()
+  await Promise.all(workers)
+})
 
 describe('closing', () => {
   it.each(TARGETS)('a backend made of %s leaves nothing open, at once or while it connects', async (_, target) => {

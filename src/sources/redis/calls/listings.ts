@@ -64,7 +64,7 @@ export function storedMessage(item: Fields, state: StoredMessage['state']): Stor
   const mark = markOf({ ...waitIn(bytesIn(record)), deliveryCount, state })
   const message = { ...fields, deliveryCount, state, ...triesIn(tries), ...(mark && { outageSince: mark.since }) }
   if (state === 'delayed') return { ...message, dueAt: numberIn(dueAt) }
-  if (state === 'claimed') return { ...message, ...holderIn(holder) }
+  if (state === 'claimed' && holder) return { ...message, ...holderIn(holder) }
   return message
 }
 

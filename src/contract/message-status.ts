@@ -1,0 +1,18 @@
+/** A message as `queue.get` shows it. A field is absent if the queue does not keep it. */
+export interface MessageStatus<T, R = unknown> {
+  readonly id: string
+  /** A message is also `'ready'` during a pause, `'delayed'` before a retry, and `'dead'` after `deadLetter({ to })` has moved it. */
+  readonly state: 'ready' | 'delayed' | 'claimed' | 'done' | 'dead' | 'cancelled' | 'expired'
+  /** Absent if the bytes do not decode. After the end of a message, only its dead letter or the `history` has the payload. */
+  readonly payload?: T
+  /** The failed attempts, and the one that is under way or has succeeded. The queue keeps this number as long as the payload. */
+  readonly attempts?: number
+  /** The last value of `delivery.progress()`, while the message is claimed. */
+  readonly progress?: unknown
+  /** The result of a done message. A worker stores it with `storeResult`, or if the queue has a `history`. */
+  readonly result?: R
+  /** Why the handler's result could not be stored. */
+  readonly resultError?: string
+  /** Why the message is dead. For a message that has not ended, why its last attempt failed. */
+  readonly reason?: string
+}

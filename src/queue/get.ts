@@ -1,0 +1,66 @@
+/**
+ * Reads one message by its id, from wherever the queue keeps it: among its messages, in its history, or as an outcome.
+ */
+import type { Explanation, InspectedMessage, StoredFinished } from '../contract/driver.js'
+import type { MessageStatus } from '../contract/message-status.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { decodeResult, decodeResultBy } from '../engine/store/stored-result.js'
+import { findFinished } from './history.js'
+import { tryDecode } from './listing.js'
+
+/** A status before its values are decoded. */
+interface StoredStatus extends Pick<MessageStatus<unknown>, 'state' | 'attempts'> {
+  readonly bytes?: Uint8Array | undefined
+  readonly progress?: Uint8Array | undefined
+  readonly result?: Uint8Array | undefined
+  readonly reason?: string | undefined
+}
+
+export async function getStatus<T>(queue: OpenQueue<T>, id: string): Promise<MessageStatus<T> | undefined> {
+  const stored = await queue.call((driver) => readStatus(driver, id))
+  if (!stored) return undefined
+  const { state, bytes, attempts, progress, result, reason } = stored
+  const payload = bytes && (await tryDecode(queue, bytes))
+  return {
+    id,
+    state,
+    ...(payload !== undefined && { payload }),
+    ...(attempts !== undefined && { attempts }),
+    ...(progress && { progress: decodeResult(progress).result }),
+    ...(result && (await decodeResultBy(queue.resultCodec, result))),
+    ...(reason !== undefined && { reason }),
+  }
+}
+
+async function readStatus(driver: WholeDriver, id: string): Promise<StoredStatus | undefined> {
+  // `explain` counts the messages ahead of a ready one, so it comes second.
+  const message = await driver.inspect(id, { isBrief: true })
+  if (message) return message.state === 'dead' ? message : statusOfLive(message)
+
+  const explained = await driver.explain(id)
+  // The message has arrived between the two reads, or the driver has no `inspect`.
+  if ('attempt' in explained) return { ...statusOfLive(explained), bytes: (await driver.read?.([id]))?.[0] }
+  if (explained.state === 'dead') return { state: 'dead', reason: explained.reason }
+
+  // The history may outlast the outcome, and the outcome may outlast the history.
+  const finished = await findFinished(driver, id)
+  if (explained.state === 'unknown') return finished && statusOfFinished(finished)
+  const kept = finished?.state === explained.state ? statusOfFinished(finished) : undefined
+  if ('reason' in explained) return { ...kept, state: 'dead', reason: explained.reason }
+  if (kept || explained.state !== 'done') return kept ?? explained
+
+  const outcome = await driver.outcome(id, false)
+  // Otherwise the id has been used again or forgotten meanwhile, and "done" would lack its result.
+  return outcome.state === 'done' ? outcome : readStatus(driver, id)
+}
+
+function statusOfLive(message: Extract<InspectedMessage | Explanation<Uint8Array>, { attempt: number }>): StoredStatus {
+  const { state, attempt, lastError: reason } = message
+  if (state === 'claimed') return { ...message, state, attempts: attempt, reason }
+  return { ...message, state: state === 'delayed' ? state : 'ready', attempts: attempt - 1, reason }
+}
+
+function statusOfFinished({ state, errors, ...kept }: StoredFinished): StoredStatus {
+  return state === 'dead-elsewhere' ? { ...kept, state: 'dead', reason: errors.at(-1) } : { ...kept, state }
+}

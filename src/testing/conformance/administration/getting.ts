@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict'
+import type { Queue } from '../../../queue.js'
+import { consume } from '../../../sinks/consume.js'
+import { type Concern, having, havingVerb, scenario, waitingScenario } from '../kit.js'
+import { nextNow } from '../steps.js'
+import { until } from '../wait.js'
+
+const HOUR_MS = 3_600_000
+const ENDED_IDS = ['done', 'moved', 'cancelled']
+
+/** A status route reads one message by its id. */
+export const getting: Concern = {
+  name: 'getting one message',
+  scenarios: [
+    scenario(
+      'get() follows a message from its enqueue to its dead letter, in another process',
+      async (bench) => {
+        const queue = bench.queue()
+        const peer = await bench.peer(queue)
+        const shows = async (fields: object) =>
+          assert.deepEqual(await peer.get('a'), { id: 'a', payload: '', ...fields })
+        assert.equal(await peer.get('a'), undefined)
+        await queue.enqueue('', { id: 'a' })
+        await shows({ state: 'ready', attempts: 0 })
+        const delivery = await nextNow(queue)
+        await shows({ state: 'claimed', attempts: 1 })
+        await delivery.requeue({ reason: 'out of paper' })
+        await shows({ state: 'ready', attempts: 1, reason: 'out of paper' })
+        await (await nextNow(queue)).deadLetter('out of ink')
+        await shows({ state: 'dead', attempts: 2, reason: 'out of ink' })
+        await queue.deadLetters.purge('a')
+        assert.equal(await peer.get('a'), undefined)
+        await queue.enqueue('', { id: 'a', delayMs: HOUR_MS })
+        await shows({ state: 'delayed', attempts: 0 })
+      },
+      havingVerb('inspect'),
+    ),
+
+    waitingScenario('get() shows the progress of the present claim, and not that of an earlier one', async (bench) => {
+      const queue = bench.queue()
+      const peer = await bench.peer(queue)
+      await queue.enqueue('a', { id: 'a' })
+      const delivery = await nextNow(queue)
+      delivery.progress(0)
+      await until('the progress is shown', async () => (await peer.get('a'))?.progress === 0)
+      await delivery.release()
+      await nextNow(queue)
+      const status = await peer.get('a')
+      assert.deepEqual([status?.state, status?.attempts, status?.progress], ['claimed', 1, undefined])
+    }),
+
+    scenario('get() shows the outcome of a message that has ended', async (bench) => {
+      const queue = bench.queue()
+      await endMessages(queue, bench.queue())
+      assert.deepEqual(await Promise.all(ENDED_IDS.map((id) => queue.get(id))), [
+        { id: 'done', state: 'done', result: { pages: 3 } },
+        { id: 'moved', state: 'dead', reason: 'Error: out of ink' },
+        { id: 'cancelled', state: 'cancelled' },
+      ])
+    }),
+
+    ...[HOUR_MS, 0].map((outcomesMs) =>
+      scenario(
+        `get() finds the payload and the attempts in the history, with an outcomesMs of ${outcomesMs}`,
+        async (bench) => {
+          const queue = bench.queue({ history: {}, retention: { outcomesMs } })
+          await endMessages(queue, bench.queue())
+          assert.deepEqual(await Promise.all(ENDED_IDS.map((id) => queue.get(id))), [
+            { id: 'done', state: 'done', payload: 'done', attempts: 1, result: { pages: 3 } },
+            { id: 'moved', state: 'dead', payload: 'moved', attempts: 1, reason: 'Error: out of ink' },
+            { id: 'cancelled', state: 'cancelled', payload: 'cancelled', attempts: 0 },
+          ])
+          await queue.enqueue('anew', { id: 'cancelled' })
+          assert.equal((await queue.get('cancelled'))?.state, 'ready')
+        },
+        having('history'),
+      ),
+    ),
+  ],
+}
+
+async function endMessages(queue: Queue<string>, graveyard: Queue<string>): Promise<void> {
+  await queue.enqueueAll(ENDED_IDS.map((id) => ({ id, payload: id })))
+  await queue.cancel('cancelled')
+  await (await nextNow(queue)).ack({ pages: 3 })
+  await consume(queue.source({ until: 'empty' }), () => Promise.reject(new Error('out of ink')), {
+    deadLetter: { to: graveyard, when: () => true },
+    onFailure: () => {},
+  })
+}

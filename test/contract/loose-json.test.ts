@@ -1,0 +1,62 @@
+import fc from 'fast-check'
+import { consume, json, PayloadError, SchemaError } from 'millrace'
+import { Workflow } from 'millrace/workflow'
+import { expect, it, onTestFinished } from 'vitest'
+import { memoryQueue, queueOn } from '../support/queues.js'
+
+const loose = json({ strict: false })
+const DATED = { at: new Date(0) }
+const AS_TEXT = { at: '1970-01-01T00:00:00.000Z' }
+
+it('stores what JSON.stringify writes', () => {
+  const values = fc.array(fc.anything({ withDate: true, withMap: true, withBoxedValues: true, withTypedArray: true }))
+  const isSame = (value: unknown) => Buffer.from(loose.encode(value)).toString() === JSON.stringify(value)
+  fc.assert(fc.property(values, isSame), { seed: 1 })
+})
+
+it('refuses what JSON.stringify cannot write, and the default codec names no remedy for that', () => {
+  const cycle: unknown[] = []
+  cycle.push(cycle)
+  for (const value of [cycle, { big: 1n }, undefined, () => {}]) {
+    expect(() => loose.encode(value)).toThrow(PayloadError)
+    expect(() => json().encode(value)).toThrow(/^(?!.*strict)/)
+  }
+})
+
+it('checks its options', () => {
+  expect([json({}), json({ strict: true }), ...['mails'].map(json)]).toEqual([json(), json(), json()])
+  expect(() => json({ strict: 'no' })).toThrow('json.strict must be true or false')
+})
+
+it('a reader with the default codecs gets the payload and the result', async () => {
+  const { queue, backend } = memoryQueue({ codec: loose, resultCodec: loose, history: {} })
+  const { id } = await queue.enqueue(DATED)
+  await consume(queue.source({ until: 'empty' }), () => DATED)
+  expect(await queueOn(backend, {}, queue.name).get(id)).toMatchObject({ payload: AS_TEXT, result: AS_TEXT })
+})
+
+it('a worker with the default codec gets the input of a run', async () => {
+  const { backend } = memoryQueue()
+  onTestFinished(() => backend.close())
+  await new Workflow('w', { backend, codec: loose }).start(DATED, { id: 'a' })
+  const [workflow, stop] = [new Workflow('w', { backend }), new AbortController()]
+  const working = workflow.work(async (_, input) => input, { signal: stop.signal })
+  expect(await workflow.outcome('a')).toMatchObject({ result: AS_TEXT })
+  stop.abort()
+  await working
+})
+
+it('a schema checks the value that the handler will get', async () => {
+  const validate = (value) => (value.at instanceof Date ? { value } : { issues: [{ message: 'no date' }] })
+  const { queue } = memoryQueue({ codec: loose, schema: { '~standard': { version: 1, vendor: 'test', validate } } })
+  await expect(queue.enqueue(DATED)).rejects.toThrow(SchemaError)
+})
+
+it('a refusal of the default codec names the option that helps, if there is one', async () => {
+  const { queue } = memoryQueue()
+  await expect(queue.enqueue(DATED)).rejects.toThrow(/^payload\.at is .* set codec: json\({ strict: false }\)$/)
+  await queue.enqueue('a')
+  const delivery = await queue.receive()
+  await expect(delivery.ack(DATED)).rejects.toThrow(/^result\.at is .* set resultCodec: json/)
+  expect(() => delivery.progress(DATED)).toThrow(/^progress\.at is .* as it is$/)
+})

@@ -18,3 +18,10 @@ it.each(['SIGTERM', 'SIGINT'])('%s lets the message in flight finish, and no oth
   worker.tell('finish')
   expect(await worker.hear(isSummary)).toBe('acked 1, released 0')
 })
+
+it('after a Ctrl-C and runWorker, a program that imports kill exits at once by its own signal', async () => {
+  const worker = new Child<string>(await bundled(new URL('children/exit-by-signal.ts', import.meta.url)))
+  await worker.hear()
+  worker.process.kill('SIGINT')
+  await expect(worker.hear((said) => said === 'survived')).rejects.toThrow('ended (SIGINT)')
+})

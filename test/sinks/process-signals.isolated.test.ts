@@ -57,33 +57,6 @@ it.each([100, 1_000])('a framework that resends after %i ms kills nothing, and t
   }),
 )
 
-it('after the last worker, an echo leaves ten seconds for the clean-up, and the next Ctrl-C goes to Node', () =>
-  onFakeClock(async () => {
-    const signals = new ProcessSignals()
-    await interrupt(1)
-    signals.release()
-    await interrupt(501)
-    expect(emitter.eventNames()).toEqual([])
-    await pass(9_498)
-    expect(process.kill).not.toHaveBeenCalled()
-    await pass(2)
-    expect(process.kill).toHaveBeenCalledExactlyOnceWith(process.pid, 'SIGINT')
-  }))
-
-it("after the last worker, the program's own SIGINT goes to Node at once", () =>
-  onFakeClock(async () => {
-    const { kill } = process
-    const signals = new ProcessSignals()
-    await interrupt(1)
-    signals.release()
-    process.kill(process.pid + 1, 'SIGINT')
-    expect(emitter.eventNames()).toEqual(['SIGINT'])
-    process.kill(process.pid, 'SIGINT')
-    expect(emitter.eventNames()).toEqual([])
-    expect(kill).toHaveBeenLastCalledWith(process.pid, 'SIGINT')
-    expect(process.kill).toBe(kill)
-  }))
-
 it('a worker that starts after the signal gets a short time if its program may end it, and otherwise none', () =>
   onFakeClock(async () => {
     const backend = memoryBackend()
@@ -95,7 +68,7 @@ it('a worker that starts after the signal gets a short time if its program may e
       const { acked } = await runWorker(flow.pipe(operator), options)
       return `${name}: ${acked} in ${Math.round(elapsed())} ms`
     }
-    await Promise.all([work('first', identity), pass(200).then(() => interrupt(1_000))])
+    await Promise.all([work('first', identity), pass(200).then(() => interrupt(1_500))])
     const kill = new AbortController()
     void pass(300).then(() => kill.abort())
     const ends = await Promise.all([
@@ -113,3 +86,56 @@ it('a worker that starts after the signal gets a short time if its program may e
       'tap: 1 in 2000 ms',
     ])
   }))
+
+/** Its own signal keeps the worker from counting as late after an earlier test. */
+function idleWorker(): Promise<unknown> {
+  const queue = new Queue('idle', { backend: memoryBackend(), onWarning: () => {} })
+  return queue.runWorker(() => {}, { signal: new AbortController().signal })
+}
+
+it.each([
+  ['a Ctrl-C', ['SIGINT', constants.signals.SIGINT], 500],
+  ['SIGTERM', ['SIGTERM', constants.signals.SIGTERM], 0],
+  ["a test's process.emit", ['SIGINT'], 0],
+])('after %s, each worker returns when no echo can come, and process.kill stays as it is', (_, signal, ms) =>
+  onFakeClock(async () => {
+    const { kill } = process
+    const workers = [idleWorker(), idleWorker()]
+    await pass(10)
+    const elapsed = stopwatch()
+    emitter.emit(signal[0], ...signal)
+    await Promise.race(workers)
+    expect(process.kill).toBe(kill)
+    expect(Math.round(elapsed())).toBe(ms)
+    if (ms === 0) await Promise.all(workers)
+    expect(emitter.eventNames()).toEqual([])
+  }),
+)
+
+it('an echo does not end a long clean-up', () =>
+  onFakeClock(async () => {
+    const worker = idleWorker()
+    await interrupt(100)
+    expect(emitter.eventNames()).toEqual(['SIGINT'])
+    await Promise.all([worker, interrupt(60_000)])
+    expect(process.kill).not.toHaveBeenCalled()
+  }))
+
+it.each([
+  ['on', 'before', 500],
+  ['once', 'before', 10_500],
+  ['once', 'after', 10_500],
+])('a listener of process.%s, added %s the worker, can exit by a signal without waiting for it', (add, when, ms) =>
+  onFakeClock(async () => {
+    const listener = () => {}
+    if (when === 'before') emitter[add]('SIGINT', listener)
+    const worker = idleWorker()
+    if (when === 'after') emitter[add]('SIGINT', listener)
+    await interrupt(100)
+    emitter.off('SIGINT', listener)
+    await Promise.all([worker, interrupt(ms - 101)])
+    expect(process.kill).not.toHaveBeenCalled()
+    await pass(3)
+    expect(process.kill).toHaveBeenCalledExactlyOnceWith(process.pid, 'SIGINT')
+  }),
+)

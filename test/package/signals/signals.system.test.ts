@@ -82,12 +82,11 @@ describe.concurrent('after the worker has stopped', () => {
 describe.concurrent('through npm and tsx', () => {
   it('the echo of one Ctrl-C does not kill the clean-up', async (test) => {
     const npm = await start(test, 'npm start')
-    // So npm forwards the signal only when the worker has ended.
+    // So npm forwards the signal only when the work has ended.
     npm.leader.kill('SIGSTOP')
     npm.signalAll('SIGINT')
-    await npm.hear(/cleaning up/)
+    await npm.hear(/stopped/)
     npm.leader.kill('SIGCONT')
-    await pause(LATER_MS)
     npm.finish()
     expect(await npm.hear(/endless \d/)).toBe('endless 0')
     await npm.ended

@@ -4,9 +4,10 @@ import { mergeMap, runWorker } from 'millrace'
 import { jobs, untilFinish } from './job.js'
 
 const worker = jobs.runWorker(() => {})
+// Millrace gives SIGTERM back to Node when the work has ended.
+process.on('removeListener', (name) => name === 'SIGTERM' && console.log('stopped'))
 console.log('working')
 await worker
-console.log('cleaning up')
 await untilFinish()
 await jobs.enqueue('last')
 const endless = await jobs.runWorker(() => {})

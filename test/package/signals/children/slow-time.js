@@ -1,5 +1,5 @@
 // Stretches Millrace's time, so that an echo or a late worker comes "just after" the signal on a busy machine too.
-const FACTOR = 100
+const FACTOR = 20
 const { setTimeout } = globalThis
 const now = performance.now.bind(performance)
 

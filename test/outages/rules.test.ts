@@ -26,7 +26,8 @@ describe('a stage upstream of the service rarely runs again', () => {
     inHours(async (helpers) => {
       const [{ queue }, paid] = [await orders(helpers, 100, KEYS, () => 'anna'), paidStage()]
       await runFor(HOUR / 2, queue.source().pipe(outlastOutages(), paid, mergeMap(downUntil(HOUR), 4)))
-      expect(paid.calls).toBeLessThan(20)
+      // Each message gets its first call, because it may need another service.
+      expect(paid.calls).toBeLessThan(100 + 20)
     }),
   )
 

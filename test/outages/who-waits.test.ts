@@ -103,10 +103,10 @@ it.each([
 )
 
 describe('a key that is down', () => {
-  it('gets one probe for all workers, also after a deploy', { tags: 'slow' }, () =>
+  it('gets one probe for all workers once it counts as gone, also after a deploy', { tags: 'slow' }, () =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 300, KEYS, () => 'anna'), downUntil(HOUR)]
-      await work(5 * MINUTE, queue, downUntil(HOUR))
+      await work(6 * MINUTE, queue, downUntil(HOUR))
       await Promise.all(upTo(4).map(() => work(5 * MINUTE, queue, call)))
       expect([call.failures >= 9, call.failures <= 13]).toEqual([true, true])
     }),

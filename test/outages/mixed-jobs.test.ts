@@ -1,0 +1,44 @@
+/** One queue has several kinds of jobs. While the service of one kind is down, the other kinds go on. */
+import { describe, expect, it } from 'vitest'
+import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
+import { FAILURES, inHours, orders, SECOND, service } from './kit.js'
+
+const work = (ms: number, queue, call) =>
+  queue.runWorker(call, { concurrency: 16, signal: stopAt(ms), handleSignals: false, ...quiet })
+
+describe.each([
+  ['without keys', {}, undefined],
+  ['of one tenant', { perKey: {} }, () => 'anna'],
+  ['of ten tenants', { perKey: {} }, (n) => `tenant ${n % 10}`],
+])('among the jobs %s', { tags: 'slow' }, (_, options, keyOf) => {
+  describe.each(['refuses connections', 'answers 500'])('while the mail server %s', (how) => {
+    it.each([0, 15 * SECOND])('a PDF that comes %i ms after 200 mails starts within 5 s', (ms) =>
+      inHours(async (helpers) => {
+        const { queue, send } = await orders(helpers, 200, options, keyOf)
+        const call = service(({ payload }) => payload < 200, FAILURES[how])
+        void wait(ms).then(() => send(200))
+        expect(await work(ms + 5 * SECOND, queue, call)).toMatchObject({ acked: 1, deadLettered: 0 })
+      }),
+    )
+  })
+
+  it('slow 500s share the lanes, and do not wait for each other', () =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 101, options, keyOf)
+      const call = service(
+        ({ payload }) => payload < 100,
+        () => wait(SECOND).then(FAILURES['answers 500']),
+      )
+      expect(await work(30 * SECOND, queue, call)).toMatchObject({ acked: 1 })
+    }))
+
+  it('no PDF waits while half of the jobs are mails that are refused for minutes', () =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 0, options, keyOf)
+      // Mails come in runs, so that a tenant often has five failures in a row.
+      const call = service(({ payload }) => payload % 100 < 50)
+      for (const n of upTo(200)) void wait(n * SECOND).then(() => send(n))
+      expect(await work(201 * SECOND, queue, call)).toMatchObject({ acked: 100, deadLettered: 0 })
+      expect(Math.max(...[...call.doneAt].map(([n, at]) => at - n * SECOND))).toBeLessThan(2 * SECOND)
+    }))
+})

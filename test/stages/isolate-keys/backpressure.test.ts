@@ -147,24 +147,36 @@ describe('without perKey', () => {
       expect(callsOf('ben')[0]?.at).toBe(1_000)
     }))
 
-  it('the step reads on when a cancel makes room in a full look-ahead', () =>
+  it('a new worker reads past a long run of such a key, before any call has succeeded', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
-      await queue.enqueueAll(upTo(104).map((payload) => ({ payload, id: `${payload}`, key: 'anna' })))
+      await send('anna', 900)
+      await send('ben', 1)
+      await runFor(2_000, pipe(queue.source(), mergeMap(call, 4)))
+      expect(callsOf('ben')[0]?.at).toBe(1_000)
+    }),
+  )
+
+  it('the step reads on when a cancel makes room in a full look-ahead', { tags: 'slow' }, () =>
+    marbles(async (helpers) => {
+      const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
+      await queue.enqueueAll(upTo(1_004).map((payload) => ({ payload, id: `${payload}`, key: 'anna' })))
       await send('ben', 1)
       void wait(2_500).then(() => queue.cancel('50'))
       await runFor(20_000, pipe(queue.source(), mergeMap(call, 4)))
       expect(callsOf('ben')[0]?.at).toBe(2_500)
-    }))
+    }),
+  )
 
-  it('the worker warns when that key fills the look-ahead', () =>
+  it('the worker warns when that key fills the look-ahead', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const { queue, seen, call, send } = await tenants(helpers, { anna: HANGS }, {})
-      await send('anna', 110)
+      await send('anna', 1_010)
       await send('ben', 1)
       await runFor(10_000, pipe(queue.source(), mergeMap(call, 4)))
-      expect(seen).toMatchObject({ mostClaims: 104, warnings: ['MILLRACE_BLOCKED'] })
-    }))
+      expect(seen).toMatchObject({ mostClaims: 1_004, warnings: ['MILLRACE_BLOCKED'] })
+    }),
+  )
 })
 
 it(

@@ -5,6 +5,7 @@ import { NEWEST, TODAY } from '../releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
 import { printVerdicts } from './adaptive/judge.js'
 import { KIND_COUNT } from './adaptive/scenario.js'
+import { judge, printDraws } from './baseline/judge.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
 import { printProgram, printSearch } from './releases/print.js'
@@ -30,7 +31,7 @@ const FAMILIES = {
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
-const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24 }
+const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300 }
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
@@ -75,6 +76,14 @@ command.addOption(
     'play one incident in a large service, and check the findings, alerts and scaling rules',
   ).conflicts([...families, 'plant', 'compare', 'adaptive', 'scale']),
 )
+command.addOption(
+  new Option(
+    '--baseline [commit]',
+    'play ordinary services under runWorker and under plain retries, and count who wins (default: the working tree)',
+  )
+    .preset(TODAY)
+    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents']),
+)
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
@@ -86,6 +95,7 @@ if (flags.adaptive) end(await printVerdicts(drawn))
 else if (flags.scale === true) end(await printLoads(drawn.map((each) => [`--seed ${each}`, drawLoad(each)])))
 else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
 else if (flags.incidents) end(await printIncidents(drawn))
+else if (flags.baseline) end(printDraws(await judge(drawn, flags.baseline)))
 else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)

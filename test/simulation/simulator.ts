@@ -17,6 +17,7 @@
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   adaptive/          judges an adaptive concurrency against the best fixed one
  *   scale/             plays a large service for hours or days, with tenants that stay down
+ *   baseline/          plays ordinary services under `runWorker` and under plain retries, and compares their waits
  *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time

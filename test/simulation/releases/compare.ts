@@ -37,14 +37,18 @@ const LATER_JITTERS = 100
 export async function compare(releases: readonly [string, string], seeds: readonly number[]): Promise<Compared[]> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-compare-'))
   try {
-    const roots = releases.map((release) => (release === TODAY ? ROOT : checkOut(release, folder)))
+    const roots = releases.map((release) => rootOf(release, folder))
     const hasKeyedLimits = roots.every((root) => existsSync(join(root, 'src/operators/bulkhead.ts')))
     const results = new Map<number, Compared>()
     let open = seeds
     for (const jitters of ROUNDS) {
       if (open.length === 0) break
       const playOn = (root: string, side: number) =>
-        play(root, { seeds: open, jitters: jitters.map((each) => each + side * LATER_JITTERS), hasKeyedLimits })
+        runOn<Played[]>(root, 'releases/play.ts', {
+          seeds: open,
+          jitters: jitters.map((each) => each + side * LATER_JITTERS),
+          hasKeyedLimits,
+        } satisfies Order)
       const [earlier, later] = await Promise.all(roots.map(playOn))
       for (const [at, { program, outcomes }] of earlier.entries()) {
         const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
@@ -60,13 +64,20 @@ export async function compare(releases: readonly [string, string], seeds: readon
   }
 }
 
-function checkOut(release: string, folder: string): string {
+/** Returns the root of the working tree, or of a commit that it checks out below `folder`. */
+export function rootOf(release: string, folder: string): string {
+  if (release === TODAY) return ROOT
   const root = mkdtempSync(join(folder, 'release-'))
   checkOutRelease(release, root)
   return root
 }
 
-function play(root: string, order: Order): Promise<Played[]> {
-  const alias = { millrace: join(root, 'src/index.ts'), 'millrace/memory': join(root, 'src/sources/memory/index.ts') }
-  return runBundled('releases/play.ts', order, { alias, logOverride: { 'import-is-undefined': 'silent' } })
+/** Runs a program of the simulator with the library that lies below `root`. */
+export function runOn<Result>(root: string, program: string, order: object): Promise<Result> {
+  const alias = {
+    millrace: join(root, 'src/index.ts'),
+    'millrace/memory': join(root, 'src/sources/memory/index.ts'),
+    'millrace/workflow': join(root, 'src/workflow/index.ts'),
+  }
+  return runBundled(program, order, { alias, logOverride: { 'import-is-undefined': 'silent' } })
 }

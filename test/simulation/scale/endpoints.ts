@@ -6,7 +6,7 @@ import { world } from '../world.js'
 import { idIn, type Ledger, type Message, PORT } from './ledger.js'
 import { CALL_MS, isActive, mayHaveEffect, SECOND, type Symptom } from './load.js'
 
-const CONNECT_MS = 20
+export const CONNECT_MS = 20
 const RESTART_MS = 5 * SECOND
 const NETWORK_CODES: Partial<Record<Symptom, string>> = { refuses: 'ECONNREFUSED', 'unknown host': 'ENOTFOUND' }
 
@@ -63,7 +63,7 @@ export class Endpoints {
   }
 }
 
-function wait(ms: number, signal: AbortSignal): Promise<void> {
+export function wait(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const onAbort = () => reject(signal.reason)
     signal.addEventListener('abort', onAbort, { once: true })
@@ -71,7 +71,7 @@ function wait(ms: number, signal: AbortSignal): Promise<void> {
   })
 }
 
-function errorOf(how: Symptom, key: string): Error {
+export function errorOf(how: Symptom, key: string): Error {
   const code = NETWORK_CODES[how]
   if (code)
     return new TypeError('fetch failed', {

@@ -9,7 +9,7 @@ import { Process, world } from '../world.js'
 import type { Endpoints } from './endpoints.js'
 import type { Ledger } from './ledger.js'
 
-const NETWORK = { isOrdered: true, hasExactHints: true, latencyMs: 2, loss: 0, lateness: 0, hintLoss: 0 }
+export const NETWORK = { isOrdered: true, hasExactHints: true, latencyMs: 2, loss: 0, lateness: 0, hintLoss: 0 }
 const QUEUE = 'jobs'
 const SAVE_MS = 20
 
@@ -18,9 +18,30 @@ export function workerName(index: number): string {
   return `worker-${index + 1}.example`
 }
 
+export type Worker = Record<'stop' | 'kill', () => void>
+
+/** Runs `main` in the process. A stop aborts its signal, and the process dies when `main` has ended. */
+export function startWorker(
+  process: Process,
+  main: (signal: AbortSignal) => { link: Link; ended: Promise<unknown> },
+): Worker {
+  const control = new AbortController()
+  let started: ReturnType<typeof main> | undefined
+  const kill = () => {
+    process.isDead = true
+    // Otherwise the store would go on sending hints to the process, and keep it in the heap.
+    for (const listener of started?.link.listeners ?? []) listener.close()
+  }
+  world.after(0, process, () => {
+    started = main(control.signal)
+    void started.ended.finally(kill)
+  })
+  return { kill, stop: () => void world.after(0, process, () => control.abort()) }
+}
+
 export class Fleet {
   readonly #store: Backend
-  #workers: Record<'stop' | 'kill', () => void>[] = []
+  #workers: Worker[] = []
 
   constructor(
     readonly ledger: Ledger,
@@ -55,21 +76,12 @@ export class Fleet {
     }
   }
 
-  #startWorker(index: number) {
+  #startWorker(index: number): Worker {
     const process = new Process(workerName(index), this.random.below(2 ** 30))
-    const control = new AbortController()
-    let link: Link | undefined
-    const kill = () => {
-      process.isDead = true
-      // Otherwise the store would go on sending hints to the process, and keep it in the heap.
-      for (const listener of link?.listeners ?? []) listener.close()
-    }
-    world.after(0, process, () => {
+    return startWorker(process, (signal) => {
       const connection = this.connect(process)
-      link = connection.backend
-      void this.#work(connection, index === 0, control.signal).finally(kill)
+      return { link: connection.backend, ended: this.#work(connection, index === 0, signal) }
     })
-    return { kill, stop: () => void world.after(0, process, () => control.abort()) }
   }
 
   async #work(connection: ReturnType<Fleet['connect']>, isFirst: boolean, signal: AbortSignal): Promise<void> {

@@ -47,7 +47,7 @@ export async function printLoads(loads: readonly (readonly [name: string, Load])
   return broken.length
 }
 
-function tableOf(rows: readonly Record<string, string | number>[]): string {
+export function tableOf(rows: readonly Record<string, string | number>[]): string {
   const textOf = (value: string | number) => (typeof value === 'string' ? value : String(Math.round(10 * value) / 10))
   const lines = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row).map(textOf))]
   const widthOf = (column: number) => Math.max(...lines.map((cells) => cells[column].length))

@@ -1,0 +1,18 @@
+/** The program that `judge.ts` bundles and starts. It plays the service of each seed in both styles. */
+import '../world.js'
+import { exitIfFrozen } from '../scale/freeze-guard.js'
+import { drawService } from './draw-service.js'
+import type { Draw } from './judge.js'
+import { Play } from './play.js'
+
+Error.stackTraceLimit = 0
+exitIfFrozen()
+const seeds: number[] = JSON.parse(process.argv[2] as string)
+const draws: Draw[] = []
+for (const service of seeds.map(drawService))
+  draws.push({
+    service,
+    runWorker: await new Play(service, 'runWorker').run(),
+    plain: await new Play(service, 'plain').run(),
+  })
+process.stdout.write(JSON.stringify(draws))

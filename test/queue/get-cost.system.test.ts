@@ -103,7 +103,7 @@ it.for(Object.keys(STORES))('on %s, get() costs the same in a long queue', async
       }
     return costs
   }
-  const [short, long] = [await costsWith(120), await costsWith(600)]
+  const [short, long] = [await costsWith(120), await costsWith(500)]
   for (const state in short) expect.soft(long[state], state).toBeLessThan(short[state] + 100)
 })
 

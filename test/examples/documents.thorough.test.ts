@@ -7,13 +7,13 @@ import { describe, expect, it } from 'vitest'
 import { allBundled } from '../support/bundled.js'
 import { STEADY } from '../support/child.js'
 import { writePrograms } from './document-code.js'
-import { CTRL_C, transcriptOf, writeLesson } from './guide.js'
+import { CTRL_C, transcriptOf, vitestLineOf, writeLesson } from './guide.js'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../${folder}`, import.meta.url))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `${folder}/${name}`)
-const { folder, programs } = writePrograms(['README.md', ...pagesIn('docs'), ...pagesIn('docs/manual')])
+const { folder, programs } = writePrograms([...pagesIn('docs'), ...pagesIn('docs/manual')])
 /** The other programs need a server or a test runner. */
 const runnable = programs.filter(({ code }) => !/'(millrace\/(postgres|redis|etcd)|vitest)'/.test(code))
 const lessons = pagesIn('docs/guide')
@@ -48,7 +48,9 @@ describe('the programs in the documents', () => {
     expect(commands).not.toEqual([])
     const cwd = mkdtempSync(join(folder, 'lesson-'))
     for (const { file, output } of commands) {
-      expect(await transcriptOf(bundles[files.indexOf(file)] as string, output, cwd)).toBe(output)
+      const bundle = bundles[files.indexOf(file)] as string
+      const isTest = file.pathname.endsWith('.test.ts')
+      expect(await (isTest ? vitestLineOf(bundle, cwd) : transcriptOf(bundle, output, cwd))).toBe(output)
     }
   })
 })

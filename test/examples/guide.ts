@@ -6,8 +6,8 @@
  */
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { basename, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
 import { STEADY } from '../support/child.js'
@@ -19,8 +19,7 @@ interface Command {
 }
 
 export const CTRL_C = '^C\n'
-/** The durations and totals of `node:test`, which the guide leaves out. */
-const TEST_STATISTICS = / \([\d.]+ms\)$|^ℹ .*\n/gm
+const VITEST = fileURLToPath(new URL('../../node_modules/vitest/vitest.mjs', import.meta.url))
 
 /** Writes the files of a page into the folder. Returns the commands of the page. */
 export function writeLesson(page: string, folder: string): Command[] {
@@ -33,7 +32,7 @@ export function writeLesson(page: string, folder: string): Command[] {
   }
   const [, ...commands] = blocksOf(text, 'console').join('').split(/^\$ /m)
   return commands.map((command) => {
-    const [, name, output = ''] = /^(?:npx|node --import) tsx (?:--test )?(\S+)\n(.*)$/s.exec(command) ?? []
+    const [, name, output = ''] = /^(?:npx tsx|node --import tsx|npx vitest run) (\S+)\n(.*)$/s.exec(command) ?? []
     if (name === undefined) throw new Error(`${page} has a command that the test cannot run: ${command}`)
     return { file: pathToFileURL(join(folder, name)), output }
   })
@@ -41,7 +40,7 @@ export function writeLesson(page: string, folder: string): Command[] {
 
 /** Runs a program, and presses Ctrl-C where the expected output says so. Fulfils with the text of the terminal. */
 export async function transcriptOf(program: string, expected: string, cwd: string): Promise<string> {
-  const running = promisify(execFile)(process.execPath, [STEADY, '--test-reporter=spec', program], { cwd })
+  const running = promisify(execFile)(process.execPath, [STEADY, program], { cwd })
   onTestFinished(() => void running.child.kill('SIGKILL'))
   const linesBeforeCtrlC = expected.split(/^/m).indexOf(CTRL_C)
   let transcript = ''
@@ -53,5 +52,14 @@ export async function transcriptOf(program: string, expected: string, cwd: strin
     running.child.kill('SIGINT')
   })
   await running.catch((error) => (transcript += error.message))
-  return transcript.replace(TEST_STATISTICS, '')
+  return transcript
+}
+
+/** Runs a bundled test in Vitest. Fulfils with the line of that file, without its duration. Rejects if a test fails. */
+export async function vitestLineOf(bundle: string, cwd: string): Promise<string> {
+  const name = `${basename(bundle, '.mjs')}.ts`
+  writeFileSync(join(cwd, name), `import ${JSON.stringify(bundle)}`)
+  const args = [VITEST, 'run', name, '--reporter=default', '--no-color', '--no-cache', '--testTimeout=0']
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd })
+  return `${/^ ✓ .*\)/m.exec(stdout)?.[0]}\n`
 }

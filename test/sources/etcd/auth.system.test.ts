@@ -10,6 +10,7 @@ import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import type { Finished } from '../../support/rig.js'
+import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, ROOT, startEtcd, turnAuthOn } from '../../support/servers/etcd-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed } from '../../support/traffic.js'
@@ -94,6 +95,26 @@ async function jwtArgs(finished: Finished, ttl: string): Promise<string[]> {
   await writeFile(join(folder, 'key'), privateKey.export({ type: 'sec1', format: 'pem' }))
   return ['--auth-token', `jwt,priv-key=${join(folder, 'key')},sign-method=ES256,ttl=${ttl}`]
 }
+
+it.concurrent.for(['simple token', 'JSON Web Token'])(
+  'an expired %s costs one refused request',
+  async (kind, { onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const args = kind === 'simple token' ? [] : await jwtArgs(onTestFinished, '3s')
+    const server = await rig.use(startEtcd({ auth: { tokenTtlS: 2 }, args }))
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const queue = rig.queue(rig.backend(proxy.url, { auth }))
+    await queue.enqueue('a')
+    // A stalled server may end the token late.
+    await until('an enqueue has needed a new token', async () => {
+      await pause(TOKEN_GONE_MS)
+      proxy.forget()
+      await queue.enqueue('b')
+      return proxy.count(ofMethod('Auth/Authenticate')) > 0
+    })
+    expect(proxy.calls.slice(0, 2).map(({ method }) => method)).toEqual(['KV/Txn', 'Auth/Authenticate'])
+  },
+)
 
 describe.concurrent('a running worker goes on', () => {
   /** Lets a worker handle one message before the change, and one after it. */

@@ -70,6 +70,8 @@ export class Member {
   async #call<T>(send: Send<T>, deadlineMs: number, token?: string): Promise<T> {
     let call: GrpcCall | undefined
     const intercept: Interceptor = (options, nextCall) => {
+      // After this refusal, and no other, etcd3 repeats a call until its deadline. Each repeat would get the same token here.
+      if (call) throw new Error('etcdserver: invalid auth token')
       call = nextCall(options)
       this.#calls.add(call)
       const start = call.start.bind(call)

@@ -5,7 +5,7 @@ import { codecOutageMsOf } from './codec-calls.js'
 import { InvalidOptionError, RetryAfter, UnsupportedError } from './errors.js'
 import type { DriverFeatures } from './features.js'
 import { isGroup } from './names.js'
-import type { HistoryLimits, Retention } from './settings.js'
+import type { HistoryLimits, Retention, SharedSettings } from './settings.js'
 
 /** The settings that decide on the order of delivery, as they are stored or as options give them. */
 interface OrderSettings {
@@ -17,6 +17,18 @@ interface OrderSettings {
 /** Whether the messages of each key form a key queue of their own. */
 export function hasKeyQueues({ perKey, rate }: OrderSettings): boolean {
   return Boolean(perKey || rate?.perKey)
+}
+
+/** Whether a queue has a setting that needs `features.claimLimits`. */
+export function hasClaimLimits({ perKey, rate, limits }: SharedSettings): boolean {
+  return Boolean(perKey || rate || limits.maxClaimed)
+}
+
+/** The sentence that follows the advice to set `perKey`. */
+export function perKeyCaveat({ optInLimits }: DriverFeatures): string {
+  return optInLimits
+    ? ' First upgrade all its processes: versions before 0.11.0 refuse a queue with perKey on this store.'
+    : ''
 }
 
 /** The settings that bound what a queue keeps of ended messages, as they are stored or as options give them. */

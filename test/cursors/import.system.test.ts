@@ -6,7 +6,7 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { range } from '../../src/testing/conformance/wait.js'
 import { operatorOf } from '../http/routes/operator.js'
-import { startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
+import { KINDS, startStores } from '../releases/stores/stores.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { HANG_MS } from '../support/real-time.js'
@@ -20,7 +20,7 @@ const ENDS = range(scaled(4), 1).map((number) => Math.floor((number * 0.8 * ROWS
 const importer = await bundled(new URL('children/importer.ts', import.meta.url))
 const { empty } = await startStores({ withPostgres: true })
 
-describe.each(WORKFLOW_KINDS)('on %s', { timeout: scaled(2 * HANG_MS) }, (kind) => {
+describe.each([...KINDS, 'postgres'] as const)('on %s', { timeout: scaled(2 * HANG_MS) }, (kind) => {
   async function setUp(maxDeliveries: number) {
     const store = empty(kind)
     const queue = new Queue('imports', { backend: store.backend(), maxDeliveries })

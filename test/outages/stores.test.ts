@@ -27,7 +27,7 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s', (kind) 
     expect(summary).toMatchObject({ acked: 70, deadLettered: 0 })
   })
 
-  it.skipIf(kind === 'etcd')('two bad messages do not keep the two places of their key', async () => {
+  it('two bad messages do not keep the two places of their key', async () => {
     const queue = queueOn<string>(stores.empty(kind).backend(), { perKey: { concurrency: 2 } })
     await queue.enqueueAll(['bad', 'bad', 'good'].map((payload) => ({ payload, key: 'anna' })))
     const stop = new AbortController()

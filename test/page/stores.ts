@@ -87,7 +87,7 @@ export async function fillQueue(backend: Backend, name = 'orders') {
   await addDeadLetters(queue, ['no stock for item 7', 'no stock for item 8'])
   await queue.enqueue({ card: 'secret-held' }, { id: 'held-1' })
   const held = await claim(queue)
-  if (backend.features.cursors) held.advance({ after: 'secret-cursor' })
+  held.advance({ after: 'secret-cursor' })
   await held.progress({ step: 'secret-progress' })
   await queue.enqueue({ card: 'secret-ready' }, { id: 'ready-1', key: 'ada', headers: { token: 'secret-header' } })
   await queue.enqueue({ card: 'secret-later' }, { id: 'later-1', delayMs: 3_600_000 })

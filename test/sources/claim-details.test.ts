@@ -125,9 +125,10 @@ describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
     await driver.close()
   })
 
-  it('finds the pause of a key, and the cooldowns of a key and of a queue', async ({ skip }) => {
-    skip(!backend.features.claimLimits)
-    const [keyed, plain] = [new Queue('keyed', { backend, perKey: {} }), new Queue('cooling', { backend })]
+  it('finds the pause of a key, and the cooldowns of a key and of a queue', async () => {
+    // On etcd, only a queue with a limit cools down.
+    const options = backend.features.optInLimits && { limits: { maxClaimed: 9 } }
+    const [keyed, plain] = [new Queue('keyed', { backend, perKey: {} }), new Queue('cooling', { backend, ...options })]
     for (const queue of [keyed, plain]) {
       await queue.enqueue('payload', { key: 'cooling' })
       await (await queue.receive()).fail(new RetryAfter(LONG_LEASE_MS))

@@ -10,7 +10,7 @@ import { until } from '../support/wait.js'
 ignoreStalls()
 
 const { empty } = await startStores({ withPostgres: true })
-const KINDS = ['sqlite', 'redis', 'postgres'] as const
+const KINDS = ['sqlite', 'redis', 'postgres', 'etcd'] as const
 const [BACKLOG, LANES, ROUNDS] = [90, 4, 20]
 
 it.each(KINDS)('on %s, two late workers get their share of one key', async (kind) => {

@@ -1,5 +1,5 @@
 /** `resumable` and `setAside` on each real store. */
-import { checkpoint, deadLetter, drain, flatMapPayload, mergeMap, pipe, run, toQueue } from 'millrace'
+import { checkpoint, deadLetter, drain, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
 import { quiet, upTo } from '../support/pipelines.js'
@@ -11,7 +11,7 @@ ignoreStalls()
 
 const stores = await startStores({ withPostgres: true })
 
-it.each(['sqlite', 'redis', 'postgres'] as const)(
+it.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)(
   'on %s, a file resumes after a stop and as a dead letter',
   async (kind) => {
     const files = queueOn<number>(stores.empty(kind).backend())
@@ -54,22 +54,4 @@ it.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s, a bad row is s
   await files.deadLetters.requeue('file')
   expect(await importWith(() => {})).toMatchObject({ acked: 1 })
   expect(await listed(badRows.peek())).toMatchObject([{ payload: 0, headers: { 'millrace-reason': 'no region' } }])
-})
-
-it('etcd refuses a resumable split, which works after a move to another store', async () => {
-  const [uploads, files] = (['etcd', 'sqlite'] as const).map((kind) => queueOn<number>(stores.empty(kind).backend()))
-  await uploads.enqueue(3)
-  const saved: unknown[] = []
-  const importFrom = (queue) =>
-    drain(
-      pipe(
-        queue.source(),
-        flatMapPayload(upTo, { resumable: true }),
-        mergeMap(({ payload }) => saved.push(payload), 1),
-      ),
-    )
-  await expect(importFrom(uploads)).rejects.toMatchObject({ name: 'UnsupportedError', feature: 'cursors' })
-  await toQueue(uploads.source({ until: 'empty' }), files)
-  await importFrom(files)
-  expect(saved).toEqual([0, 1, 2])
 })

@@ -2,13 +2,17 @@
  * The names of a queue's keys, and the form of their values.
  */
 import { BackendError, describeValue, StoreVersionError } from '../../contract/errors.js'
+import { TOPIC } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
 import { oldFormatError } from '../backend/old-format.js'
 import type { Changes } from '../lifecycle/changes.js'
 import type { Counters } from '../lifecycle/counters.js'
+import type { QueueGate } from '../lifecycle/gate.js'
 import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.js'
 
 export const VERSION = 4
+/** A queue has this format while it has `perKey`, `rate` or `maxClaimed`. An earlier release would claim past these limits. */
+export const LIMITED_VERSION = 5
 /** The format of an older release. A head has this version during an upgrade. */
 export const OLD_VERSION = 1
 
@@ -18,11 +22,19 @@ const SEPARATE_BYTES = 16_384
 const ROW_BYTES = 1_024
 
 /** The lists of messages by state. `expiring` has the ready messages with a time to live, `ended` has pages of ids. */
-const PREFIXES = { ready: 'r/', delayed: 'd/', dead: 'x/', expiring: 't/', replies: 'y/', ended: 'e/' } as const
+const MESSAGE_LISTS = { ready: 'r/', delayed: 'd/', dead: 'x/', expiring: 't/', replies: 'y/', ended: 'e/' } as const
+/** The lists of `keyspace/key-records.ts` and `keyspace/key-queues.ts`. */
+const KEY_LISTS = { keys: 'k/', ofKey: 'q/', open: 'o/', dueKeys: 'u/', failing: 'f/', backlogs: 'b/' } as const
+const PREFIXES = { ...MESSAGE_LISTS, ...KEY_LISTS }
 export type RowList = keyof typeof PREFIXES
 
 /** The start of all keys. */
 export const ROOT = 'millrace/'
+
+/** Earlier releases list each name under `ROOT` as a queue, unless it is a topic. So shared limits stand under the topic without a name. */
+export function limitKeyOf(limit: string, key: string): string {
+  return ROOT + [TOPIC, limit, key].map(encodeURIComponent).join('/')
+}
 
 const MARKERS = 'w/lease/'
 
@@ -74,15 +86,25 @@ export class Keys {
     return this.root + PREFIXES[list]
   }
 
-  /** The key of a row. Keys sort in the order of the positions. A rank may be -1, so each number is stored plus one. */
+  /** The key of a row. */
   row(list: RowList, position: readonly number[]): string {
-    return this.rows(list) + position.map((value) => (value + 1).toString(16).padStart(14, '0')).join('')
+    return this.rows(list) + digitsOf(position)
   }
 
   /** The position in the key of a row. Empty for the start of the list. */
   positionIn(list: RowList, row: string): number[] {
-    return (row.slice(this.rows(list).length).match(/.{14}/g) ?? []).map((digits) => Number.parseInt(digits, 16) - 1)
+    return positionAfter(this.rows(list), row)
   }
+}
+
+/** The digits sort in the order of the positions. A rank may be -1, so each number is stored plus one. */
+export function digitsOf(position: readonly number[]): string {
+  return position.map((value) => (value + 1).toString(16).padStart(14, '0')).join('')
+}
+
+/** The position in the key of a row, whose list begins at `start`. */
+export function positionAfter(start: string, row: string): number[] {
+  return (row.slice(start.length).match(/.{14}/g) ?? []).map((digits) => Number.parseInt(digits, 16) - 1)
 }
 
 /** The first key behind a prefix that ends with a slash. */
@@ -106,6 +128,23 @@ export interface Head {
   readonly highestReused: number
   /** How many replies are stored, and an instant before which none is forgotten. */
   readonly replies?: { readonly count: number; readonly forgetAt: number }
+  /** Absent while the gate has nothing to remember. */
+  readonly gate?: QueueGate | undefined
+  /** Absent unless the keys take turns. */
+  readonly keyTotals?: KeyTotals | undefined
+}
+
+export interface KeyTotals {
+  /** How many key queues there are, and how many of them are open. */
+  keys: number
+  open: number
+  /** The first row that an open key queue may have. */
+  front: string
+  /** The next instant at which time changes a key queue, or an earlier one. `null` if there is none. */
+  dueAt: number | null
+  /** How many ready messages have left since a plan last looked for the first one. */
+  leftRows: number
+  readonly failing: Record<'keys' | 'ready' | 'waiting', number>
 }
 
 /** What the last transaction has changed. Watching processes get it with the head. */
@@ -213,14 +252,18 @@ export function encodeHead(head: Head, changes: HeadChanges): Buffer {
   return encode(head, Buffer.from(JSON.stringify(changes)))
 }
 
+export function isCurrentVersion(version: number): boolean {
+  return version === VERSION || version === LIMITED_VERSION
+}
+
 export function versionError({ root, queue }: Keys, version: number): StoreVersionError {
-  if (version !== OLD_VERSION) return new StoreVersionError(root, version, VERSION)
+  if (version !== OLD_VERSION) return new StoreVersionError(root, version, LIMITED_VERSION)
   return oldFormatError(`queue ${describeValue(queue)} on etcd`, version, VERSION)
 }
 
 export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; readonly changes: HeadChanges } {
   const { value, bytes } = decode<Head>(stored)
-  if (value.v !== VERSION) throw versionError(keys, value.v)
+  if (!isCurrentVersion(value.v)) throw versionError(keys, value.v)
   const changes = JSON.parse(bytes.toString()) as HeadChanges
   return { value, changes: { ...changes, dueAt: changes.dueAt ?? NEVER } }
 }

@@ -11,7 +11,9 @@
  * The old index does not change before all ids are converted. So a second run finds the same list, and passes over the ids
  * whose value is new. Each transaction compares and writes the head, so only one upgrade goes on at a time.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises'
+import { UnsupportedError } from '../../contract/errors.js'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
 import type { EtcdClient, KeyValue, Op } from '../../sources/etcd/client/client.js'
 import {
@@ -20,7 +22,9 @@ import {
   decodeMessage,
   encodeHead,
   type Head,
+  isCurrentVersion,
   type Keys,
+  LIMITED_VERSION,
   OLD_VERSION,
   VERSION,
   versionError,
@@ -39,6 +43,9 @@ const FIRST_IDS = 8
 
 const FIRST_PATIENCE_MS = 5_000
 const POLL_MS = 100
+
+/** A conversion lists no message under its key. */
+const HAS_LIMITS = 'also has keys of format 1. Turn perKey, rate and limits.maxClaimed off until the upgrade has ended'
 
 const NEW_HEAD: Head = {
   ...{ v: VERSION, numbers: newCounters(), named: {}, isPaused: false },
@@ -89,7 +96,8 @@ export class Conversion {
       const [head, meta] = await readKeys(this.client, [keys.head, keys.oldMeta])
       const present = this.#headIn(head)
       const hasBegun = meta !== undefined && isFrozen(meta.value)
-      if (hasBegun && present.v === VERSION) return false
+      if (hasBegun && isCurrentVersion(present.v)) return false
+      if (present.v === LIMITED_VERSION) throw new UnsupportedError('etcd', 'upgrade', `${keys.root} ${HAS_LIMITS}`)
       const value = frozen(meta?.value)
       const locked = { ...(hasBegun ? present : withOldSettings(present, parse<Meta>(value))), v: OLD_VERSION }
       this.#revision = head?.revision ?? 0
@@ -101,7 +109,7 @@ export class Conversion {
   async *#waitForOther(patienceMs: number): AsyncGenerator<number> {
     for (let changedAt = performance.now(); performance.now() - changedAt < patienceMs; await sleep(POLL_MS)) {
       const [head] = await readKeys(this.client, [this.keys.head])
-      if (!head || this.#headIn(head).v === VERSION) return
+      if (!head || isCurrentVersion(this.#headIn(head).v)) return
       if (head.revision !== this.#revision) changedAt = performance.now()
       this.#revision = head.revision
       yield 0
@@ -173,7 +181,7 @@ export class Conversion {
 
   #headIn(stored: KeyValue | undefined): Head {
     const head = stored ? decode<Head>(stored.value).value : NEW_HEAD
-    if (head.v !== VERSION && head.v !== OLD_VERSION) throw versionError(this.keys, head.v)
+    if (!isCurrentVersion(head.v) && head.v !== OLD_VERSION) throw versionError(this.keys, head.v)
     return head
   }
 

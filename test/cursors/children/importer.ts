@@ -2,13 +2,14 @@
 import { appendFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { consume, type Delivery, Queue } from 'millrace'
+import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import '../../support/children/steady-timers.js'
 
 const [kind, url, file, slowFrom] = process.argv.slice(2)
-const backend = { sqlite: sqliteBackend, redis: redisBackend, postgres: postgresBackend }[kind](url)
+const backend = { sqlite: sqliteBackend, redis: redisBackend, postgres: postgresBackend, etcd: etcdBackend }[kind](url)
 const imports = new Queue<number>('imports', { backend, onWarning() {} })
 const stop = new AbortController()
 process.on('SIGTERM', () => stop.abort())

@@ -9,6 +9,7 @@ import { openStore } from '../../cli/in-process.js'
 import { bundled } from '../../support/bundled.js'
 import { Child, STEADY } from '../../support/child.js'
 import { QueueRig } from '../../support/rig.js'
+import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { untilFollowing } from '../../support/servers/redis-replica.js'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
@@ -24,6 +25,7 @@ it.each([
   ['sqlite', () => openStore()],
   ['redis', (rig) => rig.use(startRedis())],
   ['postgres', (rig) => rig.use(startPostgres())],
+  ['etcd', (rig) => rig.use(startEtcd())],
 ])('processes on %s get only the quota that a killed one has left, and then exit', async (store, start) => {
   const { url } = await start(new QueueRig(onTestFinished))
   const caller = (messages: number) =>

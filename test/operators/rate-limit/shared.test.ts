@@ -1,6 +1,5 @@
 import { batch, flatMapPayload, mergeMap, pipe, Queue, RetryAfter, rateLimit, run, UnsupportedError } from 'millrace'
 import { brokerSource } from 'millrace/broker'
-import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
@@ -222,10 +221,12 @@ describe('without its store', () => {
       expect([fleet.network.requests, fleet.warnings]).toEqual([1, []])
     }))
 
-  it('a backend without the verb is refused at once', { tags: 'slow' }, () => {
-    const backend = etcdBackend({ hosts: '127.0.0.1:1' })
+  it('a backend without the verb is refused at once', () => {
+    const backend = memoryBackend()
+    const open = backend.open.bind(backend)
+    backend.open = (...args) => Object.assign(open(...args), { book: undefined })
     expect(() => limited(backend)).toThrow(UnsupportedError)
-    expect(() => limited(backend)).toThrow('the etcd backend cannot share a rateLimit')
+    expect(() => limited(backend)).toThrow('the memory backend cannot share a rateLimit')
   })
 })
 

@@ -358,6 +358,13 @@ export const roomSteps = ofSteps(
   { weight: 1, arbitrary: changeRoom },
 )
 
+/** As `roomSteps`, for a store without topics. */
+export const queueRoomSteps = ofSteps(
+  ...COMMON,
+  { weight: 10, arbitrary: enqueue },
+  { weight: 1, arbitrary: changeRoom },
+)
+
 export const ephemeralSettings = settings.map((others) => ({ ...others, ephemeral: { idleMs: HOUR_MS } }))
 
 /** A `deadMs` that ended during a sequence would end at another step in each store. */

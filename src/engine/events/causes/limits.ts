@@ -46,9 +46,9 @@ export const LIMITS = {
   /** `runWorker` has got a message with a key from a queue without `perKey`. */
   'no-per-key': {
     code: 'MILLRACE_BLOCKED',
-    text: () =>
-      'the messages have keys, but the keys take no turns. So the backlog of one key delays all others, and so does its RetryAfter. ' +
-      'Give the queue the option perKey: {}.',
+    text: ({ coolsDown, caveat }: { readonly coolsDown: boolean; readonly caveat: string }) =>
+      'the messages have keys, but the keys take no turns. So the backlog of one key delays all others' +
+      `${coolsDown ? ', and so does its RetryAfter' : ''}. Give the queue the option perKey: {}.${caveat}`,
   },
   /** For many minutes, each call of a step, or of one key in that step, has ended with a `RetryAfter`. */
   'lasting-refusal': {

@@ -1,12 +1,13 @@
 /** A worker with a queue of its own, under a daily quota in the store. It reports each call, and stops at any message. */
 import { mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
+import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 
 const [store, url, limit, messages] = process.argv.slice(2)
-const backend = { sqlite: sqliteBackend, redis: redisBackend, postgres: postgresBackend }[store](url)
+const backend = { sqlite: sqliteBackend, redis: redisBackend, postgres: postgresBackend, etcd: etcdBackend }[store](url)
 const queue = new Queue('jobs', { backend: memoryBackend() })
 await queue.enqueueAll(Array.from({ length: Number(messages) }, (_, payload) => ({ payload })))
 

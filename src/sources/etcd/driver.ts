@@ -1,0 +1,34 @@
+/**
+ * The verbs in which etcd differs from the other stores whose rules run in this process.
+ */
+import type { BookReply, BookRequest } from '../../contract/bookings.js'
+import type { Clock } from '../../contract/clock.js'
+import type { Renewal, RenewResult } from '../../contract/driver.js'
+import { type OperationRunner, StoreDriver } from '../backend/store-driver.js'
+import type { EtcdClient } from './client/client.js'
+import { EtcdBookings } from './shared-limits/bookings.js'
+import type { Clocks } from './shared-limits/clocks.js'
+
+export class EtcdDriver extends StoreDriver {
+  readonly #bookings: EtcdBookings
+
+  constructor(queue: string, runner: OperationRunner & { openClient(): EtcdClient }, clock: Clock, clocks: Clocks) {
+    super(queue, runner)
+    // A booking that outlasts its driver must not connect again.
+    const client = (): EtcdClient => {
+      this.checkOpen()
+      return runner.openClient()
+    }
+    this.#bookings = new EtcdBookings(queue, client, clock, clocks)
+  }
+
+  book(key: string, request: BookRequest): Promise<BookReply> {
+    return this.#bookings.book(key, request)
+  }
+
+  /** A new cursor rewrites its message, so a few dozen may exceed a transaction. The store fits small operations into several. */
+  override async renew(renewals: readonly Renewal[]): Promise<RenewResult[]> {
+    if (!renewals.some(({ newCursor }) => newCursor)) return super.renew(renewals)
+    return (await Promise.all(renewals.map((renewal) => super.renew([renewal])))).flat()
+  }
+}

@@ -1,0 +1,239 @@
+/**
+ * The key queues of one queue, as the operations of a plan see them. `lifecycle/key-queues.ts` has their rules, and `key-records.ts`
+ * stores each of them. This file keeps them in four lists, whose totals stand in the head:
+ *
+ *   o/  the open ones, by turn
+ *   u/  those that time will change, by that instant
+ *   f/  the failing ones, by the start of their outage
+ *   b/  those with a backlog, the largest first
+ *
+ * A claim reads the first rows of `o/`. Then it reads the records and the first messages of those keys, and commits.
+ */
+import {
+  byBacklog,
+  byOutage,
+  hasBacklog,
+  type KeyQueue,
+  type KeyQueueStore,
+  type Position,
+} from '../../lifecycle/key-queues.js'
+import { type Message, NEVER } from '../../lifecycle/message.js'
+import type { FailingKeyQueues } from '../../lifecycle/outages.js'
+import type { QueueStore } from '../../lifecycle/queue-store.js'
+import type { KeyValue } from '../client/client.js'
+import type { Plan, Whereabouts } from '../plan.js'
+import { decode, encode, endOf, type Keys, type KeyTotals, type RowList } from '../records.js'
+import { KeyRecords, type KeySpread } from './key-records.js'
+import { likelyPlaces, type Messages } from './messages.js'
+
+// `b/` orders the backlogs only by their number of binary digits, so that few claims move a row.
+/**
+ * The backlogs that `stats` compares for `largestKeys`. Among more keys, it may miss one whose backlog is up to twice that of a key that
+ * it names.
+ * @limit etcd
+ */
+const COMPARED_BACKLOGS = 64
+const DUE_AT_ONCE = 100
+/** Up to this number, a walk over all open keys costs less than a read that finds too few. */
+const FEW_KEYS = 4_096
+/** After so many ready messages have left, a plan looks for the first one that remains. */
+const MAX_LEFT_ROWS = 256
+
+/** A row of `o/`. */
+interface OpenKey extends KeySpread {
+  readonly turn: number
+  /** The position of the first message. */
+  readonly first: readonly number[]
+}
+
+export class KeyQueues implements KeyQueueStore {
+  /** The fields that the head stores. */
+  readonly totals: KeyTotals
+  readonly records: KeyRecords
+
+  constructor(
+    readonly names: Keys,
+    readonly plan: Plan,
+    readonly queue: QueueStore,
+    readonly messages: Messages,
+    /** The totals before the plan. */
+    readonly stored: Readonly<KeyTotals> = noTotals(names),
+  ) {
+    this.totals = { ...stored, failing: { ...stored.failing } }
+    this.records = new KeyRecords(names, plan, messages)
+  }
+
+  read(key: string): KeyQueue | undefined {
+    return this.records.read(key).queue
+  }
+
+  write(keyQueue: KeyQueue): void {
+    this.#replace(keyQueue.key, keyQueue)
+  }
+
+  delete(key: string): void {
+    this.#replace(key, undefined)
+  }
+
+  /** A key whose messages all wait for their first try has a record, but no key queue. */
+  keys(): readonly string[] {
+    return this.records.list(this.stored.keys + this.messages.stored.delayed).flatMap(({ queue }) => queue?.key ?? [])
+  }
+
+  /** Only a plan that lacks a value finds no position, and such a plan is never stored. */
+  frontOf(key: string): Position {
+    const [rank = 0, place = 0, arrival = 0] = this.records.read(key).first ?? []
+    return { rank, place, arrival }
+  }
+
+  nextRound(max: number, skipKeys?: ReadonlySet<string>): readonly Message[] {
+    const listed = this.#firstOpen(max + (skipKeys?.size ?? 0))
+    const open = listed.filter(({ key }) => !skipKeys?.has(key)).slice(0, max)
+    const round = open.filter(({ turn, first }) => turn === open[0]?.turn && first[0] === open[0].first[0])
+    const messages = round.flatMap((each) => this.#firstMessages(each, 1))
+    if (this.plan.isComplete) return messages
+    // Also read for the later rounds. Otherwise each round would cost a round trip.
+    const rounds = Math.min(Math.ceil(max / open.length), this.queue.settings.perKey?.concurrency ?? max)
+    for (const each of open) this.#firstMessages(each, rounds)
+    return []
+  }
+
+  get nextDueAt(): number {
+    return this.totals.dueAt ?? NEVER
+  }
+
+  nextDue(): KeyQueue | undefined {
+    if (this.nextDueAt > this.queue.now || this.queue.isFull) return undefined
+    const where = { from: this.names.row('dueKeys', [this.stored.dueAt ?? 0]), likelyEnds: [] }
+    const [next] = this.#first('dueKeys', 1, where)
+    if (this.plan.isComplete) {
+      this.totals.dueAt = next ? instantOf(next.dueAt) : null
+      return next
+    }
+    // The key queue has to be read first. Read the other due ones with it, or each would cost a round trip.
+    const end = this.names.row('dueKeys', [this.queue.now + 1])
+    for (const row of this.#rows('dueKeys', DUE_AT_ONCE, where)) if (row.key < end) this.read(spreadIn(row).key)
+    return undefined
+  }
+
+  largest(limit: number): readonly KeyQueue[] {
+    if (this.queue.counters.ready < 2) return []
+    return this.#first('backlogs', COMPARED_BACKLOGS).sort(byBacklog).slice(0, limit)
+  }
+
+  failing(limit: number): FailingKeyQueues {
+    const { keys, ready, waiting } = this.totals.failing
+    return { keys, ready, waiting, items: this.#first('failing', Math.min(keys, limit)).sort(byOutage) }
+  }
+
+  oldestOf(key: string, limit: number): readonly Message[] {
+    return this.records.oldestOf(key, limit)
+  }
+
+  countUntried(key: string): number {
+    return this.records.read(key).untried
+  }
+
+  /** Takes a message out of the rows of its key. */
+  remove(message: Message): void {
+    this.records.remove(message)
+    if (message.state === 'ready') this.totals.leftRows += 1
+  }
+
+  /** Claims by key never read `r/`. Unless its front follows them, `stats` walks over the rows of all messages that have left. */
+  moveReadyFront(): void {
+    if (this.totals.leftRows < MAX_LEFT_ROWS) return
+    this.totals.leftRows = 0
+    if (this.queue.counters.ready > 0) this.messages.readyRows(1)
+  }
+
+  /** Lets the transaction read the next open keys. The claim of a rival would make them out of date. */
+  prefetch(count: number): void {
+    if (this.plan.rivals > 0 || this.totals.open === 0) return
+    const start = this.names.rows('open')
+    const { from, likelyEnds } = this.#whereOpen(this.totals)
+    this.plan.prefetches.set(start, { get: start, end: endOf(start), from, until: likelyEnds[0], limit: 2 * count })
+  }
+
+  #firstOpen(count: number): OpenKey[] {
+    const rows = this.#rows('open', this.totals.open > 0 ? count : 0, this.#whereOpen(this.stored))
+    if (rows[0]) this.totals.front = rows[0].key
+    return rows.map((row) => {
+      const [rank = 0, turn = 0, ...rest] = this.names.positionIn('open', row.key)
+      return { turn, first: [rank, ...rest], ...spreadIn(row) }
+    })
+  }
+
+  /** Also reads what a claim of these messages needs: the record of their key, and the position of its next message. */
+  #firstMessages(open: OpenKey, count: number): readonly Message[] {
+    this.records.read(open.key)
+    return this.messages.messagesOf(this.records.firstRows(open, open.first, count + 1).slice(0, count))
+  }
+
+  #whereOpen({ front, open }: KeyTotals): Whereabouts {
+    const [rank = 0, turn = 0, place = 0] = this.names.positionIn('open', front)
+    const places = open > FEW_KEYS ? likelyPlaces(place, this.messages.stored.latestArrivalAt, open, 1) : []
+    return { from: front, likelyEnds: places.map((end) => this.names.row('open', [rank, turn, end])), isLean: true }
+  }
+
+  #replace(key: string, after: KeyQueue | undefined): void {
+    const record = this.records.change(key)
+    const before = record.queue
+    record.queue = after
+    const [oldRows, newRows] = [this.#rowsOf(before), this.#rowsOf(after)]
+    for (const row of oldRows) if (!newRows.includes(row)) this.plan.deleteRow(row)
+    for (const row of newRows) if (!oldRows.includes(row)) this.plan.put(row, encode(this.records.spreadOf(key)))
+    const { totals } = this
+    if (before) count(totals, before, -1)
+    if (!after) return
+    const [openRow] = after.isOpen ? newRows : []
+    if (openRow && (totals.open === 0 || openRow < totals.front)) totals.front = openRow
+    if (after.dueAt < this.nextDueAt) totals.dueAt = instantOf(after.dueAt)
+    count(totals, after, 1)
+  }
+
+  /** The rows of a key queue in the four lists. That of `o/` comes first. */
+  #rowsOf(keyQueue: KeyQueue | undefined): string[] {
+    if (!keyQueue) return []
+    const { key, isOpen, rank, turn, place, arrival, dueAt, outage, ready } = keyQueue
+    const rowIn = (list: RowList, at: number): string => this.names.row(list, [at]) + this.records.digestOf(key)
+    return [
+      isOpen && this.names.row('open', [rank, turn, place, arrival]),
+      dueAt !== NEVER && rowIn('dueKeys', instantOf(dueAt)),
+      outage && rowIn('failing', instantOf(outage.since)),
+      hasBacklog(keyQueue) && rowIn('backlogs', Math.clz32(ready)),
+    ].filter((row) => typeof row === 'string')
+  }
+
+  #first(list: RowList, count: number, where?: Whereabouts): KeyQueue[] {
+    return this.#rows(list, count, where).flatMap((row) => this.read(spreadIn(row).key) ?? [])
+  }
+
+  #rows(list: RowList, count: number, where?: Whereabouts): readonly KeyValue[] {
+    const start = this.names.rows(list)
+    return count > 0 ? this.plan.range(start, endOf(start), count, where) : []
+  }
+}
+
+function noTotals(names: Keys): KeyTotals {
+  const failing = { keys: 0, ready: 0, waiting: 0 }
+  return { keys: 0, open: 0, front: names.rows('open'), dueAt: null, leftRows: 0, failing }
+}
+
+function count(totals: KeyTotals, { isOpen, outage, ready, waiting }: KeyQueue, times: 1 | -1): void {
+  totals.keys += times
+  if (isOpen) totals.open += times
+  if (!outage) return
+  totals.failing.keys += times
+  totals.failing.ready += times * ready
+  totals.failing.waiting += times * waiting
+}
+
+function spreadIn({ value }: KeyValue): KeySpread {
+  return decode<KeySpread>(value).value
+}
+
+/** An instant as the key of a row can hold it. */
+function instantOf(at: number): number {
+  return Math.min(Math.max(0, Math.ceil(at)), Number.MAX_SAFE_INTEGER)
+}

@@ -1,0 +1,174 @@
+/**
+ * The record and the ready messages of each key, as the operations of a plan see them.
+ *
+ *   k/<digest>             the key queue, and the position of its first ready message
+ *   q/<digest>/<position>  a row for each ready message of the key
+ *
+ * The digest of a key has a fixed length and no slash, so the rows of two keys never mix.
+ */
+import { bookKeyOf } from '../../../contract/bookings.js'
+import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.js'
+import type { Message } from '../../lifecycle/message.js'
+import { positionIn } from '../../lifecycle/order.js'
+import { awaitsFirstTry } from '../../lifecycle/room.js'
+import type { KeyValue } from '../client/client.js'
+import type { Plan, Whereabouts } from '../plan.js'
+import { decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.js'
+import { likelyPlaces, type Messages } from './messages.js'
+
+/** About the size of a new record, without its key. */
+const NEW_RECORD_BYTES = 250
+/** A stored key queue leaves out the fields that a blank one has too. */
+const BLANK = newKeyQueue(NO_KEY, 0)
+
+interface KeyRecord {
+  readonly key: string
+  queue?: KeyQueue | undefined
+  /** The position of the first ready message. */
+  first?: readonly number[] | undefined
+  /** No ready message has a later `place`. */
+  last: number
+  /** How many delayed messages wait for their first try. */
+  untried: number
+}
+
+/** How the rows of a key are spread. The numbers may be out of date, because they only keep a read short. */
+export interface KeySpread {
+  readonly key: string
+  readonly ready: number
+  readonly last: number
+}
+
+export class KeyRecords {
+  /** About the size of the records that `finish` will write. */
+  changedBytes = 0
+  readonly #records = new Map<string, KeyRecord>()
+  readonly #changed = new Set<KeyRecord>()
+  readonly #digests = new Map<string, string>()
+  /** A plan knows a range from one row on. So all its reads of one key begin at the same row. */
+  readonly #whereabouts = new Map<string, Whereabouts>()
+
+  constructor(
+    readonly keys: Keys,
+    readonly plan: Plan,
+    readonly messages: Messages,
+  ) {}
+
+  read(key: string): Readonly<KeyRecord> {
+    const known = this.#records.get(key)
+    if (known) return known
+    const stored = this.plan.get(this.#nameOf(key))
+    const record = stored ? decodeRecord(stored) : { key, last: 0, untried: 0 }
+    this.#records.set(key, record)
+    return record
+  }
+
+  /** Returns the record of a key, for the caller to change. */
+  change(key: string = NO_KEY): KeyRecord {
+    const record = this.read(key)
+    if (this.#changed.has(record)) return record
+    this.#changed.add(record)
+    this.changedBytes += this.plan.get(this.#nameOf(key))?.length ?? NEW_RECORD_BYTES + key.length
+    return record
+  }
+
+  /** The first `count` stored records, and those that the plan has used. */
+  list(count: number): Readonly<KeyRecord>[] {
+    const start = this.keys.rows('keys')
+    for (const { key, value } of this.plan.range(start, endOf(start), count)) {
+      this.plan.addKnown(key, value)
+      this.read(decodeRecord(value).key)
+    }
+    return [...this.#records.values()]
+  }
+
+  /** Lists a waiting message under its key. With `stored`, the row holds a copy of a small message. */
+  add(message: Message, stored?: Buffer): void {
+    if (awaitsFirstTry(message)) this.change(message.key).untried += 1
+    if (message.state !== 'ready') return
+    const record = this.change(message.key)
+    const position = positionIn('ready', message)
+    this.plan.put(this.#rowOf(record.key, position), encodeRow(message.id, stored))
+    if (!record.first || digitsOf(position) < digitsOf(record.first)) record.first = position
+    record.last = Math.max(record.last, message.place)
+  }
+
+  remove(message: Message): void {
+    if (awaitsFirstTry(message)) this.change(message.key).untried -= 1
+    if (message.state !== 'ready') return
+    const record = this.change(message.key)
+    const position = positionIn('ready', message)
+    this.plan.deleteRow(this.#rowOf(record.key, position))
+    if (record.first?.at(-1) !== message.arrival) return
+    const spread = this.spreadOf(record.key)
+    const [next] = spread.ready === 1 ? [] : this.firstRows(spread, position, 1)
+    record.first = next && positionAfter(this.#rowOf(record.key), next.key)
+  }
+
+  spreadOf(key: string): KeySpread {
+    const { queue, last } = this.read(key)
+    return { key, ready: queue?.ready ?? 0, last }
+  }
+
+  /** The rows of a key's first ready messages. Needs no record, so that one round trip can read the record and the rows. */
+  firstRows({ key, ready, last }: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
+    if (!this.#whereabouts.has(key)) {
+      const [rank = 0, place = 0] = first
+      const likelyEnds = likelyPlaces(place, last, ready, count).map((end) => this.#rowOf(key, [rank, end]))
+      this.#whereabouts.set(key, { from: this.#rowOf(key, first), likelyEnds, isLean: true })
+    }
+    const start = this.#rowOf(key)
+    return this.plan.range(start, endOf(start), count, this.#whereabouts.get(key))
+  }
+
+  oldestOf(key: string, limit: number): readonly Message[] {
+    const { first } = this.read(key)
+    if (!first) return []
+    const rowsAbove = (rank: number): readonly KeyValue[] =>
+      rank < 0
+        ? this.firstRows(this.spreadOf(key), first, limit)
+        : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), limit)
+    return oldestAmong((rank) => this.messages.recordsOf(rowsAbove(rank)), limit)
+  }
+
+  /** How many ready messages of the same key come before a ready one. */
+  countAhead(message: Message): number {
+    const start = this.#rowOf(message.key ?? NO_KEY)
+    return this.messages.countAhead(message, start, start)
+  }
+
+  digestOf(key: string): string {
+    const digest = this.#digests.get(key) ?? bookKeyOf(key)
+    this.#digests.set(key, digest)
+    return digest
+  }
+
+  /** Writes the changed records. */
+  finish(): void {
+    for (const record of this.#changed) {
+      if (record.queue || record.untried > 0) this.plan.put(this.#nameOf(record.key), encodeRecord(record))
+      else this.plan.delete(this.#nameOf(record.key))
+    }
+  }
+
+  #nameOf(key: string): string {
+    return this.keys.rows('keys') + this.digestOf(key)
+  }
+
+  /** Without a position, the start of the key's rows. */
+  #rowOf(key: string, position: readonly number[] = []): string {
+    return `${this.keys.rows('ofKey')}${this.digestOf(key)}/${digitsOf(position)}`
+  }
+}
+
+function encodeRecord(record: KeyRecord): Buffer {
+  const differs = ([field, value]: [string, unknown]): boolean =>
+    field !== 'key' && value !== BLANK[field as keyof KeyQueue]
+  return encode({ ...record, queue: record.queue && Object.fromEntries(Object.entries(record.queue).filter(differs)) })
+}
+
+function decodeRecord(stored: Buffer): KeyRecord {
+  const record = decode<KeyRecord>(stored).value
+  record.queue &&= Object.assign(newKeyQueue(record.key, 0), record.queue)
+  return record
+}

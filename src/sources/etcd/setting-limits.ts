@@ -1,0 +1,38 @@
+/**
+ * Refuses the settings that etcd cannot store in one transaction. The head has all counts, so a refusal needs no further read.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { hasKeyQueues } from '../../contract/checks.js'
+import { UnsupportedError } from '../../contract/errors.js'
+import type { SharedSettings } from '../../contract/settings.js'
+import { changesKeyRules } from '../lifecycle/key-queues.js'
+import type { QueueStore } from '../lifecycle/queue-store.js'
+
+/**
+ * What one change of the settings moves: the ready messages for `ageing`, the unfinished messages when keys begin or cease to take turns,
+ * and the keys for another `perKey.concurrency`, `perKey.whenFailed` or rate of each key. More cause an `UnsupportedError`.
+ * @limit etcd
+ */
+const MAX_MOVED = 500
+/** The `limit` of a queue's `rate`. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
+const MAX_RATE_LIMIT = 1_000
+
+const WAY_OUT =
+  'Keep the present settings until the workers have drained the queue, or give the new ones to a new queue'
+
+/** `keys` is the number of key queues. */
+export function checkNewSettings({ settings, counters, length }: QueueStore, keys: number, next: SharedSettings): void {
+  const refuseAbove = (count: number, setting: string, what: string): void => {
+    if (count <= MAX_MOVED) return
+    const rule = `etcd changes the ${setting} of a queue only while at most ${MAX_MOVED} ${what}`
+    throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${WAY_OUT}`)
+  }
+  const keySetting = isDeepStrictEqual(settings.perKey, next.perKey) ? 'rate' : 'perKey'
+  if (!isDeepStrictEqual(settings.ageing, next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')
+  if (hasKeyQueues(settings) !== hasKeyQueues(next)) refuseAbove(length, keySetting, 'messages are unfinished')
+  if (changesKeyRules(settings, next)) refuseAbove(keys, keySetting, 'keys have messages, a pause or a wait')
+  if (next.rate && next.rate.limit > MAX_RATE_LIMIT) {
+    const rule = `on etcd, rate.limit must be at most ${MAX_RATE_LIMIT}, but it is ${next.rate.limit}`
+    throw new UnsupportedError('etcd', 'rate', `${rule}. Use a shorter perMs, or a shared rateLimit() in the workers`)
+  }
+}

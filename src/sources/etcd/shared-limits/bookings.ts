@@ -1,0 +1,123 @@
+/**
+ * One shared limit. Each of its keys is one record, which a process changes by a compare and a put. `lifecycle/bookings.ts` has the rule,
+ * and `clocks.ts` the time.
+ */
+import type { BookReply, BookRequest } from '../../../contract/bookings.js'
+import { type Clock, sleep } from '../../../contract/clock.js'
+import { BackendUnavailableError } from '../../../contract/errors.js'
+import { storeNow } from '../../backend/store-clock.js'
+import { type Booked, book, isRead } from '../../lifecycle/bookings.js'
+import type { EtcdClient, KeyValue } from '../client/client.js'
+import { isLeaseGone } from '../client/errors.js'
+import { decode, encode, limitKeyOf } from '../records.js'
+import { type Clocks, type LimitRecord, MAX_SKEW_MS } from './clocks.js'
+
+const MAX_REMEMBERED = 1_000
+/** The first try fails whenever another process has booked since our last request. Only the later ones lose races. */
+const MAX_TRIES = 10
+const MAX_PAUSE_MS = 100
+/** etcd's own limit. */
+const MAX_LEASE_S = 9_000_000_000
+
+/** The requests for one key that share a transaction. */
+interface Batch {
+  readonly requests: BookRequest[]
+  readonly replies: Promise<readonly BookReply[]>
+  isSent: boolean
+}
+
+export class EtcdBookings {
+  #lease: { readonly id: Promise<string>; readonly endsAt: number } | undefined
+  readonly #known = new Map<string, KeyValue | undefined>()
+  /** The latest batch of each key. It waits for the batch before it, or the two would conflict. */
+  readonly #batches = new Map<string, Batch>()
+
+  constructor(
+    readonly name: string,
+    readonly client: () => EtcdClient,
+    readonly clock: Clock,
+    readonly clocks: Clocks,
+  ) {}
+
+  async book(key: string, request: BookRequest): Promise<BookReply> {
+    const latest = this.#batches.get(key)
+    const batch = latest && !latest.isSent ? latest : this.#batchAfter(latest, key)
+    const index = batch.requests.push(request) - 1
+    return (await batch.replies)[index] as BookReply
+  }
+
+  #batchAfter(before: Batch | undefined, key: string): Batch {
+    const send = async (): Promise<readonly BookReply[]> => {
+      batch.isSent = true
+      try {
+        return await this.#send(limitKeyOf(this.name, key), batch.requests)
+      } finally {
+        if (this.#batches.get(key) === batch) this.#batches.delete(key)
+      }
+    }
+    const batch: Batch = { requests: [], replies: Promise.resolve(before?.replies).then(send, send), isSent: false }
+    this.#batches.set(key, batch)
+    return batch
+  }
+
+  async #send(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[]> {
+    if (this.#known.size > MAX_REMEMBERED) this.#known.clear()
+    if (requests.every(isRead)) return this.#read(key, requests)
+    for (let tries = 1; tries <= MAX_TRIES; tries += 1) {
+      const sentAt = this.clock.now()
+      const replies = await this.#tryToWrite(key, requests).catch((error) => {
+        this.#lease = undefined
+        if (!isLeaseGone(error)) throw error
+      })
+      if (replies) return replies
+      // A pause spreads the losers of a race. It also makes their record old, so each pause has two tries.
+      const pauseMs = Math.min(tries * (this.clock.now() - sentAt), MAX_PAUSE_MS)
+      if (tries % 2 === 0) await sleep(this.clock, pauseMs * this.clock.random())
+    }
+    throw new BackendUnavailableError(`other processes have changed a shared limit on etcd ${MAX_TRIES} times in a row`)
+  }
+
+  /** A read grants nothing. So it trusts the clocks, and shows an operator no cooldown that has ended. */
+  async #read(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[]> {
+    const { found } = await this.client().txn([], [{ get: key }], [])
+    this.#known.set(key, found[0]?.[0])
+    return this.#apply(found[0]?.[0], requests, 0).replies
+  }
+
+  /** Fulfils with `undefined` if the record has changed. The transaction then reads it. */
+  async #tryToWrite(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[] | undefined> {
+    const stored = this.#known.get(key)
+    const { replies, value, keepMs } = this.#apply(stored, requests, MAX_SKEW_MS)
+    const put = { put: key, value, lease: await this.#leaseFor(keepMs) }
+    const { succeeded, revision, found } = await this.client().txn(
+      [[key, stored?.revision ?? 0]],
+      [put],
+      [{ get: key }],
+    )
+    this.#known.set(key, succeeded ? { key, value, revision } : found[0]?.[0])
+    return succeeded ? replies : undefined
+  }
+
+  #apply(
+    stored: KeyValue | undefined,
+    requests: readonly BookRequest[],
+    skewMs: number,
+  ): { readonly replies: readonly BookReply[]; readonly value: Buffer; readonly keepMs: number } {
+    const now = storeNow(this.clock)
+    const { state, toRecord } = this.clocks.convert(stored && decode<LimitRecord>(stored.value).value, now, skewMs)
+    const steps: Booked[] = []
+    for (const request of requests) steps.push(book(steps.at(-1)?.state ?? state, now, request))
+    const last = steps.at(-1) as Booked
+    return { replies: steps.map(({ reply }) => reply), value: encode(toRecord(last)), keepMs: last.expiresAt - now }
+  }
+
+  /** The lease deletes an idle record. It lasts twice as long as it must, so that many bookings share it. */
+  #leaseFor(ms: number): Promise<string> {
+    const now = this.clock.now()
+    if (!this.#lease || this.#lease.endsAt < now + ms) {
+      const granting = this.client().grant(Math.min(Math.ceil((2 * ms) / 1_000), MAX_LEASE_S))
+      this.#lease = { id: granting.then(({ id }) => id), endsAt: now + 2 * ms }
+    }
+    return this.#lease.id
+  }
+}

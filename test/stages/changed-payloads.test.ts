@@ -57,7 +57,7 @@ describe('the search for a bad row', () => {
     }),
   )
 
-  it('restores each level of a whole message, and keeps the change of an earlier step', () =>
+  it('copies each level of a whole message, and keeps the change of an earlier step', () =>
     marbles(async ({ testQueue }) => {
       const [queue, saved] = [testQueue('', undefined, { maxDeliveries: 1 }), []]
       await queue.enqueueAll(upTo(20).map((price) => ({ payload: { lines: [{ price: price - 1 }] } })))
@@ -84,7 +84,7 @@ describe('the search for a bad row', () => {
       expect([Math.max(...loads), sessions.map((each) => each.calls)]).toEqual([2, calls])
     }))
 
-  it('restores a date', () =>
+  it('copies a date', () =>
     marbles(async (helpers) => {
       const { work } = await fileOf(helpers, 0)
       const saved: number[] = []
@@ -178,7 +178,7 @@ describe('in an outage', () => {
     }, 1)
   }
 
-  it('the only row that a step changes is restored, after thousands of others', { tags: 'slow' }, () =>
+  it('the only row that a step changes is copied, after thousands of others', { tags: 'slow' }, () =>
     marbles(async (helpers) => {
       const [{ work }, saved] = [await fileOf(helpers, 2_050), []]
       await work([outlastOutages(), flatMapPayload(pricesOf), convert(saved, (row) => row.price > 2_048 && row)])
@@ -231,14 +231,16 @@ it.each([1, 4])('an outage at the first row leaves a session that all rows share
 
 it('an outage makes a step record no messages that wait in their store anyway', () =>
   marbles(async ({ testQueue }) => {
-    const [queue, payloads] = [testQueue(''), []]
+    const [payloads, codes] = [[], []]
+    const queue = testQueue('', undefined, { onWarning: ({ code }) => codes.push(code) })
     await queue.enqueue({ price: 5 })
     function convert({ payload }) {
       payload.price *= 100
       if (payloads.push(payload) < 3) throw new Outage('closed')
     }
     await run(pipe(queue.source(), outlastOutages(), mergeMap(convert, 1)), { signal: stopAt(9_000), ...quiet })
-    // A record would have undone the change of a failed call.
+    // A record would have shown the change of a failed call.
+    expect(codes).not.toContain('MILLRACE_PAYLOAD_CHANGED')
     expect(payloads.map(({ price }) => price)).toEqual([500, 500, 500])
   }))
 

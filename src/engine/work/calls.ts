@@ -1,12 +1,12 @@
 /**
  * The one path of each call: of a handler, a stage, a batch, a `filter`, and a `mapPayload` without options.
  *
- *     attempt ──▶ restore ──▶ ask the guard ──▶ wait? ──no──▶ record ──▶ call ──▶ judge
+ *     attempt ──▶ prepare ──▶ ask the guard ──▶ wait? ──no──▶ record ──▶ call ──▶ judge
  *        ▲                                        │ a cooldown, a rateLimit         │ a retry, a RetryAfter, an outage
  *        └────────────────────────────────────────┴─────────────────────────────────┘
  *
  * Anything may change during a wait, so the call asks all questions again after each. A subclass says how to call its function, and how
- * its members end. `inputs.ts` records and restores, and `call-end.ts` judges.
+ * its members end. `inputs.ts` records and prepares the payloads, and `call-end.ts` judges.
  */
 import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
@@ -32,7 +32,7 @@ export type Called<R> = R | undefined | Promise<R | undefined>
 /** The calls of one step for one value. */
 export abstract class Calls<R> {
   protected isBatch = false
-  readonly #inputs: Inputs
+  protected readonly inputs: Inputs
   readonly #guard: Guard | undefined
   /** Absent until a call of this consumer has failed. */
   #laneGuard: LaneGuard | undefined
@@ -46,7 +46,7 @@ export abstract class Calls<R> {
     readonly step: Step,
     readonly timer?: LaneTimer,
   ) {
-    this.#inputs = new Inputs(step)
+    this.inputs = new Inputs(step)
     for (const member of deliveries) this.#guard ??= guardOf(member)
   }
 
@@ -61,8 +61,8 @@ export abstract class Calls<R> {
 
   /** Calls the function with these members of the value, as soon as all rules allow that. */
   attempt(members: Deliveries, callNumber: CallNumber, repeat: Repeat = 'needed', isPaid = false): Called<R> {
-    const restored = this.#calls > 0 ? members.filter((member) => this.#inputs.tryRestore(member, repeat)) : members
-    if (restored.length < members.length) return this.#goOnWith(restored, members, callNumber, repeat, isPaid)
+    const prepared = this.#calls > 0 ? members.filter((member) => this.inputs.tryPrepare(member, repeat)) : members
+    if (prepared.length < members.length) return this.#goOnWith(prepared, members, callNumber, repeat, isPaid)
     const isTroubled = this.#guard !== undefined && members.some(isTroubledMember)
     const admitted = isTroubled ? this.#guardLane().admit(members) : members
     if (isTroubled && admitted.length === 0) return undefined
@@ -84,14 +84,14 @@ export abstract class Calls<R> {
     // Programs note their progress in a part. Without that note, a part that is larger than its quota would never end.
     const isKnown = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
     const repeat = isKnown ? 'asked' : 'needed'
-    const mayRepeat = (): boolean => members.every((member) => this.#inputs.tryRestore(member, repeat))
+    const mayRepeat = (): boolean => members.every((member) => this.inputs.tryPrepare(member, repeat))
     return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
   }
 
   /** Ends a member as the policies have decided. In an outage, the guard may keep the member for `outlast` instead. */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
-    // A fresh message waits in its store. An attempt to restore it would make the step record all later payloads.
-    if (isOutage(decision) && !isFresh(member) && this.#inputs.tryRestore(member, 'outage'))
+    // A fresh message waits in its store. An attempt to prepare it would make the step record all later payloads.
+    if (isOutage(decision) && !isFresh(member) && this.inputs.tryPrepare(member, 'outage'))
       return void this.#guardLane().onOutage(member, error)
     return this.settle([member], () => fail(member, error, decision), error)
   }
@@ -111,7 +111,7 @@ export abstract class Calls<R> {
 
   /** Only the first end of a call counts. */
   protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
-    if (limit?.isGraceOver) this.#inputs.areInUse = true
+    if (limit?.isGraceOver) this.inputs.areInUse = true
     if (thrown) for (const { root } of members) root.onSurvived()
     if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks)) this.#tell(endOfCall(members, thrown))
     this.#isInCall = false
@@ -126,7 +126,7 @@ export abstract class Calls<R> {
     // A call that starts another one has had its result discarded.
     if (this.#calls++ > 0) this.leaveCall()
     this.#isInCall = true
-    this.#inputs.record(members)
+    this.inputs.record(members)
     const now = this.#guard && members[0]?.held.queue.clock.now()
     if (now !== undefined) for (const { held } of members) held.handlers.callBeganAt = now
   }

@@ -1,10 +1,13 @@
 /**
- * Reads and writes the fields of one object, without running user code.
+ * Reads the fields of one object, without running user code.
  */
 import { isDate, isMap, isProxy, isSet } from 'node:util/types'
 
 /** The items of an array, the time of a date, or else names and values in turn. */
 export type Fields = readonly unknown[]
+
+/** A compiler for an older target turns `this.#id` into a call such as `__privateGet`. */
+export const PRIVATE_ACCESS = /\.#|_(classP|p)rivate/
 
 /** A proxy could run user code at each read. */
 export function hasFields(value: unknown): value is object {
@@ -50,39 +53,4 @@ export function hasSameFields(one: object, other: object): boolean {
 
 export function isSame(one: Fields = [], other: Fields = []): boolean {
   return one.length === other.length && one.every((value, at) => Object.is(value, other[at]))
-}
-
-/** Returns a new object of the same kind, for `write` to fill. */
-export function blankOf(data: object): object {
-  if (Array.isArray(data)) return []
-  if (isDate(data)) return structuredClone(data)
-  if (isSet(data)) return new Set()
-  if (isMap(data)) return new Map()
-  // A record has no getters and no symbols.
-  return Object.create(Object.getPrototypeOf(data), Object.getOwnPropertyDescriptors(data))
-}
-
-export function write(object: object, fields: Fields): void {
-  if (isDate(object)) object.setTime(fields[0] as number)
-  else if (Array.isArray(object)) {
-    Reflect.set(object, 'length', fields.length)
-    for (const [index, value] of fields.entries()) Reflect.set(object, index, value)
-  } else if (isSet(object)) {
-    object.clear()
-    for (const value of fields) object.add(value)
-  } else if (isMap(object)) {
-    object.clear()
-    for (let at = 0; at < fields.length; at += 2) object.set(fields[at], fields[at + 1])
-  } else writeProperties(object, fields)
-}
-
-function writeProperties(object: object, fields: Fields): void {
-  const descriptors = Object.getOwnPropertyDescriptors(object)
-  for (const name of Object.keys(object)) Reflect.deleteProperty(object, name)
-  for (let at = 0; at < fields.length; at += 2) {
-    const [name, value] = [fields[at] as string, fields[at + 1]]
-    const now = Object.hasOwn(descriptors, name) ? descriptors[name] : undefined
-    const field = { value, writable: true, enumerable: true, configurable: true }
-    Reflect.defineProperty(object, name, now && !('value' in now) ? now : field)
-  }
 }

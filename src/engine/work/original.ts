@@ -1,13 +1,13 @@
 /**
- * Records a payload before user code gets it, and undoes the changes that the code makes in place.
+ * Records a payload before user code gets it, finds later changes, and makes a copy without those changes.
  *
- * An object inside a payload may belong to other payloads too, and a restore would undo their work. So an object belongs to the message or
+ * An object inside a payload may belong to other payloads too, and a copy would lose its writes. So an object belongs to the message or
  * the part that holds it most directly. If parts look like `{ order, line }`, each owns its line, and they share the order.
  */
-import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { pathOf } from '../claims/place.js'
-import { blankOf, type Fields, fieldsOf, hasFields, isData, isSame, isStream, write } from './fields.js'
+import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fields.js'
+import { canRebuild, rebuild } from './rebuild.js'
 
 /** The size of a record is its number of names and values, plus this much for each inner object. */
 const OBJECT_SIZE = 8
@@ -28,15 +28,25 @@ interface Owner {
 const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 
 /**
- * - `'changed'`: a change of the payload's own objects remains.
- * - `'foreign'`: an inner object has changed, and a restore may write only the top.
- * - `'shared'`: only an object that other payloads share remains changed.
- * - `'unknown'`: the payload holds a stream, which a call may have read. Or a call still uses the payload.
+ * - `'changed'`: one of the payload's own objects has changed.
+ * - `'unknown'`: the payload holds a stream, which a call may have read.
+ * - `'shared'`: only an object that other payloads share has changed.
  */
-export type PayloadState = 'unchanged' | 'restored' | 'shared' | 'changed' | 'foreign' | 'unknown'
+export type PayloadState = 'unchanged' | 'changed' | 'unknown' | 'shared'
 
-/** How far a restore may write: nothing, the top level of the payload, also its inner data, or also its instances of classes. */
-export type Reach = 'nothing' | 'top' | 'data' | 'instances'
+interface CopyOptions {
+  /** Also copies instances of classes. An ORM may know an entity by its identity, so that is a last resort. */
+  readonly withInstances: boolean
+  /** A call may still write to the payload, so the copy also replaces the unchanged data. */
+  readonly isInUse?: boolean
+}
+
+interface Copy {
+  /** The recorded payload itself, if nothing could be replaced. */
+  readonly payload: object
+  /** False if the copy still holds a changed object or a stream. */
+  readonly isExact: boolean
+}
 
 /** The fields of one object at one instant. */
 export class Original {
@@ -59,37 +69,46 @@ export class Original {
     readonly fields: Fields,
     readonly parent?: Original,
     readonly depth = 0,
-    /** An instance of a class may have private state that depends on its fields. So a restore writes there only as a last resort. */
     readonly isInInstance = false,
   ) {}
 
-  restore(reach: Reach = 'data'): PayloadState {
+  get state(): PayloadState {
     const owned = this.#owned()
-    const objects = [...owned].map(({ object }) => object)
-    const changed = [...owned].filter((each) => each.#hasChanged)
-    // The fields of a connection mirror the world outside.
-    const writesAll = reach === 'instances' && !objects.some((each) => each instanceof EventEmitter)
-    const writable = changed.filter(({ object, isInInstance }) => writesAll || (!isInInstance && isData(object)))
-    if (reach === 'top' && writable.some((each) => each !== this)) {
-      // The message goes back now. If a later payload holds one of these objects, no stage has made that object anew.
-      for (const object of objects.slice(1)) owners.set(object, 'shared')
-      return 'foreign'
-    }
-    if (reach !== 'nothing') for (const { object, fields } of writable) write(object, fields)
-    if (changed.some((each) => each.#hasChanged)) return 'changed'
-    if (objects.some(isStream)) return 'unknown'
-    if (changed.length > 0) return 'restored'
+    if ([...owned].some((each) => each.#hasChanged)) return 'changed'
+    if ([...owned].some(({ object }) => isStream(object))) return 'unknown'
     return this.#inner?.records.some((each) => !owned.has(each) && each.#hasChanged) ? 'shared' : 'unchanged'
   }
 
-  /** Builds the original anew, around the same shared objects. Returns `undefined` unless the payload owns only data. */
-  copy(): object | undefined {
+  get hasChangedInnerData(): boolean {
+    return [...this.#owned()].some((each) => each !== this && each.#isData && each.#hasChanged)
+  }
+
+  /** Call it before a release. If a later payload holds one of the inner objects, no step has made that object anew. */
+  disown(): void {
+    for (const each of this.#owned()) if (each !== this) owners.set(each.object, 'shared')
+  }
+
+  /** Replaces only the changed objects, and those that lead to one. So the copy of `{ price, user }` with a new price has the same user. */
+  copy({ withInstances, isInUse = false }: CopyOptions): Copy {
     const owned = [...this.#owned()]
-    if (owned.some(({ object }) => !isData(object) || isStream(object))) return undefined
-    const copies = new Map<unknown, object>(owned.map(({ object }) => [object, blankOf(object)]))
-    const copyOf = (value: unknown): unknown => copies.get(value) ?? value
-    for (const { object, fields } of owned) write(copyOf(object) as object, fields.map(copyOf))
-    return copies.get(this.object)
+    const copyable = new Set<Original>()
+    for (const each of owned) {
+      const isReached = !each.parent || copyable.has(each.parent)
+      if (isReached && (withInstances || each.#isData) && canRebuild(each.object)) copyable.add(each)
+    }
+    const stale = owned.filter((each) => each.#hasChanged || (isInUse && (each.#isData || each === this)))
+    const replaced = withReferrers(
+      stale.filter((each) => copyable.has(each)),
+      copyable,
+    )
+    return {
+      payload: rebuild(replaced).get(this.object) ?? this.object,
+      isExact: owned.every((each) => copyable.has(each) || !(each.#hasChanged || isStream(each.object))),
+    }
+  }
+
+  get #isData(): boolean {
+    return !this.isInInstance && isData(this.object)
   }
 
   #owned(): Set<Original> {
@@ -110,7 +129,7 @@ export class Original {
     let room = maxSize
     tryClaim(this.object, { holder, depth: 0 })
     for (const parent of records) {
-      const isInInstance = parent.isInInstance || !isData(parent.object)
+      const isInInstance = !parent.#isData
       const owner = { holder, depth: parent.depth + 1 }
       for (const child of childrenOf(parent.fields, isInInstance)) {
         if (!tryClaim(child, owner)) {
@@ -130,6 +149,15 @@ export class Original {
     this.#inner = { records: records.slice(1), path }
     return true
   }
+}
+
+/** Adds each record of `all` whose object leads to an object of `records`. */
+function withReferrers(records: readonly Original[], all: ReadonlySet<Original>): Original[] {
+  const referrers = new Map<unknown, Original[]>([...all].map(({ object }) => [object, []]))
+  for (const each of all) for (const value of each.fields) referrers.get(value)?.push(each)
+  const found = new Set(records)
+  for (const { object } of found) for (const each of referrers.get(object) ?? []) found.add(each)
+  return [...found]
 }
 
 /** A record follows no instance inside another, because the client of a service leads to most objects of its process. */

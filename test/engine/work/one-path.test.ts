@@ -108,17 +108,24 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         ),
     )
 
-    it('waits out a short outage without repeating the stage upstream, and warns of the undone change', () =>
+    it.each([
+      ['does not repeat the stage upstream in a short outage', 'bought', 1],
+      ['repeats that stage and warns, if the call has changed its payload', undefined, 2],
+    ])('%s', (_, given, expectedStages) =>
       play(1, async ({ work, now, seen }) => {
         let stages = 0
         async function label({ payload }) {
           payload.label ??= 'bought'
           if (now() < 500) throw refused()
         }
-        const { acked } = await work([...patient(), stage(() => ({ id: ++stages })), ...stepsOf(label)], 9_000)
-        expect([acked, stages]).toEqual([1, 1])
-        expect(seen.warnings).toContain('MILLRACE_PAYLOAD_CHANGED')
-      }))
+        const { acked } = await work(
+          [...patient(), stage(() => ({ id: ++stages, label: given })), ...stepsOf(label)],
+          9_000,
+        )
+        expect([acked, stages]).toEqual([1, expectedStages])
+        expect(seen.warnings.includes('MILLRACE_PAYLOAD_CHANGED')).toBe(expectedStages > 1)
+      }),
+    )
 
     it('keeps the changes of a part after a short RetryAfter, except in a batch', () =>
       play(1, async ({ work }) => {

@@ -18,7 +18,8 @@ import { witnessed } from '../../workload/history.js'
 import { simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'
-import { describeRow, fileOf, PLACES, type Row, rowOf } from './rows.js'
+import { OtherCode } from './other-code.js'
+import { describeRow, Entity, fileOf, PLACES, type Row, rowOf } from './rows.js'
 import type { ChangeScenario, ChangingStep } from './scenario.js'
 
 type Operator = (source: never) => Observable<unknown>
@@ -32,10 +33,12 @@ export class ChangePlay {
   readonly #lines: string[] = []
   readonly #saved = new Set<number>()
   readonly #troubleEnds = new Map<ChangingStep, number>()
+  readonly #otherCode: OtherCode
   #failedChanges = 0
 
   constructor(readonly scenario: ChangeScenario) {
     world.reset()
+    this.#otherCode = new OtherCode(scenario.otherCodeWritesTo)
   }
 
   async run(): Promise<Played> {
@@ -45,23 +48,33 @@ export class ChangePlay {
     await world.play(() => isOver || world.elapsedMs > MAX_MS)
     if (this.#saved.size < scenario.rows)
       this.#violations.push({ rule: 'each row is saved', detail: `${this.#saved.size} of ${scenario.rows}` })
+    const overwritten = this.#otherCode.countOverwritten()
+    if (overwritten > 0)
+      this.#violations.push({ rule: 'no write of other code is undone', detail: `${overwritten} objects` })
     return {
       violations: this.#violations,
-      counts: { 'saved rows': this.#saved.size, 'changes in failed calls': this.#failedChanges },
+      counts: {
+        'saved rows': this.#saved.size,
+        'changes in failed calls': this.#failedChanges,
+        'writes of other code': this.#otherCode.writes,
+      },
       lines: () => [JSON.stringify(scenario), ...this.#lines],
     }
   }
 
   async #work(): Promise<void> {
-    const { source, rows, padding, changingSteps } = this.scenario
+    const { source, rows, padding, changingSteps, hasInstances } = this.scenario
     const options = { backend: this.#backend, onWarning() {} }
     const queue = new Queue<unknown>('rows', { ...options, perKey: {}, maxDeliveries: 20 })
     const ids = Array.from({ length: rows }, (_, id) => id)
     const files = [ids.slice(0, rows / 2), ids.slice(rows / 2)]
-    const split = (more: object): Operator => flatMapPayload((file: number[]) => fileOf(file, padding), more)
+    const subscribers = ids.map(() => ({}))
+    const load = (id: number): Row =>
+      Object.assign(hasInstances ? new Entity() : {}, rowOf(id, padding, subscribers[id]))
+    const split = (more: object): Operator => flatMapPayload((file: number[]) => fileOf(file.map(load)), more)
     const starts: Record<typeof source, [unknown[], ...Operator[]]> = {
       messages: [ids.map((id) => rowOf(id, padding))],
-      'a stage': [ids, mapPayload((id: number) => rowOf(id, padding), { concurrency: 4 })],
+      'a stage': [ids, mapPayload(load, { concurrency: 4 })],
       'a file': [files, split({})],
       'a resumable file': [files, split({ resumable: { by: ({ id }: Row) => id } })],
       'a file with setAside': [files, split({ setAside: { to: new Queue('bad-rows', options) } })],
@@ -91,6 +104,7 @@ export class ChangePlay {
   }
 
   async #call(step: ChangingStep, rows: Row[]): Promise<Row[]> {
+    for (const row of rows) void this.#otherCode.writeLater(row)
     await sleep(world.current.random.span(30))
     const changed = rows.filter((row) => this.#change(step, row))
     const begins = !this.#troubleEnds.has(step) && changed.some(({ id }) => id >= this.scenario.rows / 4)

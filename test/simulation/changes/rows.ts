@@ -6,6 +6,8 @@ export interface Row {
   note?: string
   readonly line: { readonly tax: { rate: number }; readonly tags: string[] }
   readonly padding: number[]
+  /** It outlives the row, and no step changes it. */
+  readonly subscriber: object
   /** The rows of a file share it, and it leads to the line of each. */
   order?: { readonly lines: readonly Row['line'][] }
 }
@@ -18,16 +20,18 @@ export const PLACES = {
   'the end of a long array': (row: Row) => row.padding.push(1),
 }
 
-export function rowOf(id: number, padding: number): Row {
-  return { id, price: 5, line: { tax: { rate: 0 }, tags: [] }, padding: new Array(padding).fill(0) }
+export class Entity {}
+
+export function rowOf(id: number, padding: number, subscriber = {}): Row {
+  return { id, price: 5, line: { tax: { rate: 0 }, tags: [] }, padding: new Array(padding).fill(0), subscriber }
 }
 
-export function fileOf(ids: readonly number[], padding: number): Row[] {
-  const rows = ids.map((id) => rowOf(id, padding))
+export function fileOf(rows: readonly Row[]): Row[] {
   const order = { lines: rows.map(({ line }) => line) }
-  return rows.map((row) => ({ order, ...row }))
+  return rows.map((row) => Object.assign(Object.create(Object.getPrototypeOf(row)), { order }, row))
 }
 
+/** Shows each place that a step may change. */
 export function describeRow({ id, price, note, line, padding }: Row): string {
-  return JSON.stringify({ id, price, note, line, padding: padding.length })
+  return JSON.stringify({ id, price, note, rate: line.tax.rate, tags: line.tags, padding: padding.length })
 }

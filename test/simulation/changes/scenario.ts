@@ -1,5 +1,6 @@
 /** Draws a pipeline whose steps change their rows in place, and the troubles that make Millrace repeat their calls. */
 import fc from 'fast-check'
+import { TARGETS } from './other-code.js'
 import { PLACES } from './rows.js'
 
 const oneOf = fc.constantFrom
@@ -24,6 +25,10 @@ export const CHANGE_SCENARIOS = fc.record({
   padding: oneOf(0, 80, 700),
   /** The last one is the handler. */
   changingSteps: fc.array(step, { minLength: 1, maxLength: 3 }),
+  /** Other code writes to this object of each row, during the calls and between them. */
+  otherCodeWritesTo: oneOf(undefined, ...(Object.keys(TARGETS) as (keyof typeof TARGETS)[])),
+  /** Whether a stage or a split makes its rows as instances of a class. */
+  hasInstances: fc.boolean(),
 })
 
 export type ChangeScenario = typeof CHANGE_SCENARIOS extends fc.Arbitrary<infer S> ? S : never

@@ -1,0 +1,75 @@
+/**
+ * Builds new objects from recorded fields. It writes only into the objects that it has made.
+ */
+import { EventEmitter } from 'node:events'
+import { isDate, isMap, isSet } from 'node:util/types'
+import { type Fields, isData, isStream, PRIVATE_ACCESS } from './fields.js'
+
+interface Recorded {
+  readonly object: object
+  readonly fields: Fields
+}
+
+/** Returns the copy of each object. Where one of these objects leads to another, its copy leads to the other's copy. */
+export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
+  const copies = new Map<unknown, object>(records.map(({ object }) => [object, blankOf(object)]))
+  const copyOf = (value: unknown): unknown => copies.get(value) ?? value
+  for (const { object, fields } of records) {
+    const copy = copyOf(object) as object
+    fill(copy, fields.map(copyOf))
+    Object.defineProperties(copy, unrecordedOf(object))
+    // The class comes last, so that `fill` runs no setter and no method of a subclass.
+    Object.setPrototypeOf(copy, Object.getPrototypeOf(object))
+  }
+  return copies
+}
+
+/** Whether a copy of the fields would work like the object. A connection or a class with a `#private` field has more state than that. */
+export function canRebuild(object: object): boolean {
+  if (isStream(object) || object instanceof EventEmitter) return false
+  const classes = classSourcesOf(object)
+  if (classes.some((source) => PRIVATE_ACCESS.test(source) || source.includes('.get(this)'))) return false
+  if (isData(object)) return true
+  // The copy of `save = () => db.save(this)` would save the original.
+  const hasBoundMethod = Object.values(Object.getOwnPropertyDescriptors(object)).some(
+    ({ value }) => typeof value === 'function',
+  )
+  return !hasBoundMethod && !classes.some((source) => source.includes('[native code]'))
+}
+
+/** The source texts of the object's class and its base classes, without `Object`. */
+function classSourcesOf(object: object): string[] {
+  const prototype: object | null = Object.getPrototypeOf(object)
+  if (!prototype || !Object.getPrototypeOf(prototype)) return []
+  const ownClass: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value
+  return [
+    typeof ownClass === 'function' ? Function.prototype.toString.call(ownClass) : '',
+    ...classSourcesOf(prototype),
+  ]
+}
+
+function blankOf(object: object): object {
+  if (Array.isArray(object)) return []
+  if (isDate(object)) return structuredClone(object)
+  if (isSet(object)) return new Set()
+  return isMap(object) ? new Map() : Object.create(null)
+}
+
+function fill(copy: object, fields: Fields): void {
+  if (Array.isArray(copy)) Object.assign(copy, fields)
+  else if (isDate(copy)) copy.setTime(fields[0] as number)
+  else if (isSet(copy)) for (const value of fields) copy.add(value)
+  else if (isMap(copy)) for (let at = 0; at < fields.length; at += 2) copy.set(fields[at], fields[at + 1])
+  else for (let at = 0; at < fields.length; at += 2) Reflect.set(copy, fields[at] as string, fields[at + 1])
+}
+
+/** A record has no getters, no symbols, no hidden fields and no named fields of a collection. A copy gets those as they are now. */
+function unrecordedOf(object: object): PropertyDescriptorMap {
+  const all: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(object)
+  if (isDate(object) || isSet(object) || isMap(object)) return all
+  const recorded = Array.isArray(object)
+    ? ['length', ...Array.prototype.keys.call(object)]
+    : Object.keys(object).filter((name) => all[name]?.writable !== undefined)
+  for (const name of recorded) delete all[name]
+  return all
+}

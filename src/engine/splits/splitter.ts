@@ -4,6 +4,7 @@
 import type { Clock } from '../../contract/clock.js'
 import { isThenable } from '../async/deferred.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import type { TimeToLive } from '../claims/time-to-live.js'
 import type { SplitTurns } from '../consumer/split-turns.js'
 import type { LaneTimer } from '../events/meter.js'
 import type { TimeLimit } from '../work/time-limit.js'
@@ -27,6 +28,7 @@ export class Splitter {
   #isReading = false
   #closing: Promise<unknown> | undefined
   #yieldedAt: number
+  #timeToLive: TimeToLive | undefined
 
   constructor(
     readonly items: ItemReader,
@@ -39,6 +41,7 @@ export class Splitter {
 
   async run(delivery: DeliveryHandle<unknown>): Promise<void> {
     const interrupt = (): void => this.#interrupt()
+    this.#timeToLive = delivery.root.timeToLive
     this.limit?.pause()
     if (!this.#isWanted) this.#open()
     if (this.items.close) {
@@ -101,7 +104,9 @@ export class Splitter {
   async #idle(waiting: Promise<void>): Promise<void> {
     this.#isIdle = true
     this.parts.splitting.endWork()
+    this.#timeToLive?.endWork(this.parts.splitting)
     await waiting
+    this.#timeToLive?.beginWork(this.parts.splitting)
     this.#resumeWork()
   }
 

@@ -128,13 +128,18 @@ export abstract class Calls<R> {
     this.#isInCall = true
     this.inputs.record(members)
     const now = this.#guard && members[0]?.held.queue.clock.now()
-    if (now !== undefined) for (const { held } of members) held.handlers.callBeganAt = now
+    if (now === undefined) return
+    for (const { held, root } of members) {
+      held.handlers.callBeganAt = now
+      if (root.claim.ttlLeftMs !== undefined) root.watchTimeToLive()?.beginWork(held)
+    }
   }
 
   #tell(end: CallEnd): void {
     const listeners = this.#listeners ?? []
     this.#listeners = undefined
     this.#isInCall = false
+    if (this.#guard) for (const { held, root } of this.deliveries) root.timeToLive?.endWork(held)
     for (const listener of listeners) listener(end)
     this.step.streaks?.onSuccess(end.as === 'postponed' ? this.deliveries : end.succeeded)
     if (this.#guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)

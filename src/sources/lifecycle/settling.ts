@@ -4,7 +4,7 @@ import { appendLog, forgetOutage, setCursor } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { removeStartOf, startCooldown } from './key-queues.js'
-import { byQueue, forgetLostLeases, type Message, SURVIVED_SINCE } from './message.js'
+import { byQueue, extendTtl, forgetLostLeases, type Message, SURVIVED_SINCE } from './message.js'
 import { markOf, newKeyOutage, newMark } from './outages.js'
 import type { QueueStore } from './queue-store.js'
 import { addError, doWhatIsDue, failAttempt, returnUncounted } from './upkeep.js'
@@ -52,6 +52,7 @@ function endClaim(
 ): SettleState {
   if (command.hasSurvived) forgetLostLeases(message, SURVIVED_SINCE)
   message.outage &&= markOf(message)
+  if (command.workMs) extendTtl(message, command.workMs)
   switch (command.kind) {
     case 'release':
       if (command.restMs) startCooldown(queue, message, command.restMs)

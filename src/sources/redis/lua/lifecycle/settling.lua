@@ -19,10 +19,9 @@ local function end_claim(queue, message, command)
     return 'acked'
   end
   if message.more.outage then message.more.outage = Message.mark_of(message) end
-  if command.hasSurvived then
-    Upkeep.forget_lost_leases(message, SURVIVED_SINCE)
-    QueueStore.write(queue, message)
-  end
+  if command.hasSurvived then Upkeep.forget_lost_leases(message, SURVIVED_SINCE) end
+  if command.workMs then Message.extend_ttl(message, command.workMs) end
+  if command.hasSurvived or command.workMs then QueueStore.write(queue, message) end
   if kind == 'release' then
     if command.restMs then KeyQueues.start_cooldown(queue, message, command.restMs) end
     if command.delivered then return Upkeep.return_uncounted(queue, message, 0) end

@@ -1,0 +1,51 @@
+/**
+ * The time to live of a claimed message under `outlastOutages`. It runs while the message waits, and stands still while the message works.
+ *
+ * Say an import with a `ttlMs` of a minute gets a 503 after 75 s. It may then still wait for that whole minute. The store cannot tell work
+ * from a wait in a lane, so the worker measures the work, and sends `workMs` when the message goes back.
+ */
+import type { Clock } from '../../contract/clock.js'
+
+export class TimeToLive {
+  /** The claims whose calls run now: that of the message, or those of its parts. */
+  readonly #working = new Set<object>()
+  #beganAt: number | undefined
+  #countedUntil = 0
+  #workMs = 0
+
+  constructor(
+    readonly clock: Clock,
+    readonly claimedAt: number,
+    readonly leftAtClaimMs: number,
+  ) {}
+
+  get workMs(): number {
+    return this.#workMs + (this.#working.size > 0 ? this.clock.now() - this.#countedUntil : 0)
+  }
+
+  /** When the message expires, unless it works again. */
+  get endsAt(): number {
+    return this.claimedAt + this.leftAtClaimMs + this.workMs
+  }
+
+  beginWork(held: object): void {
+    this.#beganAt ??= this.clock.now()
+    this.#count(this.workMs)
+    this.#working.add(held)
+  }
+
+  endWork(held: object): void {
+    this.#count(this.workMs)
+    this.#working.delete(held)
+  }
+
+  /** An import spends most of its time behind a `rateLimit`, or meets a blip each minute. While its rows get done, all that is work. */
+  countAllAsWork(): void {
+    this.#count(this.clock.now() - (this.#beganAt ?? this.claimedAt))
+  }
+
+  #count(workMs: number): void {
+    this.#workMs = workMs
+    this.#countedUntil = this.clock.now()
+  }
+}

@@ -131,3 +131,28 @@ it('the warning and the report give a handler the same name', () =>
     for (const text of [warnings.at(-1).message, reports.at(-1).bottleneck.sentence])
       expect(text).toContain('outage in "handler"')
   }))
+
+it.each([
+  ['hangs', 1, true, 1],
+  ['answers 500', 1, true, 1],
+  ['refuses connections', 1, true, 0],
+  ['hangs', 2, true, 0],
+  ['hangs', 1, false, 0],
+])(
+  'a service that %s, with maxDeliveries %i and outlastOutages %s, causes %i warnings of a repeat',
+  (how, maxDeliveries, outlastOutages, count) =>
+    inHours(async ({ testQueue }) => {
+      const messages: string[] = []
+      const onWarning = ({ kind, message }) => kind === 'MILLRACE_ERROR:one-attempt' && messages.push(message)
+      const queue = testQueue('a', undefined, { maxDeliveries, onWarning })
+      const send = service(() => true, FAILURES[how])
+      await queue.runWorker(send, {
+        timeoutMs: SECOND,
+        outlastOutages,
+        signal: stopAt(3 * MINUTE),
+        handleSignals: false,
+      })
+      expect(messages).toEqual(Array(count).fill(expect.stringContaining('outlastOutages: false')))
+      expect(send.failures > maxDeliveries).toBe(outlastOutages)
+    }),
+)

@@ -67,10 +67,18 @@ export const FAILURES = {
       `message ${describeName(id)} has used up its attempts although its cursor advances. ` +
       'To count only the failures since the last advance, set advanceResetsAttempts: true. Otherwise set it to false',
   },
+  /** The calls of a step have failed for some seconds, and their messages wait. */
   outage: {
     code: 'MILLRACE_OUTAGE',
     per: ['step', 'extent'],
     text: describeOutage,
+  },
+  /** On a queue with `maxDeliveries: 1`, `outlastOutages` repeats a call that may have had an effect. Each step warns once. */
+  'one-attempt': {
+    code: 'MILLRACE_ERROR',
+    text: ({ id, reason }: OfMessage & { reason: string }) =>
+      `message ${describeName(id)} will run again despite maxDeliveries: 1, although its call may have had an effect. ` +
+      `To count each failure as an attempt, set outlastOutages: false. This error looks like an outage: ${reason}`,
   },
   'circuit-opened': {
     code: 'MILLRACE_CIRCUIT_OPENED',

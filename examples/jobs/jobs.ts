@@ -1,0 +1,101 @@
+/** An application's jobs on one queue: mails, a report that must run at most once, and videos that take hours. */
+import {
+  type Backend,
+  type Delivery,
+  deadLetter,
+  type Enqueued,
+  type FailureOf,
+  mergeMap,
+  pipe,
+  Queue,
+  type RunWorkerOptions,
+  retryLater,
+  route,
+  runWorker,
+  type Summary,
+} from 'millrace'
+import type { Rows } from './rows.js'
+
+type Mail = { kind: 'mail'; row: number; to: string }
+type Report = { kind: 'report'; row: number; month: string }
+type Video = { kind: 'video'; row: number; scenes: number }
+export type Job = Mail | Report | Video
+
+export interface Services {
+  sendMail(to: string, signal: AbortSignal): Promise<void>
+  sendReport(month: string, signal: AbortSignal): Promise<void>
+  encodeScene(row: number, scene: number, signal: AbortSignal): Promise<void>
+}
+
+const MINUTE_MS = 60_000
+const ATTEMPTS = { mail: 12, report: 1, video: 3 }
+
+export function openJobs(backend: Backend): Queue<Job> {
+  // The last delivery is for `refuseIfCrashed`. The history lets `jobs.get` show a finished job with its result.
+  return new Queue('jobs', { backend, maxDeliveries: ATTEMPTS.mail + 1, perKey: {}, history: {} })
+}
+
+/**
+ * With the kind as its key, a mail need not wait behind a backlog of videos. The price is that each step keeps some lanes free for
+ * other keys, so two lanes encode one video at a time.
+ */
+export function addJob(jobs: Queue<Job>, job: Job): Promise<Enqueued> {
+  return jobs.enqueue(job, { id: `${job.kind}-${job.row}`, key: job.kind })
+}
+
+export function runJobs(
+  jobs: Queue<Job>,
+  rows: Rows,
+  services: Services,
+  options?: RunWorkerOptions,
+): Promise<Summary> {
+  async function mail(delivery: Delivery<Mail>): Promise<void> {
+    refuseIfCrashed(delivery)
+    await services.sendMail(delivery.payload.to, delivery.signal)
+  }
+
+  /** A deploy or a crash delivers the report again, and only the row knows whether the report had begun. */
+  async function report({ payload, signal }: Delivery<Report>): Promise<void> {
+    if (!rows.begin(payload.row)) throw new Error('the report was interrupted, and may have been sent')
+    await services.sendReport(payload.month, signal)
+  }
+
+  /** After a deploy or a failure, the next worker begins at the stored cursor. */
+  async function video(delivery: Delivery<Video>): Promise<string> {
+    refuseIfCrashed(delivery)
+    const { payload, cursor, signal } = delivery
+    for (let scene = Number(cursor ?? 0); scene < payload.scenes; scene += 1) {
+      delivery.progress({ scene, of: payload.scenes })
+      await services.encodeScene(payload.row, scene, signal)
+      delivery.advance(scene + 1)
+    }
+    return `video-${payload.row}.mp4`
+  }
+
+  function onFailure({ payload, error, next }: FailureOf<Job>): void {
+    if (next === 'dead-letter') rows.markFailed(payload.row, error)
+  }
+
+  const flow = pipe(
+    jobs.source(),
+    // This policy decides before the worker waits for an outage. So a report that times out gets no second call.
+    deadLetter<Job>({ when: (_, { attempt, payload }) => attempt >= ATTEMPTS[payload.kind] }),
+    route('kind', {
+      mail: (mails) =>
+        pipe(mails, retryLater({ baseMs: 1_000 }), mergeMap(mail, { concurrency: 8, timeoutMs: 30_000 })),
+      report: mergeMap(report, { concurrency: 2, timeoutMs: MINUTE_MS }),
+      video: (videos) =>
+        pipe(
+          videos,
+          retryLater(() => 10 * MINUTE_MS),
+          mergeMap(video, { concurrency: 2, timeoutMs: 240 * MINUTE_MS }),
+        ),
+    }),
+  )
+  return runWorker(flow, { onFailure, ...options })
+}
+
+/** A crash calls no hook. If it has ended the last attempt, the next worker fails the job here, and so calls `onFailure`. */
+function refuseIfCrashed({ attempt, payload }: Delivery<Job>): void {
+  if (attempt > ATTEMPTS[payload.kind]) throw new Error('the worker has crashed in the last attempt')
+}

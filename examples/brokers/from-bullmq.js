@@ -9,7 +9,8 @@
 import { consume } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 
-export async function moveJobs(from, to) {
+/** `entryOf` gets the `id`, `name` and `data` of a job, and returns its new `payload` with any options of `enqueue`. */
+export async function moveJobs(from, to, entryOf = ({ data }) => ({ payload: data })) {
   const ids = await from.getRanges(['waiting', 'prioritized', 'delayed'], 0, -1, true)
   const client = await from.getBackend().client
   const unread = ids.toReversed()
@@ -31,8 +32,10 @@ export async function moveJobs(from, to) {
     release() {},
     extend() {},
   }
-  return consume(brokerSource(from.name, broker, { until: 'empty' }), ({ payload, forward }) => {
-    const { name, data, priority = 0, dueAt } = payload
-    return forward(to, data, { headers: { name }, priority: Math.min(priority, 65_535), delayMs: dueAt - Date.now() })
+  return consume(brokerSource(from.name, broker, { until: 'empty' }), ({ id, payload: job, forward }) => {
+    const { name, data, priority = 0, dueAt } = job
+    const kept = { headers: { name }, priority: Math.min(priority, 65_535), delayMs: dueAt - Date.now() }
+    const { payload, ...options } = entryOf({ id, name, data })
+    return forward(to, payload, { ...kept, ...options })
   })
 }

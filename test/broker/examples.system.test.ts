@@ -9,6 +9,7 @@ import { brokerConformance } from 'millrace/testing'
 import { afterAll, describe, expect, it } from 'vitest'
 import { moveJobs } from '../../examples/brokers/from-bullmq.js'
 import { redisStream } from '../../examples/brokers/redis-streams.js'
+import { programOf } from '../examples/recipes/excerpt.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { BullQueue } from './clients/bullmq.js'
@@ -50,6 +51,15 @@ it('moves the jobs of BullMQ in their order, with their priorities and due times
   ])
   expect(await old.count()).toBe(1)
   await Promise.all([old.close(), mails.close()])
+})
+
+it('moves a job of BullMQ with its id, and with its name in the payload, as the manual shows', async () => {
+  const oldQueue = new BullQueue('jobs', { connection: redis })
+  await using jobs = new Queue('jobs', { backend: memoryBackend() })
+  await oldQueue.add('mail', { row: 7 }, { jobId: 'welcome' })
+  await programOf({ page: 'manual/coming-from', from: 'await moveJobs(' })({ moveJobs, oldQueue, jobs })
+  expect(await jobs.get('welcome')).toMatchObject({ state: 'ready', payload: { kind: 'mail', row: 7 } })
+  await oldQueue.close()
 })
 
 it('the real clients fit the types of the adapters', async () => {

@@ -95,3 +95,18 @@ it('get knows the types of the payload and of the result', async () => {
   expectTypeOf((await jobs.get('a'))?.payload).toEqualTypeOf<Job | undefined>()
   expectTypeOf((await task.get('a'))?.result).toEqualTypeOf<number | undefined>()
 })
+
+it('branches that only set a backoff pass their deliveries on to one handler', () => {
+  const withBackoff = pipe(
+    jobs.source(),
+    route('kind', {
+      mail: (mails) => pipe(mails, retryLater()),
+      pdf: (pdfs) =>
+        pipe(
+          pdfs,
+          retryLater(() => 300_000),
+        ),
+    }),
+  )
+  void consume(withBackoff, ({ payload }: Delivery<Job>) => payload.kind, { onFailure: ({ payload }) => payload?.kind })
+})

@@ -1,1 +1,1 @@
-export { Queue as BullQueue } from 'bullmq'
+export { DelayedError, Queue as BullQueue, UnrecoverableError, Worker as BullWorker } from 'bullmq'

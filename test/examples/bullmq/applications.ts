@@ -1,0 +1,178 @@
+/**
+ * One application on BullMQ and on Millrace, with the same methods. The queue and the worker of Millrace are the code of the manual.
+ * Each `{ bullmq, millrace }` is one translation from that page.
+ */
+import { randomUUID } from 'node:crypto'
+import { Queue } from 'millrace'
+import { redisBackend } from 'millrace/redis'
+import { onTestFinished } from 'vitest'
+import { BullQueue, BullWorker, UnrecoverableError } from '../../broker/clients/bullmq.js'
+import { programOf } from '../recipes/excerpt.js'
+
+export const PAGE = 'manual/coming-from'
+const excerpt = (from: string, until: string | undefined, result: string) =>
+  programOf({ page: PAGE, from, until, within: `$; return ${result}` })
+const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
+const startWorker = excerpt('async function runJob', 'process.once', '{ worker, stop }')
+const startWithBackoff = excerpt('const withBackoff', undefined, 'worker')
+
+const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
+const BACKOFF = { type: 'exponential', delay: 60_000 }
+
+export interface Translation {
+  readonly bullmq?: object
+  readonly millrace?: object
+}
+
+export interface Settings {
+  readonly attempts?: Record<string, number>
+  /** The `defaultJobOptions` of BullMQ, and the options of Millrace's queue. */
+  readonly queue?: Translation
+  readonly worker?: Translation
+  readonly hasBackoffByKind?: boolean
+}
+
+/** `perform` gets `{ id, attempt, data }`, and the library's own `job` or `delivery`. */
+abstract class Application {
+  readonly name = randomUUID()
+  /** The ids of the jobs that have begun. */
+  readonly calls: string[] = []
+  /** The rows that the hook has marked as failed. Each job has its id as its row. */
+  readonly marked: string[] = []
+  /** The delay of each retry. */
+  readonly delays: number[] = []
+  readonly attempts: Record<string, number>
+
+  constructor(
+    readonly url: string,
+    readonly settings: Settings,
+  ) {
+    this.attempts = settings.attempts ?? { mail: 3, pdf: 1 }
+  }
+}
+
+export class OnBullMq extends Application {
+  readonly library = 'BullMQ'
+  readonly connection = { url: this.url }
+  jobs
+  #worker
+
+  async open(): Promise<void> {
+    const defaultJobOptions = { backoff: BACKOFF, ...this.settings.queue?.bullmq }
+    this.jobs = new BullQueue(this.name, { connection: this.connection, defaultJobOptions })
+    onTestFinished(() => this.jobs.close())
+  }
+
+  async add(kind: string, id: string, options: Translation = {}, data = {}): Promise<void> {
+    await this.jobs.add(kind, { row: id, ...data }, { jobId: id, attempts: this.attempts[kind], ...options.bullmq })
+  }
+
+  async start(perform): Promise<void> {
+    const process = async (job) => {
+      this.calls.push(job.data.row)
+      return perform({ id: job.data.row, attempt: job.attemptsMade + 1, data: job.data, job })
+    }
+    const options = { connection: this.connection, concurrency: 1, stalledInterval: 100 }
+    const worker = new BullWorker(this.name, process, { ...options, ...this.settings.worker?.bullmq })
+    worker.on('failed', (job) => (job.finishedOn ? this.marked.push(job.data.row) : this.delays.push(job.delay)))
+    onTestFinished(() => worker.close(true))
+    this.#worker = worker
+  }
+
+  stop(): Promise<unknown> {
+    return this.#worker.close()
+  }
+
+  async get(id: string) {
+    const state = await this.jobs.getJobState(id)
+    const job = await this.jobs.getJob(id)
+    if (!job) return undefined
+    const { attemptsStarted: attempts, progress, returnvalue, failedReason } = job
+    const values = { progress: progress || undefined, result: returnvalue ?? undefined }
+    return { state: STATES[state] ?? state, attempts, ...values, reason: failedReason && `Error: ${failedReason}` }
+  }
+
+  async promote(id: string): Promise<void> {
+    await (await this.jobs.getJob(id)).promote()
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.jobs.remove(id)
+  }
+
+  countOpen(): Promise<number> {
+    return this.jobs.getJobCountByTypes('waiting', 'prioritized', 'delayed', 'active')
+  }
+}
+
+export class OnMillrace extends Application {
+  readonly library = 'Millrace'
+  readonly backend = redisBackend(this.url)
+  readonly warnings: string[] = []
+  jobs: Queue
+  #names
+  #running
+
+  async open(): Promise<void> {
+    const { name, backend, attempts: ATTEMPTS } = this
+    const changes = { onWarning: ({ kind }) => this.warnings.push(kind), ...this.settings.queue?.millrace }
+    class ChangedQueue extends Queue {
+      constructor(_: string, options) {
+        super(name, { ...options, ...changes })
+      }
+    }
+    this.#names = { ATTEMPTS, UnrecoverableError, ...(await makeQueue({ Queue: ChangedQueue, backend, ATTEMPTS })) }
+    this.jobs = this.#names.jobs
+    onTestFinished(() => backend.close())
+  }
+
+  async add(kind: string, id: string, options: Translation = {}, data = {}): Promise<void> {
+    await this.jobs.enqueue({ kind, row: id, ...data }, { id, ...options.millrace })
+  }
+
+  async start(perform): Promise<void> {
+    this.#running = await startWorker({
+      ...this.#names,
+      jobs: { work: (runJob, options) => this.#work(runJob, options) },
+      markFailed: (row) => this.marked.push(row),
+      perform: (delivery) => {
+        this.calls.push(delivery.payload.row)
+        return perform({ id: delivery.payload.row, attempt: delivery.attempt, data: delivery.payload, delivery })
+      },
+    })
+  }
+
+  #work(runJob, printed): Promise<unknown> {
+    const onFailure = (failure) => {
+      if (failure.next === 'retry') this.delays.push(failure.delayMs)
+      printed.onFailure(failure)
+    }
+    const { jobs, settings } = this
+    const options = { ...printed, concurrency: 1, onFailure, ...settings.worker?.millrace }
+    if (!settings.hasBackoffByKind) return jobs.work(runJob, options)
+    return startWithBackoff({ jobs, runJob, options: { ...options, retry: undefined } })
+  }
+
+  stop(): Promise<unknown> {
+    this.#running.stop.abort()
+    return this.#running.worker
+  }
+
+  async get(id: string) {
+    const status = await this.jobs.get(id)
+    return status && { ...status, id: undefined, payload: undefined }
+  }
+
+  async promote(id: string): Promise<void> {
+    await this.jobs.retry(id)
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.jobs.cancel(id)
+  }
+
+  async countOpen(): Promise<number> {
+    const { ready, delayed, claimed } = await this.jobs.stats()
+    return ready + delayed + claimed
+  }
+}

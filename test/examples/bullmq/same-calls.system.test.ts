@@ -1,0 +1,328 @@
+/** Runs each program on real BullMQ and on Millrace. Both must give the same calls, unless `coming-from.md` names the difference. */
+import { readFileSync } from 'node:fs'
+import { RetryAfter } from 'millrace'
+import { Schedules } from 'millrace/workflow'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { BullWorker, DelayedError, UnrecoverableError } from '../../broker/clients/bullmq.js'
+import { bundled } from '../../support/bundled.js'
+import { Child, STEADY } from '../../support/child.js'
+import { pause } from '../../support/real-time.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+import { gate, until } from '../../support/wait.js'
+import { programOf } from '../recipes/excerpt.js'
+import { OnBullMq, OnMillrace, PAGE, type Settings } from './applications.js'
+
+ignoreStalls()
+const server = await startRedis()
+afterAll(() => server.stop())
+const doomedWorker = await bundled(new URL('children/doomed-worker.ts', import.meta.url))
+const BULLMQ_URL = new URL('../../broker/clients/bullmq.js', import.meta.url).href
+const PAGE_TEXT = readFileSync(new URL(`../../../docs/${PAGE}.md`, import.meta.url), 'utf8')
+
+type App = OnBullMq | OnMillrace
+
+const MINUTE_MS = 60_000
+const NO_BACKOFF = { queue: { bullmq: { backoff: undefined } }, worker: { millrace: { retry: () => 1 } } }
+const delayed = (ms: number) => ({ bullmq: { delay: ms }, millrace: { delayMs: ms } })
+const same = (options: object) => ({ bullmq: options, millrace: options })
+const succeed = () => {}
+const fail = () => Promise.reject(new Error('no'))
+const failIfBad = ({ id }) => id === 'bad' && fail()
+
+function onBoth(title: string, settings: Settings, program: (app: App) => Promise<void>): void {
+  it(title, async () => {
+    const plays = [new OnBullMq(server.url, settings), new OnMillrace(server.url, settings)].map(async (app) => {
+      await app.open()
+      await program(app).catch((cause) => Promise.reject(new Error(`on ${app.library}: ${cause.message}`, { cause })))
+    })
+    await Promise.allSettled(plays)
+    await Promise.all(plays)
+  })
+}
+
+/** The only way in which a program may expect two results. */
+function differs<T>(app: App, sentence: string, results: Record<App['library'], T>): T {
+  expect(PAGE_TEXT).toContain(sentence)
+  return results[app.library]
+}
+
+const untilState = (app: App, id: string, state: string) =>
+  until(`${id} is ${state}`, async () => (await app.get(id))?.state === state)
+
+async function finish(app: App): Promise<void> {
+  await until('no job is open', async () => (await app.countOpen()) === 0)
+  await app.stop()
+}
+
+async function workOff(app: App, perform): Promise<void> {
+  await app.start(perform)
+  await finish(app)
+}
+
+async function skipDelays(app: App, id: string, count: number): Promise<void> {
+  for (let left = count; left > 0; left -= 1) await untilState(app, id, 'delayed').then(() => app.promote(id))
+}
+
+/** Kills a worker process in the middle of its first job. */
+async function crash(app: App): Promise<void> {
+  const child = new Child<string>(
+    doomedWorker,
+    [app.library, server.url, app.name, BULLMQ_URL],
+    [process.execPath, STEADY],
+  )
+  app.calls.push(await child.hear())
+  await child.kill()
+}
+
+describe('attempts and backoff', () => {
+  onBoth('each kind gets its own attempts, and a retry comes after the jobs that wait', NO_BACKOFF, async (app) => {
+    await app.add('mail', 'm')
+    for (const id of 'pq') await app.add('pdf', id)
+    await workOff(app, () => pause(5).then(fail))
+    expect(app).toMatchObject({ calls: ['m', 'p', 'q', 'm', 'm'], marked: ['p', 'q', 'm'] })
+  })
+
+  onBoth('a job that succeeds in its last attempt is not marked', NO_BACKOFF, async (app) => {
+    await app.add('mail', 'm')
+    await workOff(app, ({ attempt }) => attempt < 3 && fail())
+    expect(app).toMatchObject({ calls: ['m', 'm', 'm'], marked: [] })
+  })
+
+  onBoth('a refused connection and a timeout use up attempts', NO_BACKOFF, async (app) => {
+    await app.add('mail', 'm')
+    await workOff(app, ({ attempt }) => {
+      throw Object.assign(new Error('down'), { code: attempt === 1 ? 'ECONNREFUSED' : 'ETIMEDOUT' })
+    })
+    expect(app).toMatchObject({ calls: ['m', 'm', 'm'], marked: ['m'] })
+  })
+
+  onBoth('an unrecoverable error skips the other attempts', {}, async (app) => {
+    await app.add('mail', 'm')
+    await workOff(app, () => Promise.reject(new UnrecoverableError('no such user')))
+    expect(app).toMatchObject({ calls: ['m'], marked: ['m'] })
+  })
+
+  onBoth('an exponential backoff has no jitter and no cap', { attempts: { mail: 7 } }, async (app) => {
+    await app.add('mail', 'm')
+    await Promise.all([workOff(app, fail), skipDelays(app, 'm', 6)])
+    expect(app.delays.map((ms) => ms / MINUTE_MS)).toEqual([1, 2, 4, 8, 16, 32])
+  })
+
+  onBoth('each kind gets its own backoff', { attempts: { mail: 3, pdf: 3 }, hasBackoffByKind: true }, async (app) => {
+    for (const [kind, bullmq] of [['mail'], ['pdf', { backoff: 5 * MINUTE_MS }]]) {
+      await app.add(kind, kind, { bullmq })
+      await Promise.all([workOff(app, fail), skipDelays(app, kind, 2)])
+    }
+    expect([app.delays.map((ms) => ms / MINUTE_MS), app.marked]).toEqual([
+      [1, 2, 5, 5],
+      ['mail', 'pdf'],
+    ])
+  })
+
+  onBoth(
+    'with a backoff for each kind, one kind still gets all lanes',
+    { hasBackoffByKind: true, worker: same({ concurrency: 3 }) },
+    async (app) => {
+      const end = gate()
+      for (const id of 'abcd') await app.add('mail', id)
+      await app.start(() => end.promise)
+      await until('three jobs run', () => app.calls.length === 3)
+      const stopping = app.stop()
+      end.open()
+      await stopping
+      expect([app.calls, await app.get('d')]).toEqual([['a', 'b', 'c'], { state: 'ready', attempts: 0 }])
+    },
+  )
+
+  onBoth('a job that postpones itself loses no attempt, and keeps its state', {}, async (app) => {
+    await app.add('pdf', 'p')
+    const perform = async ({ job, delivery, attempt }) => {
+      const { step } = (job ? job.data : delivery.cursor) ?? {}
+      if (step) return { step, attempt }
+      await (job ? job.updateData({ ...job.data, step: 2 }) : delivery.advance({ step: 2 }))
+      if (delivery) return delivery.requeue({ delayMs: MINUTE_MS, countAttempt: false })
+      await job.moveToDelayed(Date.now() + MINUTE_MS, job.token)
+      throw new DelayedError()
+    }
+    await Promise.all([workOff(app, perform), skipDelays(app, 'p', 1)])
+    expect([app.calls, (await app.get('p')).result]).toEqual([['p', 'p'], { step: 2, attempt: 1 }])
+  })
+
+  const limited = {
+    worker: { bullmq: { limiter: { max: 9, duration: 100 } } },
+    queue: { millrace: { rate: { limit: 9, perMs: 100 } } },
+  }
+  onBoth('a job that meets a rate limit keeps its attempt and its place', limited, async (app) => {
+    for (const id of 'ab') await app.add('pdf', id)
+    await workOff(app, async ({ job }) => {
+      if (app.calls.length > 1) return
+      throw job ? await app.jobs.rateLimit(50).then(BullWorker.RateLimitError) : new RetryAfter(50)
+    })
+    expect(app).toMatchObject({ calls: ['a', 'a', 'b'], marked: [] })
+  })
+})
+
+describe('ids', () => {
+  async function addInTwoRounds(app: App, optionsOf = (_: string) => ({})): Promise<string[]> {
+    for (const _ of [1, 2]) {
+      for (const id of ['good', 'bad', 'good']) await app.add('pdf', id, optionsOf(id))
+      await workOff(app, failIfBad)
+    }
+    return app.calls
+  }
+  const keeping = (bullmq: object, retention: object) => ({
+    queue: { bullmq, millrace: { history: undefined, retention } },
+  })
+  const NOTHING = { outcomesMs: 0, maxDead: 0 }
+
+  onBoth('an id stays taken after its job has ended', {}, async (app) => {
+    expect(await addInTwoRounds(app)).toEqual(['good', 'bad'])
+  })
+
+  onBoth(
+    'removeOnComplete frees the id of a completed job',
+    keeping({ removeOnComplete: true }, { outcomesMs: 0 }),
+    async (app) => {
+      expect([await addInTwoRounds(app), await app.get('good')]).toEqual([['good', 'bad', 'good'], undefined])
+    },
+  )
+
+  onBoth('removeOnFail frees the id of a failed job', keeping({ removeOnFail: true }, { maxDead: 0 }), async (app) => {
+    expect([await addInTwoRounds(app), app.marked]).toEqual([
+      ['good', 'bad', 'bad'],
+      ['bad', 'bad'],
+    ])
+  })
+
+  onBoth('a deduplication lasts until the end of its job', keeping({}, NOTHING), async (app) => {
+    const calls = await addInTwoRounds(app, (id) => ({ bullmq: { jobId: undefined, deduplication: { id } } }))
+    expect(calls).toEqual(['good', 'bad', 'good', 'bad'])
+  })
+
+  onBoth('a debounce runs only the last job', {}, async (app) => {
+    const deduplication = { id: 'page', ttl: MINUTE_MS, extend: true, replace: true }
+    for (const [id, delay] of [
+      ['first', MINUTE_MS],
+      ['last', 20],
+    ])
+      await app.add('pdf', id, {
+        bullmq: { deduplication, delay },
+        millrace: { id: 'page', delayMs: delay, ifExists: 'again' },
+      })
+    await workOff(app, succeed)
+    expect(app.calls).toEqual(['last'])
+  })
+})
+
+describe('order and values', () => {
+  onBoth('a delayed job waits for its time, and a removed one never runs', {}, async (app) => {
+    const addedAt = Date.now()
+    await app.add('mail', 'removed', delayed(10 * MINUTE_MS))
+    await app.add('mail', 'now')
+    await app.add('mail', 'soon', delayed(200))
+    await app.start(() => Date.now() - addedAt)
+    await untilState(app, 'soon', 'done')
+    await app.remove('removed')
+    await finish(app)
+    expect(app.calls).toEqual(['now', 'soon'])
+    expect((await app.get('soon')).result).toBeGreaterThanOrEqual(200)
+  })
+
+  onBoth('jobs without a priority come first, and then the lower numbers', {}, async (app) => {
+    for (const [id, priority] of Object.entries({ a: 9, b: 1, c: undefined, d: 1, e: 65_535, f: 0 }))
+      await app.add('mail', id, same({ priority }))
+    await workOff(app, succeed)
+    expect(app.calls.join('')).toBe('cfbdae')
+  })
+
+  onBoth('a date and an instance arrive as JSON, in a payload and in a result', {}, async (app) => {
+    class User {
+      name = 'Ada'
+    }
+    await app.add('mail', 'm', {}, { values: [new Date(0), new User(), Number.NaN, undefined, new Set([1])] })
+    const seen: unknown[] = []
+    await workOff(app, ({ data }) => seen.push(...data.values) && new Date(0))
+    expect(seen).toStrictEqual(['1970-01-01T00:00:00.000Z', { name: 'Ada' }, null, null, {}])
+    expect((await app.get('m')).result).toBe(seen[0])
+  })
+
+  onBoth('a status route follows a job by its id', {}, async (app) => {
+    const end = gate<string>()
+    for (const id of ['good', 'bad']) await app.add('pdf', id)
+    expect([await app.get('good'), await app.get('other')]).toEqual([{ state: 'ready', attempts: 0 }, undefined])
+    await app.start(async ({ id, job, delivery }) => {
+      await failIfBad({ id })
+      await (job ? job.updateProgress(50) : delivery.progress(50))
+      return end.promise
+    })
+    await expect.poll(() => app.get('good')).toEqual({ state: 'claimed', attempts: 1, progress: 50 })
+    end.open('a.pdf')
+    await finish(app)
+    const progress = differs(app, 'Progress ends with its attempt', { BullMQ: 50, Millrace: undefined })
+    expect(await app.get('good')).toEqual({ state: 'done', attempts: 1, result: 'a.pdf', progress })
+    expect(await app.get('bad')).toEqual({ state: 'dead', attempts: 1, reason: 'Error: no' })
+  })
+})
+
+describe('crashes and stops', () => {
+  onBoth('a job of one attempt runs again after a crash', {}, async (app) => {
+    await app.add('pdf', 'p')
+    await crash(app)
+    await workOff(app, succeed)
+    expect(app).toMatchObject({ calls: ['p', 'p'], marked: [] })
+  })
+
+  onBoth('after a second crash, the hook hears of that job', {}, async (app) => {
+    await app.add('pdf', 'p')
+    for (const _ of [1, 2]) await crash(app)
+    await workOff(app, succeed)
+    expect(app).toMatchObject({ calls: ['p', 'p'], marked: ['p'] })
+  })
+
+  onBoth('a job that crashes once, and then keeps failing', NO_BACKOFF, async (app) => {
+    await app.add('mail', 'm')
+    await crash(app)
+    await workOff(app, fail)
+    const calls = differs(app, 'gets three calls instead of four', { BullMQ: 4, Millrace: 3 })
+    expect([app.calls.length, app.marked]).toEqual([calls, ['m']])
+  })
+
+  onBoth('a job of several attempts that crashes twice', {}, async (app) => {
+    await app.add('mail', 'm')
+    for (const _ of [1, 2]) await crash(app)
+    await workOff(app, succeed)
+    expect((await app.get('m')).state).toBe(differs(app, 'outlasts more crashes', { BullMQ: 'dead', Millrace: 'done' }))
+  })
+
+  const withoutGrace = { worker: { millrace: { graceMs: 0 } } }
+  onBoth('a stop waits for the running job, and leaves the next to the next worker', withoutGrace, async (app) => {
+    const [began, end] = [gate(), gate()]
+    for (const id of 'ab') await app.add('pdf', id)
+    await app.start(() => began.open() ?? end.promise)
+    await began.promise
+    const stopping = app.stop()
+    expect(await Promise.race([stopping, pause(200).then(() => 'still waits')])).toBe('still waits')
+    end.open()
+    await stopping
+    expect([await app.get('a'), await app.get('b')]).toMatchObject([{ state: 'done' }, { state: 'ready' }])
+    await workOff(app, succeed)
+    expect(app).toMatchObject({ calls: ['a', 'b'], marked: [] })
+  })
+})
+
+it('the recipes for repeatable jobs and for events run as they are printed', async () => {
+  const app = new OnMillrace(server.url, {})
+  await app.open()
+  const [stop, heard] = [new AbortController(), gate()]
+  onTestFinished(() => stop.abort())
+  const names = { Schedules, backend: app.backend, jobs: app.jobs, stop, tellBrowsers: heard.open }
+  const run = (from: string, result: string) => programOf({ page: PAGE, from, within: `$; return ${result}` })(names)
+  const { schedules, scheduler } = await run('const schedules', '{ schedules, scheduler }')
+  const { listener } = await run('const news', '{ listener }')
+  await schedules.runNow('digest')
+  expect([await app.jobs.take(), await heard.promise]).toMatchObject([{ kind: 'pdf' }, { state: 'done' }])
+  stop.abort()
+  await Promise.all([scheduler, listener])
+  expect(app.warnings).toEqual([])
+})

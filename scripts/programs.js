@@ -11,24 +11,27 @@ export const UNPACKED = fileURLToPath(new URL('../.cache/servers', import.meta.u
 
 /**
  * `variable` is an environment variable that may name another binary for the tests. `folders` are the places outside the
- * PATH where a package puts the binary.
+ * PATH where a package puts the binary. A server before the version `oldest` counts as missing.
  */
 export const REDIS = {
   binary: 'redis-server',
   packages: ['redis-server'],
   brew: 'redis',
+  oldest: '6.2',
   variable: 'MILLRACE_REDIS_SERVER',
 }
 export const ETCD = {
   binary: 'etcd',
   packages: ['etcd-server'],
   brew: 'etcd',
+  oldest: '3.4',
   variable: 'MILLRACE_ETCD_SERVER',
 }
 export const POSTGRES = {
   binary: 'postgres',
   packages: ['postgresql'],
   brew: 'postgresql',
+  oldest: '13',
   variable: 'MILLRACE_POSTGRES_SERVER',
   folders: [
     ...versionsIn('/usr/lib/postgresql', ''),
@@ -75,13 +78,13 @@ export function sqliteLoadsIn(folder) {
   return spawnSync(process.execPath, ['--eval', open], { cwd: folder }).status === 0
 }
 
-export function isMissing({ binary, variable, folders }) {
-  return find(process.env[variable] || binary, folders) === undefined
+export function isMissing(program) {
+  return findUsable(program) === undefined
 }
 
 /** Throws if the program is missing. */
 export function pathOf(program) {
-  const path = find(process.env[program.variable] || program.binary, program.folders)
+  const path = findUsable(program)
   if (path === undefined) throw new Error(`${program.binary} is missing. ${adviceFor([program])}`)
   return path
 }
@@ -92,11 +95,14 @@ export function adviceFor(programs) {
   const variables = programs.flatMap(({ variable }) => variable ?? []).join(' and ')
   const debian = programs.flatMap(({ packages }) => packages).join(' ')
   const macos = programs.map(({ brew }) => brew).join(' ')
-  return `On macOS run "brew install ${macos}", on Debian "apt-get install ${debian}"${variables && `, or set ${variables}`}.`
+  const versions = programs
+    .flatMap(({ binary, oldest }) => (oldest ? `${binary} ${oldest} or later` : []))
+    .join(' and ')
+  return `${versions && `The tests need ${versions}. `}On macOS run "brew install ${macos}", on Debian "apt-get install ${debian}"${variables && `, or set ${variables}`}.`
 }
 
 export function isThere(program) {
-  return find(program) !== undefined
+  return findAll(program).length > 0
 }
 
 /** The command that installs packages of conda-forge into the folder `prefix`. */
@@ -121,11 +127,26 @@ function fromConda(name, binary, specs) {
   return { binary: join(prefix, 'bin', binary), conda: { prefix, specs } }
 }
 
+function findUsable({ binary, variable, folders, oldest }) {
+  return findAll(process.env[variable] || binary, folders).find((path) => !oldest || !isOlder(path, oldest))
+}
+
+const versionsByPath = new Map()
+
+/** A program that names no version gets its chance. */
+function isOlder(path, oldest) {
+  if (!versionsByPath.has(path)) {
+    const { stdout } = spawnSync(path, ['--version'], { encoding: 'utf8' })
+    versionsByPath.set(path, stdout?.match(/\d+(\.\d+)*/)?.[0] ?? oldest)
+  }
+  return versionsByPath.get(path).localeCompare(oldest, 'en', { numeric: true }) < 0
+}
+
 /** Finds a program by its path or its name. */
-function find(program, moreFolders = []) {
-  if (program.includes('/')) return [program].find(isExecutable)
+function findAll(program, moreFolders = []) {
+  if (program.includes('/')) return [program].filter(isExecutable)
   const folders = [...(process.env.PATH ?? '').split(delimiter), ...moreFolders, join(UNPACKED, program, 'bin')]
-  return folders.map((folder) => join(folder, program)).find(isExecutable)
+  return folders.map((folder) => join(folder, program)).filter(isExecutable)
 }
 
 /** Lists the `bin` folder of each installed version, the newest first. */

@@ -21,6 +21,8 @@ export interface Protocol {
   /** For clients that give an error no code, and for wrappers that keep only its text. */
   readonly downTexts?: readonly RegExp[]
   readonly unclearTexts?: readonly RegExp[]
+  /** Unclear texts that count only if a client has dropped their cause. Otherwise the cause decides. */
+  readonly bareTexts?: readonly RegExp[]
 }
 
 export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
@@ -69,6 +71,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
       /\b(HTTP|status)[^\d/]{0,10}(408|429|5\d\d)\b/i,
       /^curl: \((52\)|56\)|22\) \D+(408|429|5\d\d))/m,
     ],
+    // `fetch` has this one text for a dead server, a loop of redirects and a bad certificate.
+    bareTexts: [/(^|: )fetch failed\.?$|TypeError: fetch failed(?![,:])/],
   },
   gRPC: {
     // UNAVAILABLE also ends a call whose connection has dropped, and the payload may have crashed that server.

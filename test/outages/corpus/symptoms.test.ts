@@ -48,6 +48,23 @@ describe('the words of a payload', () => {
   })
 })
 
+describe('the text "fetch failed"', () => {
+  it.each(['fetch failed', 'Request error: fetch failed', 'got TypeError: fetch failed while sending'])(
+    'may be an outage if a client has dropped its cause: %s',
+    (text) => {
+      expect(symptomOf(new Error(text))).toBe('unclear')
+      expect(symptomOf(new Error('not sent', { cause: new Error(text) }))).toBe('unclear')
+    },
+  )
+
+  it.each([
+    ['its cause is no outage', new TypeError('fetch failed', { cause: new Error('redirect count exceeded') })],
+    ['a server has rejected the call', errorWith('image: fetch failed', { status: 400 })],
+    ['it is a part of other words', new Error('avatar fetch failed')],
+    ['it goes on with a reason', new Error('fetch failed: 404')],
+  ])('is no outage if %s', (_, error) => expect(symptomOf(error)).toBeUndefined())
+})
+
 it('a final answer of a mail server is no outage, whatever its text', () => {
   const error = errorWith('554 5.7.1 Service unavailable; host blocked', { responseCode: 554, command: 'RCPT TO' })
   expect(symptomOf(error)).toBeUndefined()

@@ -99,6 +99,7 @@ function chooseSchema(option: string | undefined, url = ''): string {
 /**
  * Returns one SQL statement that makes Millrace's schema, or brings it up to date. Put it into your own migrations if your
  * service's role cannot create tables. The statement may run in a transaction, any number of times, and beside running workers.
+ * While a dump holds a table, the statement waits in short tries, so that the queues go on. Your `lock_timeout` bounds that wait.
  *
  * If you give the backend another `schema`, pass that name here too, and use it in your grants.
  */

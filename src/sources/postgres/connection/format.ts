@@ -3,6 +3,7 @@
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
 import { BackendError, StoreVersionError } from '../../../contract/errors.js'
+import type { Warn } from '../../../contract/warning-codes.js'
 import { badTarget } from '../../backend/store-url.js'
 import { FORMAT, REVISIONS, schemaSql } from '../sql/schema.js'
 import { HOLDS_ALL, LIST_CHARACTERS } from './charset.js'
@@ -71,7 +72,7 @@ export async function checkSameDatabase(transaction: SqlTransaction, name: strin
 }
 
 /** Checks the server, and makes a missing schema. Fulfils with its revision, which stays old if the server refuses to migrate. */
-export async function prepare(session: Session, name: string, mayMigrate = false): Promise<number> {
+export async function prepare(session: Session, name: string, warn: Warn, mayMigrate = false): Promise<number> {
   const revision = await inspect(session, name)
   if (revision >= (mayMigrate ? REVISIONS.length : 1)) return revision
   const [lockMs, statementMs] = revision > 0 ? [MIGRATION_LOCK_MS, MIGRATION_STATEMENT_MS] : [0, 0]
@@ -81,9 +82,20 @@ export async function prepare(session: Session, name: string, mayMigrate = false
     await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS)
     return REVISIONS.length
   } catch (error) {
-    if (revision > 0 && isStatementError(error)) return revision
+    if (revision > 0 && isStatementError(error)) {
+      // A role without the right is meant to leave the migration to its operator.
+      if (!isPermissionDenied(error)) warn('MILLRACE_OLD_FORMAT', describeOldSchema(name, revision, error as Error))
+      return revision
+    }
     if (!isPermissionDenied(error)) throw error
     const advice = `The schema ${name} is missing. Run the SQL of postgresSchema() in your migrations`
     throw new BackendError(`${error.message}. ${advice}`, { cause: error.cause })
   }
+}
+
+function describeOldSchema(name: string, revision: number, { cause }: Error): string {
+  return (
+    `this process uses the PostgreSQL schema ${name} at revision ${revision} of ${REVISIONS.length}, and lacks the newer features. ` +
+    `Its migration has failed: ${(cause as Error).message}. Run the SQL of postgresSchema(), and then restart the process`
+  )
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Command } from 'commander'
-import { escaped, withoutSecrets } from '../contract/safe-text.js'
+import { escaped, shellWord, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { MEMORY, URLS } from './store.js'
 import { readVariable } from './variables.js'
@@ -86,6 +86,22 @@ export function refuseEmpty(verb: Command): void {
   ]
   for (const [name, value] of given)
     if (isEmpty(name, value)) verb.error(`error: ${name} is empty. Is a variable of the shell not set?`)
+}
+
+/**
+ * In `--key a --key b`, commander drops `a`. That is no error, because a script may override the flags of an alias in this way.
+ * `words` come from `sorted`.
+ */
+export function warnOfRepeats(verb: Command, words: readonly string[]): void {
+  const options = words.slice(0, words.indexOf('--'))
+  for (const option of verb.options) {
+    const prefix = `${option.long}=`
+    const values = options.filter((word) => word.startsWith(prefix)).map((word) => word.slice(prefix.length))
+    const keepsAll = option.long === '--header' || Array.isArray(verb.getOptionValue(option.attributeName()))
+    if (keepsAll || new Set(values).size < 2) continue
+    const last = shellWord(values.at(-1) as string)
+    process.stderr.write(`millrace: ${option.long} takes one value, so only the last counts: ${last}\n`)
+  }
 }
 
 /** An error of commander, which repeats words as they were given. Leaves out the value of an unknown option. */

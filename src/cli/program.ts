@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Command } from 'commander'
-import { refuseEmpty, safeError, sorted, verb, YES } from './arguments.js'
+import { refuseEmpty, safeError, sorted, verb, warnOfRepeats, YES } from './arguments.js'
 import { addRerun } from './history.js'
 import { addNotes } from './notes.js'
 import { onBackend } from './store.js'
@@ -48,7 +48,9 @@ const VERBS = [
 /** Runs the subcommand that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
 export async function runCommand(words: readonly string[]): Promise<void> {
   const program = programFor(words)
-  await program.parseAsync(sorted(program, words), { from: 'user' })
+  const sortedWords = sorted(program, words)
+  program.hook('preAction', (_, chosen) => warnOfRepeats(chosen, sortedWords))
+  await program.parseAsync(sortedWords, { from: 'user' })
 }
 
 /** The parser, with all subcommands. It needs the words to keep their secrets out of its errors. */

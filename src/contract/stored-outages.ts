@@ -45,8 +45,10 @@ export interface FailingKey {
   readonly probeAt?: number
 }
 
-/** The numbers count all failing keys, and not only `items`. Redis looks at about 5,000 keys at most. */
+/** The numbers count all failing keys, and not only `items`. */
 export interface FailingKeys {
+  /** The store has not looked at all keys, so the numbers are lower bounds. Redis stops after about 5,000. */
+  readonly isSample?: boolean
   readonly keys: number
   readonly ready: number
   readonly waiting: number

@@ -15,7 +15,7 @@ export interface FailingKeyList {
   readonly count: number
   /** The ready and the delayed messages of all these keys. */
   readonly messages: number
-  /** The store keeps no record of these keys, so all numbers are lower bounds. */
+  /** The store keeps no record of these keys, or has too many to count. So all numbers are lower bounds. */
   readonly isSample: boolean
   /** The 20 keys that have failed longest, in that order. */
   readonly items: readonly ListedKey[]
@@ -36,11 +36,11 @@ export async function readFailingBacklog(driver: WholeDriver, stats: QueueStats)
 export async function readStoredKeys(driver: WholeDriver): Promise<FailingKeyList | undefined> {
   const stored = await driver.failingKeys?.(MAX_FAILING_KEYS)
   if (!stored?.keys) return undefined
-  const { keys, ready, waiting, items } = stored
+  const { keys, ready, waiting, items, isSample = false } = stored
   const listed = items.map(({ key, since, error, ready, waiting }) => {
     return { key, since, error: headlineOf(error), messages: ready + waiting }
   })
-  return { count: keys, messages: ready + waiting, isSample: false, items: listed }
+  return { count: keys, messages: ready + waiting, isSample, items: listed }
 }
 
 export function listSampledKeys(waits: readonly OutageWait[]): FailingKeyList | undefined {

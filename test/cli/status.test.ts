@@ -117,3 +117,26 @@ it('lists a bounded number of failing keys, and purges only one key after a yes'
   )
   expect(await hooks.stats()).toMatchObject({ ready: 42, delayed: 21 })
 })
+
+it('the question before the purge of a key counts all messages that will go', { tags: 'slow' }, async () => {
+  const { url, backend } = await openStore()
+  const hooks = new Queue('hooks', { backend })
+  await hooks.enqueueAll([...'aaab'].map((key) => ({ payload: 1, key })))
+  await (await hooks.receive()).deadLetter('bad')
+  await hooks.enqueueAll(upTo(500).map((payload) => ({ payload, key: 'a', delayMs: 3_600_000 })))
+  const question = async (...words: string[]) => (await millrace('purge', url, 'hooks', '--key', 'a', ...words)).err
+  expect(await question()).toContain('purge 2 ready and 500 delayed messages of key a')
+  expect(await question('--state', 'dead')).toContain('purge 1 dead messages of key a')
+})
+
+it.each([
+  ['purge --key a --key=b --yes', 'millrace: --key takes one value, so only the last counts: b\n'],
+  ['peek --state dead --state ready', 'millrace: --state takes one value, so only the last counts: ready\n'],
+  ['enqueue 1 -H a=1 -H b=2 --key a --key a', ''],
+  ['purge --state dead --state ready --yes --yes', ''],
+])('%s warns only of a value that it drops', { tags: 'slow' }, async (line, err) => {
+  const { url, backend } = await openStore()
+  await new Queue('hooks', { backend }).enqueue(1)
+  const [verb, ...words] = line.split(' ')
+  expect(await millrace(verb, url, 'hooks', ...words)).toMatchObject({ code: 0, err })
+})

@@ -39,18 +39,29 @@ async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
   print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
 }
 
-/** No store counts the messages of any key in each state, so the question has no number. */
 async function purgeKey(
   queue: Queue,
   key: string,
   states: readonly PurgeState[],
   options: PurgeOptions,
 ): Promise<void> {
-  const chosen = `the ${states.join(' and ')} messages of key ${shellWord(key)} in ${shellWord(queue.name)}`
-  if (!(await mayGoOn(`purge ${chosen}`, options))) return
+  const ofKey = `messages of key ${shellWord(key)} in ${shellWord(queue.name)}`
+  const chosen = `the ${states.join(' and ')} ${ofKey}`
+  if (!options.yes) {
+    const counts = await Promise.all(states.map(async (state) => `${await countKey(queue, key, state)} ${state}`))
+    if (!(await mayGoOn(`purge ${counts.join(' and ')} ${ofKey}, and those that come meanwhile`, options))) return
+  }
   const purged = await queue.purge({ key, state: states })
   const note = states.includes('claimed')
     ? ''
     : '\nA claimed message of the key stays, and can come back if its call fails. Then purge again.'
   print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.${note}`)
+}
+
+/** No store counts the messages of one key in each state, so this reads those of all keys. */
+async function countKey(queue: Queue, key: string, state: PurgeState): Promise<number> {
+  let count = 0
+  for await (const message of state === 'dead' ? queue.deadLetters : queue.peek({ state }))
+    if (message.key === key) count += 1
+  return count
 }

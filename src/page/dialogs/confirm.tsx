@@ -2,7 +2,7 @@
 import { type ComponentChildren, createRef } from 'preact'
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
-import { cancel, cancelRun, purge, purgeKey, remove, rerun, retryRun } from '../state/actions.js'
+import { cancel, cancelRun, purge, remove, rerun, retryRun } from '../state/actions.js'
 import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
 import { queueTitle, quotedInFull } from '../text/names.js'
@@ -18,11 +18,6 @@ export function confirmCancel(queue: string, id: string): void {
 export function confirmPurge(queue: string, id: string): void {
   const text = `The store deletes ${quotedInFull(id)}, with its payload and its errors. ${FINAL}`
   confirm({ title: 'Purge 1 dead letter?', text, verb: 'Purge dead letter', act: () => purge(queue, id) })
-}
-
-export function confirmPurgeKey(queue: string, key: string): void {
-  const text = `The store deletes the ready and delayed messages of key ${quotedInFull(key)}. Do this only if the key is gone for good. ${FINAL}`
-  confirm({ title: 'Purge 1 key?', text, verb: 'Purge key', act: () => purgeKey(queue, key) })
 }
 
 export function confirmRerun(queue: string, id: string, number: number): void {

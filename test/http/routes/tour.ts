@@ -111,6 +111,7 @@ async function steer(use: Use): Promise<void> {
   expect(await use('retry', { id: 'claimed' })).toEqual({ state: 'reclaimed' })
   expect(await use('cancel', { id: 'delayed' })).toEqual({ state: 'cancelled' })
   await use('push', { payload: 'a', key: 'gone' })
+  expect(await use('count-key', { key: 'gone', state: 'ready' })).toEqual({ count: 1 })
   expect(await use('purge-key', { key: 'gone' })).toEqual({ purged: 1 })
   expect(await use('pause-schedule', { name: 'daily' })).toEqual({ paused: true })
   expect(await use('schedules')).toMatchObject({ schedules: [{ pausedAt: expect.any(Number) }] })

@@ -11,7 +11,15 @@ import type { OpenQueue } from '../../../engine/store/open-queue.js'
 import { mentions } from '../../../queue/mentions.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
-import type { DeadGroups, Message, MessageDetail, MessagePage, MessageState, SearchResult } from '../answers.js'
+import type {
+  DeadGroups,
+  KeyCount,
+  Message,
+  MessageDetail,
+  MessagePage,
+  MessageState,
+  SearchResult,
+} from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { Scan } from './scan.js'
@@ -51,6 +59,21 @@ export async function listMessages(context: RouteContext, query: PageQuery): Pro
       next = page.next
     } while (next !== undefined && messages.length < limit && !scan.isSpent)
     return { messages, ...(next !== undefined && { next: encodeCursor(listing, next) }) }
+  })
+}
+
+/** No store counts the messages of one key in each state, so this reads those of all keys. */
+export function countKey(context: RouteContext, { key, state = 'ready', after }: PageQuery): Promise<KeyCount> {
+  const listing = [context.name, 'count-key', state, key]
+  let next = after === undefined ? undefined : decodeCursor<string>(listing, after)
+  return shareScan(context, [listing, after], async (scan) => {
+    let count = 0
+    do {
+      const page = await scan.read(state, { after: next, key })
+      count += page.items.filter((message) => message.key === key).length
+      next = page.next
+    } while (next !== undefined && !scan.isSpent)
+    return { count, ...(next !== undefined && { next: encodeCursor(listing, next) }) }
   })
 }
 

@@ -1,7 +1,7 @@
 import type { QueueStats } from '../../../contract/driver.js'
 import type { FailingKeyList } from '../../../diagnosis/failing-keys.js'
 import { describeKeyList } from '../../../diagnosis/words.js'
-import { confirmPurgeKey } from '../../dialogs/confirm.js'
+import { confirmPurgeKey } from '../../dialogs/purge-key.js'
 import { Action } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
 import { Table } from '../../parts/table.js'

@@ -39,12 +39,13 @@ function changedPageIn(reply: Reply): ChangedPage {
 }
 
 function failingKeysIn(reply: Reply): FailingKeys {
-  const { now, keys, items: listed } = fieldsIn(reply)
+  const { now, keys, isSample, items: listed } = fieldsIn(reply)
   const items = arrayIn(listed).map((item) => {
     const { key, outage } = fieldsIn(item)
     return { key: textIn(key), ...countsIn(item), outage: unpack<KeyOutage>(bytesIn(outage)) }
   })
-  return showFailingKeys({ keys: numberIn(keys), ...countsIn(reply), items }, numberIn(now))
+  const totals = { keys: numberIn(keys), ...countsIn(reply), ...(isSample !== undefined && { isSample: true }) }
+  return showFailingKeys({ ...totals, items }, numberIn(now))
 }
 
 function countsIn(reply: Reply): Pick<FailingKeys, 'ready' | 'waiting'> {

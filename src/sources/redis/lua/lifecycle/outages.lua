@@ -70,8 +70,10 @@ function Outages.of_claims(queue, records)
   return keys[1] and call('HMGET', outages_key(queue), unpack(keys))
 end
 
--- The keys in `:outages`, each once. Stops soon after `MAX_FAILING_KEYS`, so that it never blocks the server for long.
+-- The keys in `:outages`, each once, and whether there may be more. Stops soon after `MAX_FAILING_KEYS`,
+-- so that it never blocks the server for long.
 local function stored_keys(queue)
+  if not QueueStore.has_outages(queue) then return {}, false end
   local keys, isSeen, cursor = {}, {}, '0'
   repeat
     local scan = call('HSCAN', outages_key(queue), cursor, 'COUNT', MAX_PER_OPERATION)
@@ -81,13 +83,13 @@ local function stored_keys(queue)
     end
     cursor = scan[1]
   until cursor == '0' or #keys >= MAX_FAILING_KEYS
-  return keys
+  return keys, cursor ~= '0'
 end
 
 -- Also deletes the records that an earlier release has left.
 function Outages.failing_keys(queue, args)
-  local keys, failing = QueueStore.has_outages(queue) and stored_keys(queue) or {}, {}
-  local reply = { now = now, ready = 0, waiting = 0, items = {} }
+  local failing, keys, hasMore = {}, stored_keys(queue)
+  local reply = { now = now, ready = 0, waiting = 0, items = {}, isSample = hasMore and 1 or nil }
   for from = 1, #keys, MAX_PER_OPERATION do
     for _, keyQueue in ipairs(KeyIndex.read(queue, { unpack(keys, from, math.min(#keys, from + MAX_PER_OPERATION - 1)) })) do
       if keyQueue.outage then

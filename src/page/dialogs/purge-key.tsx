@@ -1,0 +1,94 @@
+/**
+ * Asks before the purge of a key. The list of failing keys leaves out the messages that are planned for later, so this dialog counts anew.
+ */
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { KeyCount } from '../../http/dashboard/answers.js'
+import { Button } from '../parts/controls.js'
+import { Text } from '../parts/text.js'
+import { purgeKey } from '../state/actions.js'
+import { get, type RequestError, SLOW_MS } from '../state/api.js'
+import { closeDialog, dialog } from '../state/overlays.js'
+import { urlOf } from '../text/address.js'
+import { count, counted, sentence } from '../text/format.js'
+import { quotedInFull } from '../text/names.js'
+import { Dialog } from './dialog.js'
+
+interface Tally {
+  readonly ready: number
+  readonly delayed: number
+  readonly isComplete?: true
+  readonly error?: RequestError
+}
+
+export function confirmPurgeKey(queue: string, key: string): void {
+  dialog.value = <PurgeKeyDialog queue={queue} name={key} />
+}
+
+/** Reports when the count has ended, and meanwhile if the queue is long. */
+async function countKey(
+  queue: string,
+  key: string,
+  signal: AbortSignal,
+  report: (tally: Tally) => void,
+): Promise<void> {
+  const found = { ready: 0, delayed: 0 }
+  try {
+    for (const state of ['delayed', 'ready'] as const) {
+      let after: string | undefined
+      do {
+        const step = await get<KeyCount>(urlOf(['queues', queue, 'count-key'], { key, state, after }), signal, SLOW_MS)
+        found[state] += step.count
+        after = step.next
+        if (after) report({ ...found })
+      } while (after)
+    }
+    report({ ...found, isComplete: true })
+  } catch (error) {
+    report({ ...found, error: error as RequestError })
+  }
+}
+
+/** The operator may also purge during a long count, or after `authorize` has refused the count. */
+function PurgeKeyDialog({ queue, name }: { queue: string; name: string }) {
+  const [tally, setTally] = useState<Tally>()
+  useLayoutEffect(() => {
+    const closed = new AbortController()
+    void countKey(queue, name, closed.signal, setTally)
+    return () => closed.abort()
+  }, [])
+  const buttons = (
+    <>
+      <Button onClick={closeDialog}>Keep it</Button>
+      {tally && (
+        <button type="submit" class="button danger">
+          Purge key
+        </button>
+      )}
+    </>
+  )
+  const onSubmit = () => {
+    closeDialog()
+    return purgeKey(queue, name)
+  }
+  const which = tally?.isComplete ? `${count(tally.ready)} ready and ${count(tally.delayed)}` : 'all ready and'
+  const effect = `The store deletes ${which} delayed messages of key ${quotedInFull(name)}, including those that are planned for later.`
+  return (
+    <Dialog title={titleOf(tally)} buttons={buttons} onSubmit={onSubmit}>
+      <p>
+        <Text>{effect}</Text> Do this only if the key is gone for good. This cannot be undone.
+      </p>
+      {tally?.error && (
+        <p class="invalid" role="alert">
+          The count has failed. <Text>{sentence(tally.error.message)}</Text>
+        </p>
+      )}
+    </Dialog>
+  )
+}
+
+function titleOf(tally: Tally | undefined): string {
+  if (!tally) return 'Counting messages…'
+  if (tally.error) return 'Purge an unknown number of messages?'
+  const messages = counted(tally.ready + tally.delayed, 'message')
+  return tally.isComplete ? `Purge ${messages}?` : `Still counting. Purge at least ${messages}?`
+}

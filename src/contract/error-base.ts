@@ -1,5 +1,5 @@
 /**
- * What all errors of Millrace share: a base class, a name that outlasts a minifier, and an `instanceof` across copies.
+ * What all errors of Millrace share: a base class, a name that outlasts a minifier, a form for JSON, and an `instanceof` across copies.
  */
 import { escaped, printable, withoutSecrets } from './safe-text.js'
 
@@ -19,6 +19,33 @@ export abstract class MillraceError extends Error {
 
 keepNames({ MillraceError })
 Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
+// No method of the class, because a program's subclass with its own `toJSON` would then need an `override`.
+Object.defineProperty(MillraceError.prototype, 'toJSON', { value: toJSON, writable: true, configurable: true })
+
+function toJSON(this: Error): object {
+  return errorAsJson(this)
+}
+
+/** The text and the fields of an error. A field may be the very value that JSON has refused, such as a `bigint`. */
+export function errorAsJson(error: Error): object {
+  const fields = Object.entries(error).map(([name, value]) => [name, asJson(value)])
+  return { name: error.name, message: printable(String(error.message)), ...Object.fromEntries(fields) }
+}
+
+/** The values that `asJson` is copying now. A field may refer back to its error, whose `toJSON` then comes here again. */
+const copying = new Set<unknown>()
+
+function asJson(value: unknown): unknown {
+  if (copying.has(value)) return describeValue(value)
+  copying.add(value)
+  try {
+    return JSON.parse(JSON.stringify({ value })).value
+  } catch {
+    return describeValue(value)
+  } finally {
+    copying.delete(value)
+  }
+}
 
 function hasInstance(this: object, value: unknown): boolean {
   if (Function.prototype[Symbol.hasInstance].call(this, value)) return true

@@ -3,6 +3,7 @@
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import { RetryAfter } from '../../contract/errors.js'
+import { UNPRINTED } from '../../contract/printing.js'
 import { withGuessedWait } from '../../contract/retry-after.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { Decision, Policies } from '../claims/failure.js'
@@ -58,4 +59,7 @@ function onRefused(delivery: AnyDelivery, error: unknown): Decision | undefined 
 }
 
 /** The policies of a delivery that has passed no operator. */
-export const FROM_SOURCE: { readonly policies: Policies } = Object.freeze({ policies: Object.freeze({ onRefused }) })
+export const FROM_SOURCE: { readonly policies: Policies } = Object.freeze({
+  ...UNPRINTED,
+  policies: Object.freeze({ onRefused }),
+})

@@ -6,6 +6,7 @@ import { isPromise } from 'node:util/types'
 import { Observable, type Observer, type Subscriber } from 'rxjs'
 import { isolate } from '../../contract/background.js'
 import type { SourceEvent } from '../../contract/events.js'
+import { printingError } from '../../contract/printing.js'
 import { isSubscriber } from '../async/subscriber.js'
 
 /** Where a consumer sends its events. */
@@ -31,7 +32,7 @@ export class EventStream<E = SourceEvent> extends Observable<E> {
   }
 
   emit(event: E): boolean {
-    for (const observer of [...this.#observers]) isolate(() => observer.next(event))
+    for (const observer of [...this.#observers]) isolate(() => observer.next(printingError(event)))
     return false
   }
 

@@ -18,6 +18,7 @@ import { sizeOf } from '../../contract/ceilings.js'
 import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriver } from '../../contract/driver.js'
 import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
+import { printAs } from '../../contract/printing.js'
 import { warningText } from '../../contract/safe-text.js'
 import type { StoreSpace } from '../../contract/space.js'
 import type { WarningCode } from '../../contract/warning-codes.js'
@@ -120,6 +121,8 @@ export abstract class BaseBackend implements Backend {
     await this.disconnect()
   }
 }
+
+printAs<Backend>(BaseBackend, 'Backend', ({ name, server }) => ({ name, server }))
 
 /** The part of a driver that is the same for all stores. */
 export abstract class BaseDriver {

@@ -2,6 +2,7 @@
  * The surroundings of an activation: its workflow, and its claim.
  */
 import type { Codec } from '../../contract/codec.js'
+import { UNPRINTED } from '../../contract/printing.js'
 import { DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
@@ -32,18 +33,12 @@ export interface ActivationContext {
 
 /** The message of an activation is a record or a report. Middleware sees the id and the headers of the run in its place. */
 export class RunDelivery extends DeliveryHandle<undefined> {
-  readonly #headers: Readonly<Record<string, string>>
+  override readonly id: string = this.key ?? ''
 
-  constructor({ root, renewals, policies }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
-    super(root, renewals, undefined, { policies })
-    this.#headers = headers
-  }
-
-  override get id(): string {
-    return this.key ?? ''
-  }
-
-  override get headers(): Readonly<Record<string, string>> {
-    return this.#headers
+  constructor(
+    { root, renewals, policies }: DeliveryHandle<unknown>,
+    override readonly headers: Readonly<Record<string, string>> = {},
+  ) {
+    super(root, renewals, undefined, { ...UNPRINTED, policies })
   }
 }

@@ -1,6 +1,8 @@
 /**
- * Purges one key, or ends its waits. The store searches a page of messages in each call, so that claims can pass in between.
+ * Purges one key, or ends its waits. The store searches a page of messages in each call, so that claims and
+ * calls for other keys can pass in between.
  */
+import type { Clock } from '../contract/clock.js'
 import type { ChangedPage, Page, PurgeState } from '../contract/driver.js'
 import { UnsupportedError } from '../contract/errors.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -11,24 +13,30 @@ const PURGE_ORDER = ['claimed', 'delayed', 'ready', 'dead'] as const
 
 export function purgeKey<T>(queue: OpenQueue<T>, key: string, states: readonly PurgeState[]): Promise<number> {
   if (!queue.driver.purgeKey) throw new UnsupportedError(queue.backend.name, 'purge({ key })')
-  return queue.calls.alone(async (send) => {
+  return queue.calls.search(key, async (send) => {
     let count = 0
     for (const state of PURGE_ORDER.filter((each) => states.includes(each)))
-      count += await changeAll((page) => send(async (driver, token) => driver.purgeKey?.(key, state, page, token)))
+      count += await changeAll(queue.clock, (page) =>
+        send(async (driver, token) => driver.purgeKey?.(key, state, page, token)),
+      )
     return count
   })
 }
 
 export async function endOutageWaits<T>(queue: OpenQueue<T>, key: string): Promise<void> {
-  await queue.calls.alone((send) => changeAll((page) => send(async (driver) => driver.endOutageWaits?.(key, page))))
+  await queue.calls.search(key, (send) =>
+    changeAll(queue.clock, (page) => send(async (driver) => driver.endOutageWaits?.(key, page))),
+  )
 }
 
-async function changeAll(change: (page: Page) => Promise<ChangedPage | undefined>): Promise<number> {
+async function changeAll(clock: Clock, change: (page: Page) => Promise<ChangedPage | undefined>): Promise<number> {
   let total = 0
   for (let page: Page = { limit: PAGE_LENGTH }; ; ) {
     const { count = 0, next } = (await change(page)) ?? {}
     total += count
     if (next === undefined) return total
     page = { limit: PAGE_LENGTH, after: next }
+    // The memory backend answers without a turn of the event loop.
+    await clock.yieldToEventLoop()
   }
 }

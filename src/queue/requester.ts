@@ -99,7 +99,10 @@ export class Requester<T> implements Member {
     })
     await ended.catch(() => {})
     // If the cancel fails, the store removes the request at its timeout.
-    if (!isRefused) await this.#queue.calls.change((driver, token) => driver.cancel(id, token)).catch(() => {})
+    if (!isRefused)
+      await this.#queue.calls
+        .change((driver, token) => driver.cancel(id, token), { subjects: [{ id }] })
+        .catch(() => {})
   }
 
   /** Before it has answered the enqueue, the store may not know the request. */

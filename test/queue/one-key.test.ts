@@ -1,9 +1,10 @@
 /** `purge` and `resume` for one key. The conformance suite has the part of each store. */
-import { InvalidOptionError, UnsupportedError } from 'millrace'
-import { expect, it } from 'vitest'
+import { InvalidOptionError, type Queue, UnsupportedError } from 'millrace'
+import { describe, expect, it } from 'vitest'
 import { HOUR_MS, outage } from '../../src/testing/conformance/driver/outage-marks.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { DriverClient } from '../support/driver-client.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 
 it.each([undefined, null, '', 7])('a purge refuses the key %j, and deletes nothing', async (key) => {
@@ -41,3 +42,88 @@ it('a resume ends all waits of its key, and none of another', async () => {
   await expectStats(queue, { ready: 300, delayed: 300, limited: 0 })
   expect(await worker.claim(600)).toMatchObject([{ key: 'back' }])
 })
+
+describe.each([
+  ['purge', 'purgeKey'],
+  ['resume', 'endOutageWaits'],
+] as const)('while a %s searches the store for key a', (method, verb) => {
+  /** Makes the calls in one tick. Fulfils with the names of those that have ended before the search. */
+  function passing(calls: Record<string, (queue: Queue) => Promise<unknown>>, options = {}) {
+    return onFakeClock(async () => {
+      const { queue, backend } = memoryQueue({ perKey: {}, ...options })
+      await queue.stats()
+      const page = backend.inject({ verb, kind: 'hold-reply' })
+      const ended: string[] = []
+      const search = queue[method]({ key: 'a' })
+      const all = Object.entries(calls).map(([name, call]) => call(queue).then(() => ended.push(name)))
+      await pass(100)
+      const passed = [...ended]
+      page.release()
+      await Promise.all([search, ...all])
+      return passed
+    })
+  }
+  const enqueue = (options) => (queue: Queue) => queue.enqueue(1, options)
+
+  it('the calls for other keys pass, also behind calls that wait', async () => {
+    const passed = await passing({
+      same: enqueue({ key: 'a' }),
+      stats: (queue) => queue.stats(),
+      retry: (queue) => queue.retry('r'),
+      second: (queue) => queue[method]({ key: 'z' }),
+      other: enqueue({ key: 'b', waitForRoom: true }),
+      pause: (queue) => queue.pause({ key: 'b' }),
+      keyless: enqueue({}),
+      cancel: (queue) => queue.cancel('c'),
+      ofSecond: enqueue({ key: 'z' }),
+    })
+    expect(passed.sort()).toEqual(['cancel', 'keyless', 'other', 'pause'])
+  })
+
+  it('no call overtakes a waiting call for its key or its id', async () => {
+    const passed = await passing({
+      both: (queue) => queue.enqueueAll([...'ab'].map((key) => ({ payload: 1, key, id: `${key}1` }))),
+      sameKey: enqueue({ key: 'b' }),
+      sameId: (queue) => queue.cancel('a1'),
+      other: enqueue({ key: 'c' }),
+    })
+    expect(passed).toEqual(['other'])
+  })
+
+  it('no call overtakes a change of the whole queue', async () => {
+    expect(await passing({ all: (queue) => queue.purge(), other: enqueue({ key: 'b' }) })).toEqual([])
+  })
+
+  it('the schema of an enqueue may wait for a read of the queue', async () => {
+    let read: Promise<unknown>
+    const validate = (value) => read.then(() => ({ value }))
+    const calls = { stats: (queue) => (read = queue.stats()), other: enqueue({ key: 'b' }) }
+    expect(await passing(calls, { schema: { '~standard': { version: 1, vendor: 'test', validate } } })).toEqual([])
+  })
+})
+
+it('a purge lets timers run between its pages, and deletes only the messages that came before it', async () => {
+  const { queue } = memoryQueue()
+  await queue.stats()
+  void queue.enqueueAll(range(999).map(() => ({ payload: 'old', key: 'a' })))
+  const ended: unknown[] = []
+  await Promise.all([
+    new Promise(setImmediate).then(() => ended.push('timer')),
+    queue.purge({ key: 'a' }).then((count) => ended.push(count)),
+    ...[...'abb'].map((key, n) => queue.enqueue(`${key}${n}`, { key })),
+  ])
+  expect(ended).toEqual(['timer', 999])
+  expect([await queue.take(), await queue.take(), await queue.take()]).toEqual(['b1', 'b2', 'a0'])
+})
+
+it('in an outage, the calls behind a purge give up together with it', () =>
+  onFakeClock(async () => {
+    const { queue, backend } = memoryQueue({ onWarning() {} })
+    await queue.stats()
+    const down = backend.inject({ verb: '*', kind: 'fail-request', times: 1_000 })
+    const elapsed = stopwatch()
+    const calls = [queue.purge({ key: 'a' }), queue.purge({ key: 'b' }), queue.enqueue('a', { key: 'a' })]
+    expect(await Promise.allSettled(calls)).toMatchObject(calls.map(() => ({ status: 'rejected' })))
+    expect(elapsed()).toBeLessThan(11_000)
+    down.remove()
+  }))

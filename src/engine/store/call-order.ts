@@ -4,9 +4,15 @@
  * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call that
  * runs alone. From their start on, `ordered-calls.ts` keeps them in order. A running consumer does not come here, so nothing
  * holds up its claims, renewals and settlements.
+ *
+ * A *search* for one key's messages may take seconds. `overtaking.ts` decides which later calls start meanwhile.
  */
+
+import { BackendUnavailableError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
+import { Fifo } from '../async/fifo.js'
 import { OrderedCalls } from './ordered-calls.js'
+import { ANY_KEY, Overtaking, type Subject } from './overtaking.js'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
 
 export interface Conditions {
@@ -16,6 +22,8 @@ export interface Conditions {
   readonly before?: Promise<unknown> | undefined
   /** Runs right before the call starts. If it throws, nothing is sent. */
   readonly check?: () => void
+  /** Without them, the call concerns the whole queue. */
+  readonly subjects?: readonly Subject[]
 }
 
 /** Sends one store call of a task. */
@@ -31,14 +39,22 @@ interface QueueState {
   readonly request: <R>(verb: Verb<R>, options: CallOptions) => Promise<R>
 }
 
-/** A call that has not started, or that runs alone. */
+interface Turn {
+  /** Both kinds keep their place in the line until they have ended. */
+  readonly kind?: 'alone' | 'search'
+  readonly subjects?: readonly Subject[] | undefined
+}
+
+/** A call that has not started, that runs alone, or that searches. */
 interface WaitingCall {
+  readonly kind: Turn['kind']
   isHeldUp: boolean
   /** Absent once the call has started or failed. */
   start: (() => void) | undefined
   behind?: WaitingCall
 }
 
+const READ: Turn = { subjects: [{ key: ANY_KEY }] }
 const ignore = () => {}
 
 export class CallOrder {
@@ -48,6 +64,9 @@ export class CallOrder {
   #last: WaitingCall | undefined
   /** How many calls wait for their `before`. */
   #preparing = 0
+  /** While the line has searches: the last of them, and the calls that may overtake them. Those calls are in the line too. */
+  #searches: { last: WaitingCall; readonly rules: Overtaking; readonly passing: Fifo<WaitingCall> } | undefined
+  #isOneAlone = false
 
   constructor(context: CallContext, queue: QueueState) {
     this.#orderedCalls = new OrderedCalls(context)
@@ -56,20 +75,20 @@ export class CallOrder {
 
   /** Fulfils when all calls so far have started. `undefined` if they have. */
   whenStarted(): Promise<void> | undefined {
-    return this.#first ? this.#inTurn(undefined, async () => {}) : undefined
+    return this.#first ? this.#inTurn(READ, undefined, async () => {}) : undefined
   }
 
   /** Fulfils when a read or a first claim may start. `undefined` if it may now. */
   whenReadable(signal: AbortSignal): Promise<void> | undefined {
     const ready = this.#queue.whenReady(signal)
-    return this.#first && this.#preparing === 0 ? this.#inTurn(ready, async () => {}) : ready
+    return this.#first && this.#preparing === 0 ? this.#inTurn(READ, ready, async () => {}) : ready
   }
 
   /** Sends a verb that takes a token. */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
     const ready = this.#queue.whenReady(conditions?.signal)
     if (ready === undefined && !this.#first && conditions?.before === undefined) return this.#change(verb)
-    return this.#inTurn(this.#prepare(ready, conditions?.before), (boundMs) => {
+    return this.#inTurn(conditions ?? {}, this.#prepare(ready, conditions?.before), (boundMs) => {
       conditions?.check?.()
       return this.#change(verb, boundMs())
     })
@@ -79,7 +98,7 @@ export class CallOrder {
   read<R>(verb: Verb<R>, signal?: AbortSignal): Promise<R> {
     const ready = this.#queue.whenReady(signal)
     if (this.#first && this.#preparing === 0)
-      return this.#inTurn(ready, (boundMs) => this.#read(verb, { boundMs: boundMs(), signal }))
+      return this.#inTurn(READ, ready, (boundMs) => this.#read(verb, { boundMs: boundMs(), signal }))
     return ready?.then(() => this.#read(verb, { signal })) ?? this.#read(verb, { signal })
   }
 
@@ -87,12 +106,27 @@ export class CallOrder {
    * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several calls, and for a
    * verb without a token, which the store cannot put in order.
    */
-  alone<R>(task: (send: Send) => Promise<R>): Promise<R> {
+  alone<R>(task: (send: Send) => Promise<R>, subjects?: readonly Subject[]): Promise<R> {
     const run = async (boundMs: () => number | undefined) => {
-      while (this.#orderedCalls.last) await this.#orderedCalls.last.answer.catch(ignore)
+      if (this.#orderedCalls.last) await this.#orderedCalls.whenEnded()
       return task((verb) => this.#change(verb, boundMs()))
     }
-    return this.#inTurn(this.#queue.whenReady(), run, true)
+    return this.#inTurn({ kind: 'alone', subjects }, this.#queue.whenReady(), run)
+  }
+
+  /** As `alone`, for a task that changes only the messages of one key. Calls for other keys go on meanwhile. */
+  search<R>(key: string, task: (send: Send) => Promise<R>): Promise<R> {
+    const ordered = this.#orderedCalls
+    const run = async (boundMs: () => number | undefined) => {
+      await ordered.whenEnded()
+      try {
+        return await task((verb) => this.#queue.request(verb, { boundMs: boundMs() }))
+      } catch (error) {
+        if (error instanceof BackendUnavailableError) ordered.gaveUpAt = ordered.context.clock.now()
+        throw error
+      }
+    }
+    return this.#inTurn({ kind: 'search', subjects: [{ key }] }, this.#queue.whenReady(), run)
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
@@ -124,9 +158,9 @@ export class CallOrder {
 
   /** Starts a call when `need` has fulfilled, and the calls before it have started. */
   #inTurn<R>(
+    { kind, subjects }: Turn,
     need: Promise<unknown> | undefined,
     run: (boundMs: () => number | undefined) => Promise<R>,
-    isAlone = false,
   ): Promise<R> {
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
@@ -137,17 +171,23 @@ export class CallOrder {
       call.isHeldUp = false
       this.#startNext()
     }
+    const onEnded = () => {
+      if (kind === 'alone') this.#isOneAlone = false
+      goOn()
+    }
     const start = () => {
       try {
         const answer = run(boundMs)
-        call.isHeldUp = isAlone
-        if (isAlone) answer.then(goOn, goOn)
+        call.isHeldUp = kind !== undefined
+        if (kind === 'alone') this.#isOneAlone = true
+        if (kind) answer.then(onEnded, onEnded)
         answer.then(resolve, reject)
       } catch (error) {
         reject(error)
       }
     }
-    const call: WaitingCall = { isHeldUp: need !== undefined, start }
+    const call: WaitingCall = { kind, isHeldUp: need !== undefined, start }
+    this.#sort(call, subjects)
     if (this.#last) this.#last.behind = call
     this.#last = call
     this.#first ??= call
@@ -156,17 +196,37 @@ export class CallOrder {
       reject(error)
       goOn()
     })
-    if (this.#first === call) this.#startNext()
+    if (this.#first === call || this.#searches) this.#startNext()
     return promise
   }
 
+  /** Notes whether a new call may overtake the searches before it. */
+  #sort(call: WaitingCall, subjects: Turn['subjects']): void {
+    if (call.kind === 'search') {
+      this.#searches ??= { last: call, rules: new Overtaking(), passing: new Fifo() }
+      this.#searches.last = call
+    } else if (this.#searches?.rules.allows(subjects)) return this.#searches.passing.push(call)
+    this.#searches?.rules.hold(subjects)
+  }
+
   #startNext(): void {
-    for (let call = this.#first; call && !call.isHeldUp; call = this.#first) {
+    for (let call = this.#next(); call && !call.isHeldUp && !this.#isOneAlone; call = this.#next()) {
       const { start } = call
       call.start = undefined
       if (start) start()
-      else this.#first = call.behind
+      else if (call !== this.#first) this.#searches?.passing.shift()
+      else {
+        this.#first = call.behind
+        if (call === this.#searches?.last) this.#searches = undefined
+      }
     }
     if (!this.#first) this.#last = undefined
+  }
+
+  /** The first call of the line. While a search runs, the first call that may overtake it. */
+  #next(): WaitingCall | undefined {
+    const first = this.#first
+    const isSearching = first?.kind === 'search' && first.isHeldUp && !first.start
+    return isSearching ? this.#searches?.passing.first : first
   }
 }

@@ -25,6 +25,13 @@ export class OrderedCalls {
     change.send()
     return change.answer
   }
+
+  /** Fulfils when the changes so far have ended. */
+  whenEnded(): Promise<unknown> {
+    const answers: Promise<unknown>[] = []
+    for (let change = this.last; change; change = change.before) answers.push(change.answer)
+    return Promise.allSettled(answers)
+  }
 }
 
 class OrderedCall<T> extends StoreCall<T> {
@@ -41,6 +48,10 @@ class OrderedCall<T> extends StoreCall<T> {
     this.#before = orderedCalls.last
     orderedCalls.last = this as OrderedCall<unknown>
     if (this.#before) this.#before.#behind = orderedCalls.last
+  }
+
+  get before(): OrderedCall<unknown> | undefined {
+    return this.#before
   }
 
   override send(): void {

@@ -136,7 +136,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     for (const { path, method, action, needs: [first] = [] } of ROUTES.filter(({ path }) => path.includes(':name'))) {
       const body = { ...(first && bodies[first]), ...(action === 'send' && { name: 'a' }) }
       const url = path.replace(':name', 'none')
-      const answer = method === 'POST' ? await call(url, body) : await call(first ? `${url}?id=a` : url)
+      const answer = method === 'POST' ? await call(url, body) : await call(first ? `${url}?${first}=a` : url)
       expect(answer, path).toMatchObject(refusal(404, 'NOT_FOUND'))
     }
     expect(await backend.queues()).toEqual(['q'])

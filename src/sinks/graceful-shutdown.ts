@@ -1,6 +1,7 @@
 import type { SinkOptions } from '../contract/flow.js'
 import { checkOptions } from '../contract/options.js'
 import { stopBounds } from '../contract/rules.js'
+import { DEFAULT_DRAIN } from '../engine/consumer/default-drain.js'
 import { ProcessSignals } from './shutdown/process-signals.js'
 
 /**
@@ -8,6 +9,7 @@ import { ProcessSignals } from './shutdown/process-signals.js'
  *
  * At the first signal the worker stops claiming, and the messages in flight get `drainMs` to finish, by default 10 s. With the default
  * grace, the whole stop then takes 25 s at most. A second signal releases those messages at once, and a third ends the process.
+ * If you give no `drainMs` here, a source with a longer one keeps its own.
  * Signals within half a second of the first count as one. So does the signal that a framework such as Nest sends again after its clean-up.
  *
  * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's own
@@ -23,5 +25,5 @@ export function gracefulShutdown(
 ): Required<Pick<SinkOptions, 'signal' | 'killSignal' | 'drainMs'>> {
   const { drainMs = 10_000 } = checkOptions(options, 'gracefulShutdown', { drainMs: stopBounds.drainMs })
   const { signal, killSignal } = new ProcessSignals()
-  return { signal, killSignal, drainMs }
+  return { signal, killSignal, drainMs, ...(options.drainMs === undefined && { [DEFAULT_DRAIN]: drainMs }) }
 }

@@ -1,6 +1,8 @@
-import { gracefulShutdown } from 'millrace'
-import { expect, it } from 'vitest'
+import { consume, gracefulShutdown } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { stopAt, wait } from '../support/pipelines.js'
 
 it('an echo of the first signal changes nothing, a later signal kills, and the next one is left to Node', () =>
   onFakeClock(async () => {
@@ -16,6 +18,20 @@ it('an echo of the first signal changes nothing, a later signal kills, and the n
     interrupt()
     expect([killSignal.aborted, listeners()]).toEqual([true, before])
   }))
+
+it.each([
+  ['yields to the longer drainMs of a source', () => gracefulShutdown(), 1],
+  ['does not yield if it is given', () => gracefulShutdown({ drainMs: 10_000 }), 0],
+  ['does not yield if the sink replaces it', () => ({ ...gracefulShutdown(), drainMs: 5_000 }), 0],
+])('the drainMs %s', (_, shutdownOf, acked) => {
+  const listening = vi.spyOn(process, 'on').mockReturnValue(process)
+  const shutdown = shutdownOf()
+  listening.mockRestore()
+  return marbles(async ({ testQueue }) => {
+    const source = testQueue('a').source({ drainMs: 60_000 })
+    expect(await consume(source, () => wait(40_000), { ...shutdown, signal: stopAt(10) })).toMatchObject({ acked })
+  })
+})
 
 it('refuses a wrong drainMs', () => {
   expect(() => gracefulShutdown({ drainMs: -1 })).toThrow('gracefulShutdown.drainMs')

@@ -1,7 +1,7 @@
 /** One queue has several kinds of jobs. While the service of one kind is down, the other kinds go on. */
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
-import { FAILURES, inHours, orders, SECOND, service } from './kit.js'
+import { downUntil, FAILURES, HOUR, inHours, lastOf, MINUTE, orders, SECOND, service } from './kit.js'
 
 const work = (ms: number, queue, call) =>
   queue.runWorker(call, { concurrency: 16, signal: stopAt(ms), handleSignals: false, ...quiet })
@@ -10,6 +10,7 @@ describe.each([
   ['without keys', {}, undefined],
   ['of one tenant', { perKey: {} }, () => 'anna'],
   ['of ten tenants', { perKey: {} }, (n) => `tenant ${n % 10}`],
+  ['of one tenant, without perKey', {}, () => 'anna'],
 ])('among the jobs %s', { tags: 'slow' }, (_, options, keyOf) => {
   describe.each(['refuses connections', 'answers 500'])('while the mail server %s', (how) => {
     it.each([0, 15 * SECOND])('a PDF that comes %i ms after 200 mails starts within 5 s', (ms) =>
@@ -21,6 +22,13 @@ describe.each([
       }),
     )
   })
+
+  it('three workers do not each repeat the first call of a refused mail', () =>
+    inHours(async (helpers) => {
+      const [{ queue }, call] = [await orders(helpers, 200, options, keyOf), downUntil(HOUR)]
+      await Promise.all(upTo(3).map(() => work(10 * SECOND, queue, call)))
+      expect(call.failures).toBeLessThan(2 * 200)
+    }))
 
   it('slow 500s share the lanes, and do not wait for each other', () =>
     inHours(async (helpers) => {
@@ -42,3 +50,23 @@ describe.each([
       expect(Math.max(...[...call.doneAt].map(([n, at]) => at - n * SECOND))).toBeLessThan(2 * SECOND)
     }))
 })
+
+it('a PDF gets its call although a mail has failed since its claim', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const { queue } = await orders(helpers, 201, { latencies: { claim: { reply: 3 } } })
+    const call = service(
+      ({ payload }) => payload < 200,
+      () => wait(12).then(FAILURES['refuses connections']),
+    )
+    expect(await work(5 * SECOND, queue, call)).toMatchObject({ acked: 1 })
+  }),
+)
+
+it('a resume ends the waits of a key that is still open', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const [{ queue }, call] = [await orders(helpers, 10, { perKey: {} }, () => 'anna'), downUntil(2 * MINUTE)]
+    void wait(2 * MINUTE).then(() => queue.resume({ key: 'anna' }))
+    expect(await work(3 * MINUTE, queue, call)).toMatchObject({ acked: 10 })
+    expect(lastOf(call)).toBeLessThan(2 * MINUTE + SECOND)
+  }),
+)

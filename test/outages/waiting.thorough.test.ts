@@ -78,12 +78,14 @@ describe.each(QUEUES)('ten minutes of refused connections on %s', (_, options, k
       const summary = await runFor(11 * MINUTE, queue.source().pipe(paid, outlastOutages(), ...stepsOf(call)))
       expect(summary).toMatchObject({ acked: 200, deadLettered: 0 })
       // The work in flight may run again, and so may one message for each probe of the two keys.
-      expect(paid.calls).toBeLessThanOrEqual(options.perKey || options.broker?.key ? 300 : 220)
-      expect(call.failures).toBeLessThan(200)
+      // While a key of a queue is still open, each of its messages also gets a first call.
+      const firstCalls = options.perKey ? 200 : 0
+      expect(paid.calls).toBeLessThanOrEqual(firstCalls + (options.perKey || options.broker?.key ? 300 : 220))
+      expect(call.failures).toBeLessThan(firstCalls + 200)
     }),
   )
 
-  it('leave the backlog where it is', () =>
+  it('cost each message of the backlog one call, and one claim in each round of probes', () =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 500, options, keyOf), downUntil(10 * MINUTE)]
       const summary = await queue.work(call, {
@@ -93,8 +95,8 @@ describe.each(QUEUES)('ten minutes of refused connections on %s', (_, options, k
         ...quiet,
       })
       expect(summary).toMatchObject({ acked: 500 })
-      expect(call.failures).toBeLessThan(250)
-      expect(summary.released + summary.requeued).toBeLessThan(4_000)
+      expect(call.failures).toBeLessThan(500 + 100)
+      expect(summary.released + summary.requeued).toBeLessThan(500 * 30)
     }))
 })
 
@@ -118,12 +120,12 @@ it.each([
   }),
 )
 
-it('a loop that reports its failures waits too, and makes few calls', () =>
+it('a loop that reports its failures waits too, and repeats few calls', () =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 200), downUntil(10 * MINUTE)]
     for await (const each of pipe(queue.source({ until: 'idle' }), outlastOutages()))
       await call(each).then(() => each.ack(), each.fail)
-    expect([call.doneAt.size, lastOf(call) < 11 * MINUTE, call.failures < 100]).toEqual([200, true, true])
+    expect([call.doneAt.size, lastOf(call) < 11 * MINUTE, call.failures < 200 + 100]).toEqual([200, true, true])
   }))
 
 it('retryInPlace decides first', () =>

@@ -110,8 +110,8 @@ function countingWrites(store: Backend, ledger: Ledger): Backend {
     const driver = open(name, owner)
     if (name !== QUEUE) return driver
     const { claim, renew, settle } = driver
-    const counted = <T extends readonly { readonly id: string }[]>(written: T): T => {
-      ledger.countWrites(written)
+    const counted = <T extends readonly unknown[]>(written: T): T => {
+      ledger.costs.writes += written.length
       return written
     }
     driver.claim = (request) =>

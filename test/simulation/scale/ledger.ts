@@ -21,7 +21,6 @@ export interface Message {
   readonly effects: number[]
   rowsLeft: readonly number[]
   failedCalls: number
-  writes: number
   lastCallMs?: number
   doneMs?: number
   /** When it became a dead letter, or a row was set aside. Known at the end of the play, as is `isQueued`. */
@@ -62,7 +61,7 @@ export class Ledger {
 
   add(key: string, trouble: Trouble | undefined): Message {
     const effects = new Array<number>(ROWS[this.load.program]).fill(0)
-    const counts = { effects, rowsLeft: [...effects.keys()], failedCalls: 0, writes: 0 }
+    const counts = { effects, rowsLeft: [...effects.keys()], failedCalls: 0 }
     const message = { id: this.messages.length, key, trouble, sentMs: world.elapsedMs, ...counts }
     this.messages.push(message)
     return message
@@ -72,11 +71,6 @@ export class Ledger {
     const message = this.messages[idIn(of)]
     message.rowsLeft = message.rowsLeft.filter((each) => each !== index)
     if (message.rowsLeft.length === 0) message.doneMs ??= world.elapsedMs
-  }
-
-  countWrites(written: readonly { readonly id: string }[]): void {
-    this.costs.writes += written.length
-    for (const { id } of written) this.messages[Number(id)].writes += 1
   }
 
   endPeriod({ ready, delayed, claimed, dead }: QueueStats): void {

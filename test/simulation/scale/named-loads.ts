@@ -21,7 +21,7 @@ const LOADS: Record<string, Named> = {
     ms: 6 * MINUTE,
     perSecond: 0,
     troubles: [{ of: 'tenants', how: 'hangs', tenants: 300, backlog: 600 }],
-    atMost: { writes: 5_000 },
+    atMost: { writes: 6_000 },
   },
   /** An endpoint does the work, and then answers 500. */
   effects: {
@@ -84,7 +84,8 @@ const LOADS: Record<string, Named> = {
     tenants: 100,
     backlog: 2_000,
     troubles: [{ of: 'all', how: 502 }],
-    atMost: { failed: 1_000, writes: 3_000 },
+    // The keys are still open, so the worker claims and delays 50 messages a second in its search for a good one.
+    atMost: { failed: 1_000, writes: 6_000 },
   },
   /** An outage for all ends, and some messages are poison. */
   recovery: {

@@ -8,8 +8,8 @@ import { Fleet, workerName } from './fleet.js'
 import { idIn, Ledger, type Message, urlOf } from './ledger.js'
 import { HOUR, isActive, type Load, MINUTE, SECOND, type Trouble } from './load.js'
 
-/** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. */
-const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1 }
+/** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. A worker's share is a minute of its search. */
+const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1, perWorker: 6_000 }
 
 /** What is really wrong at one moment. */
 export interface Truth {
@@ -109,8 +109,11 @@ export class Play {
 
   #isChurning(): boolean {
     const { costs, messages } = this.#ledger
-    const { base, perMessage, perSecond } = MAX_WRITES
-    return costs.writes > base + perMessage * messages.length + (perSecond * world.elapsedMs) / SECOND
+    const { base, perMessage, perSecond, perWorker } = MAX_WRITES
+    return (
+      costs.writes >
+      base + perWorker * this.load.workers + perMessage * messages.length + (perSecond * world.elapsedMs) / SECOND
+    )
   }
 
   async #watch(watcher: Watcher): Promise<void> {

@@ -40,10 +40,11 @@ export const RULES: Record<string, (plays: Plays, load: Load) => string[]> = {
     })
   },
 
-  'ten times the backlog costs at most twice as much': ({ main, tenfold }) =>
-    (['failedCalls', 'writes'] as const).flatMap((cost) => {
-      const [once, tenTimes] = [main, tenfold ?? main].map(({ messages }) =>
-        messages.reduce((sum, each) => sum + (each.trouble ? each[cost] : 0), 0),
+  // Until a key counts as gone, each of its messages gets a call.
+  'in the long run, ten times the backlog costs at most twice as much': ({ main, tenfold }) =>
+    (['failed', 'writes'] as const).flatMap((cost) => {
+      const [once, tenTimes] = [main, tenfold ?? main].map(({ periods }) =>
+        periods.slice(1).reduce((sum, period) => sum + period[cost], 0),
       )
       return tenTimes > 2 * once ? `${cost} grew from ${once} to ${tenTimes}` : []
     }),

@@ -269,7 +269,7 @@ export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; 
 }
 
 /** Not made by a spread: Node 20 would give each message a shape of its own, which makes all code that reads it slow. */
-function blankMessage(): Message {
+export function blankMessage(): Message {
   return newMessage({ id: '', priority: 0, delayMs: 0, bytes: NO_BYTES }, 0)
 }
 

@@ -135,11 +135,14 @@ describe('a process far from etcd, beside two near ones that write without a pau
   /** Too large for a row, so a reader needs a second call. By then another message is the first. */
   const LARGE = 'x'.repeat(2_000)
 
-  async function besideNearOnes(work: (far: Queue<string>, farPlace: string) => Promise<void>): Promise<void> {
+  async function besideNearOnes(
+    work: (far: Queue<string>, farPlace: string) => Promise<void>,
+    options = {},
+  ): Promise<void> {
     const rig = new Rig(onTestFinished)
     const network = await rig.use(startTcpProxy(server.port))
     network.delay(100)
-    const far = rig.queue(rig.backend(`http://127.0.0.1:${network.port}`))
+    const far = rig.queue(rig.backend(`http://127.0.0.1:${network.port}`), options)
     await far.enqueueAll(idsOf(10).map(() => ({ payload: LARGE })))
     // So far only the far process has a record. Its place in the wait list has the same name.
     const [record = ''] = await server.gateway.keys(`millrace/${far.name}/s/`)
@@ -148,7 +151,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
     const replaceMessages = () => {
       const near = rig.queue(rig.backend(server.url), {}, far.name)
       const replace = async () => {
-        await near.enqueue(LARGE)
+        await near.enqueue(LARGE, { key: `key ${replaced % 7}` })
         replaced += 1
       }
       return run(pipe(near.source(), mergeMap(replace, 1)), { signal: cancel.signal })
@@ -188,10 +191,11 @@ describe('a process far from etcd, beside two near ones that write without a pau
       expect(await isInWaitList()).toBe(false)
     }))
 
-  it('gets its turn to claim and to ack', () =>
+  it.each([{}, { perKey: {} }])('gets its turn to claim and to ack, with %j', (options) =>
     besideNearOnes(async (far) => {
       const delivery = await far.receive()
       await delivery?.ack()
       expect(await far.outcome(delivery?.id ?? '')).toMatchObject({ state: 'done' })
-    }))
+    }, options),
+  )
 })

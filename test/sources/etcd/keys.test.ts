@@ -166,6 +166,40 @@ describe('reads', () => {
     expect(proxy.count(isTxn)).toBeLessThanOrEqual(3)
   })
 
+  it.each([
+    ['with keys', { perKey: {} }, 'x'],
+    ['whose keys have a maxLength', { perKey: { maxLength: 5 } }, 'x'],
+    ['of messages that no row can hold', {}, 'x'.repeat(2_000)],
+  ])('dropOldest does not read one message at a time, in a queue %s', async (_, options, payload) => {
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const queue = open({ limits: { maxLength: 100, whenFull: 'dropOldest' }, ...options }, proxy.url)
+    const batch = upTo(100).map((n) => ({ payload, key: `k${n % 20}` }))
+    await queue.enqueueAll(batch)
+    proxy.forget()
+    await queue.enqueueAll(batch)
+    expect(proxy.count(isTxn)).toBeLessThan(15)
+    expect(await queue.stats()).toMatchObject({ ready: 100, droppedTotal: 100 })
+  })
+
+  it.each([0, 10])(
+    'a claim reaches the 300 messages that arrive in its own transaction, behind %i older ones',
+    async (older) => {
+      const queue = open({ perKey: {} })
+      await queue.size()
+      await fill(queue, older, () => ({ key: 'a' }))
+      const client = rig.client(server.url, queue.name)
+      const batch = upTo(300).map((n) => ({
+        id: `new ${n}`,
+        key: 'a',
+        priority: 100,
+        delayMs: 0,
+        bytes: Buffer.from('1'),
+      }))
+      const [, claims] = await Promise.all([client.driver.enqueue(batch, client.token()), client.claim(older + 2)])
+      expect(claims.slice(older).map(({ id }) => id)).toEqual(['new 0', 'new 1'])
+    },
+  )
+
   it('stats do not walk over the rows that claims by key have deleted', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = open({ perKey: {} })

@@ -23,7 +23,7 @@ import type { QueueStore } from '../../lifecycle/queue-store.js'
 import type { KeyValue } from '../client/client.js'
 import type { Plan, Whereabouts } from '../plan.js'
 import { decode, encode, endOf, type Keys, type KeyTotals, type RowList } from '../records.js'
-import { KeyRecords, type KeySpread } from './key-records.js'
+import { KeyRecords, type KeySpread, spreadOf } from './key-records.js'
 import { likelyPlaces, type Messages } from './messages.js'
 
 // `b/` orders the backlogs only by their number of binary digits, so that few claims move a row.
@@ -134,14 +134,9 @@ export class KeyQueues implements KeyQueueStore {
     return this.records.read(key).untried
   }
 
-  /** Takes a message out of the rows of its key. */
-  remove(message: Message): void {
-    this.records.remove(message)
-    if (message.state === 'ready') this.totals.leftRows += 1
-  }
-
   /** Claims by key never read `r/`. Unless its front follows them, `stats` walks over the rows of all messages that have left. */
   moveReadyFront(): void {
+    this.totals.leftRows += this.messages.leftRows
     if (this.totals.leftRows < MAX_LEFT_ROWS) return
     this.totals.leftRows = 0
     if (this.queue.counters.ready > 0) this.messages.readyRows(1)
@@ -182,7 +177,7 @@ export class KeyQueues implements KeyQueueStore {
     record.queue = after
     const [oldRows, newRows] = [this.#rowsOf(before), this.#rowsOf(after)]
     for (const row of oldRows) if (!newRows.includes(row)) this.plan.deleteRow(row)
-    for (const row of newRows) if (!oldRows.includes(row)) this.plan.put(row, encode(this.records.spreadOf(key)))
+    for (const row of newRows) if (!oldRows.includes(row)) this.plan.put(row, encode(spreadOf(record)))
     const { totals } = this
     if (before) count(totals, before, -1)
     if (!after) return

@@ -13,7 +13,7 @@ import { positionIn } from '../../lifecycle/order.js'
 import { awaitsFirstTry } from '../../lifecycle/room.js'
 import type { KeyValue } from '../client/client.js'
 import type { Plan, Whereabouts } from '../plan.js'
-import { decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.js'
+import { blankMessage, decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.js'
 import { likelyPlaces, type Messages } from './messages.js'
 
 /** About the size of a new record, without its key. */
@@ -45,7 +45,7 @@ export class KeyRecords {
   readonly #records = new Map<string, KeyRecord>()
   readonly #changed = new Set<KeyRecord>()
   readonly #digests = new Map<string, string>()
-  /** A plan knows a range from one row on. So all its reads of one key begin at the same row. */
+  /** A claim asks for the rows of a key in each round. */
   readonly #whereabouts = new Map<string, Whereabouts>()
 
   constructor(
@@ -58,7 +58,7 @@ export class KeyRecords {
     const known = this.#records.get(key)
     if (known) return known
     const stored = this.plan.get(this.#nameOf(key))
-    const record = stored ? decodeRecord(stored) : { key, last: 0, untried: 0 }
+    const record = stored ? decodeRecord(stored) : newRecord(key)
     this.#records.set(key, record)
     return record
   }
@@ -100,35 +100,33 @@ export class KeyRecords {
     const position = positionIn('ready', message)
     this.plan.deleteRow(this.#rowOf(record.key, position))
     if (record.first?.at(-1) !== message.arrival) return
-    const spread = this.spreadOf(record.key)
+    const spread = spreadOf(record)
     const [next] = spread.ready === 1 ? [] : this.firstRows(spread, position, 1)
     record.first = next && positionAfter(this.#rowOf(record.key), next.key)
   }
 
-  spreadOf(key: string): KeySpread {
-    const { queue, last } = this.read(key)
-    return { key, ready: queue?.ready ?? 0, last }
-  }
-
   /** The rows of a key's first ready messages. Needs no record, so that one round trip can read the record and the rows. */
-  firstRows({ key, ready, last }: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
-    if (!this.#whereabouts.has(key)) {
-      const [rank = 0, place = 0] = first
-      const likelyEnds = likelyPlaces(place, last, ready, count).map((end) => this.#rowOf(key, [rank, end]))
-      this.#whereabouts.set(key, { from: this.#rowOf(key, first), likelyEnds, isLean: true })
-    }
-    const start = this.#rowOf(key)
-    return this.plan.range(start, endOf(start), count, this.#whereabouts.get(key))
+  firstRows(spread: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
+    const where = this.#whereabouts.get(spread.key) ?? this.#locate(spread, first, count)
+    this.#whereabouts.set(spread.key, where)
+    const start = this.#rowOf(spread.key)
+    return this.plan.range(start, endOf(start), count, where)
   }
 
   oldestOf(key: string, limit: number): readonly Message[] {
     const { first } = this.read(key)
     if (!first) return []
+    const spread = spreadOf(this.read(key))
     const rowsAbove = (rank: number): readonly KeyValue[] =>
       rank < 0
-        ? this.firstRows(this.spreadOf(key), first, limit)
+        ? this.firstRows(spread, first, limit)
         : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), limit)
-    return oldestAmong((rank) => this.messages.recordsOf(rowsAbove(rank)), limit)
+    const oldest = oldestAmong((rank) => this.messages.recordsOf(rowsAbove(rank)), limit)
+    if (this.plan.isComplete) return oldest
+    // This plan is never stored. Without stand-ins, a batch would fail at its first full key, and each key would cost round trips.
+    const { readyBytes, ready } = this.messages.stored
+    const standIn = Object.assign(blankMessage(), { size: readyBytes / (ready || 1) })
+    return Array.from({ length: Math.min(limit, spread.ready) }, (_, index) => oldest[index] ?? standIn)
   }
 
   /** How many ready messages of the same key come before a ready one. */
@@ -151,6 +149,21 @@ export class KeyRecords {
     }
   }
 
+  /**
+   * Goes by the stored record, once that is known. A message that arrives in the plan has a later place in each new plan. Ends that moved
+   * with it would ask for one more read for ever.
+   */
+  #locate(spread: KeySpread, first: readonly number[], count: number): Whereabouts {
+    const { key } = spread
+    const value = this.plan.get(this.#nameOf(key))
+    const stored = value ? decodeRecord(value) : newRecord(key)
+    const { ready, last } = this.plan.known.has(this.#nameOf(key)) ? spreadOf(stored) : spread
+    const from = stored.first ?? first
+    const [rank = 0, place = 0] = from
+    const likelyEnds = likelyPlaces(place, last, ready, count).map((end) => this.#rowOf(key, [rank, end]))
+    return { from: this.#rowOf(key, from), likelyEnds, isLean: true }
+  }
+
   #nameOf(key: string): string {
     return this.keys.rows('keys') + this.digestOf(key)
   }
@@ -159,6 +172,14 @@ export class KeyRecords {
   #rowOf(key: string, position: readonly number[] = []): string {
     return `${this.keys.rows('ofKey')}${this.digestOf(key)}/${digitsOf(position)}`
   }
+}
+
+export function spreadOf({ key, queue, last }: KeyRecord): KeySpread {
+  return { key, ready: queue?.ready ?? 0, last }
+}
+
+function newRecord(key: string): KeyRecord {
+  return { key, last: 0, untried: 0 }
 }
 
 function encodeRecord(record: KeyRecord): Buffer {

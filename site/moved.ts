@@ -38,6 +38,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/many-tenants#a-worker': 'manual/many-tenants#many-tenants',
   'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
   'manual/outages': 'manual/failures#a-service-that-is-down',
+  'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',
   'manual/resuming': 'manual/splits#jobs-that-resume',
   'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',
   'manual/shared-limits#after-a-429': 'manual/failures#a-429-despite-a-rate-limit',

@@ -5,7 +5,7 @@ import { DEFAULT_DRAIN } from '../engine/consumer/default-drain.js'
 import { ProcessSignals } from './shutdown/process-signals.js'
 
 /**
- * Returns the options that shut a sink or a worker down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.
+ * Returns the options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.
  *
  * At the first signal the worker stops claiming, and the messages in flight get `drainMs` to finish, by default 10 s. With the default
  * grace, the whole stop then takes 25 s at most. A second signal releases those messages at once, and a third ends the process.
@@ -15,9 +15,13 @@ import { ProcessSignals } from './shutdown/process-signals.js'
  * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's own
  * exit at a signal for the rest of the process, so close your servers when the workers have ended.
  *
+ * For a loop or a subscriber, pass the result to the source, which then ends without an error. In a `merge`, pass it to each source.
+ *
  * @example
  * ```ts
  * await orders.work(ship, { concurrency: 8, ...gracefulShutdown() })
+ *
+ * for await (const order of orders.source(gracefulShutdown())) await ship(order).then(() => order.ack(), order.fail)
  * ```
  */
 export function gracefulShutdown(

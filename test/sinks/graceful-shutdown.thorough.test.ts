@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest'
-import { bundled } from '../support/bundled.js'
+import { allBundled, bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 
-const program = await bundled(new URL('children/shutdown.ts', import.meta.url))
+const [program, loops] = await allBundled(
+  ['shutdown', 'graceful-loops'].map((name) => new URL(`children/${name}.ts`, import.meta.url)),
+)
 const isSummary = (said: string) => said.startsWith('acked')
 
-async function stoppingWorker(signal: NodeJS.Signals): Promise<Child<string>> {
-  const worker = new Child<string>(program)
+async function stoppingWorker(signal: NodeJS.Signals, file = program): Promise<Child<string>> {
+  const worker = new Child<string>(file)
   await worker.hear()
   worker.process.kill(signal)
   await worker.hear((said) => said === 'stopping')
@@ -24,4 +26,10 @@ it('after a Ctrl-C and runWorker, a program that imports kill exits at once by i
   await worker.hear()
   worker.process.kill('SIGINT')
   await expect(worker.hear((said) => said === 'survived')).rejects.toThrow('ended (SIGINT)')
+})
+
+it('SIGTERM lets a loop and a subscriber finish their messages, also after an idle loop has ended', async () => {
+  const worker = await stoppingWorker('SIGTERM', loops)
+  worker.tell('finish')
+  expect(await worker.hear(isSummary)).toBe('acked 2, ready 1, claimed 0')
 })

@@ -1,4 +1,4 @@
-/** Each promise of the README, on its two programs as they are printed. The test supplies only the store and the services. */
+/** Each promise for production, on the README's webhook sender and the guide's import as they are printed. The test supplies only the store and the services. */
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
@@ -16,12 +16,20 @@ type Answer = (text: string) => number | Promise<number>
 
 const SENDER = {
   queue: 'hooks',
-  run: programOf({ page: '../README', from: 'const hooks = new Queue' }),
+  run: programOf({ page: '../README', from: 'await using hooks' }),
   payloadOf: (body: string) => ({ url: 'https://acme.example', body }),
 }
+const GUIDE = { page: 'guide/5-production', until: 'await backend.close()' }
+const deploy = programOf({ ...GUIDE, from: 'await files.configure' })
+const importFiles = programOf({ ...GUIDE, from: 'await runWorker' })
 const IMPORT = {
   queue: 'files',
-  run: programOf({ page: '../README', from: 'const backend =', without: /^const (enrich|save) = .*/gm }),
+  async run(names) {
+    await using files = new Queue('files', { backend: names.backend })
+    await deploy({ files })
+    await files.enqueue('tea\nrice', { key: 'ada' })
+    await importFiles({ ...names, files })
+  },
   payloadOf: (row: string) => `${row}\n${row}`,
 }
 
@@ -43,7 +51,7 @@ class Scene {
       return new Response(null, { status: await this.answer(text), headers: { 'retry-after': '60' } })
     }
     this.#running = this.program.run({
-      sqliteBackend: () => this.backend,
+      backend: this.backend,
       fetch: (_url, { body }) => call(body),
       async enrich(row) {
         const response = await call(row)
@@ -87,7 +95,7 @@ function play(program: Scene['program'], body: (scene: Scene) => Promise<void>):
     await scene.start()
     await body(scene).finally(() => scene.terminate())
   }
-  return marbles(whole, { maxFrames: 60 * MINUTE_MS })
+  return marbles(whole, { maxFrames: 120 * MINUTE_MS })
 }
 
 const ended = (state: string, minMs: number, maxMs: number) => ({
@@ -101,9 +109,9 @@ describe.each([
 ])('the %s', (_, program) => {
   it('outlasts an outage that is longer than its attempts', () =>
     play(program, async (scene) => {
-      scene.answerFor(25 * MINUTE_MS, 503)
+      scene.answerFor(90 * MINUTE_MS, 503)
       for (const end of await Promise.all([scene.finish('anna'), scene.finish('ben')]))
-        expect(end).toEqual(ended('done', 25 * MINUTE_MS, 32 * MINUTE_MS))
+        expect(end).toEqual(ended('done', 90 * MINUTE_MS, 97 * MINUTE_MS))
     }))
 
   it.each([
@@ -144,11 +152,11 @@ describe.each([
       expect(await scene.queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
     }))
 
-  it('makes a dead letter after about 17 minutes of 400s, while a message that causes 500s waits on', () =>
+  it('makes a dead letter after about 75 minutes of 400s, while a message that causes 500s waits on', () =>
     play(program, async (scene) => {
       scene.answer = Number
       await scene.send('500')
-      expect(await scene.finish('400')).toEqual(ended('dead', 16 * MINUTE_MS, 18 * MINUTE_MS))
+      expect(await scene.finish('400')).toEqual(ended('dead', 74 * MINUTE_MS, 76 * MINUTE_MS))
       await wait(10 * MINUTE_MS)
       expect(await scene.queue.stats()).toMatchObject({ delayed: 1, dead: 1 })
     }))

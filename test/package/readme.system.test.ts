@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
-import { blocksOf, outputOf } from '../examples/document-code.js'
+import { blocksOf } from '../examples/document-code.js'
 import { Project } from './project.js'
 import { ROOT, run } from './run.js'
 
@@ -14,7 +14,8 @@ describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => 
   async function follow(page: string): Promise<{ project: Project; output: string }> {
     const project = new Project({ node, env: { npm_config_prefer_offline: 'true', npm_config_audit: 'false' } })
     rmSync(join(project.folder, 'package.json'))
-    for (const code of blocksOf(page, 'ts')) project.write(code.slice('// '.length, code.indexOf('\n')), code)
+    const files = blocksOf(page, 'ts').filter((code) => code.startsWith('// '))
+    for (const code of files) project.write(code.slice('// '.length, code.indexOf('\n')), code)
     const commands = blocksOf(page, 'sh').find((block) => block.includes(CLONE)) as string
     let output = ''
     for (const command of commands.replace(CLONE, inject('tarball')).trim().split('\n')) {
@@ -27,11 +28,10 @@ describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => 
     return { project, output }
   }
 
-  it("the README's pipeline prints what it says, and exits with 0 at SIGTERM", async () => {
+  it("the README's first worker ships its orders, and exits with 0 at SIGTERM", async () => {
     const readme = read('README.md')
     const { output } = await follow(readme)
-    expect(output).toBe(outputOf(readme))
-    expect(output).not.toBe('')
+    expect(output).toMatch(/^shipped tea\nshipped rice\n(shipped salt and oil\n)?$/)
   })
 
   it("the guide's first program prints what it says", async () => {

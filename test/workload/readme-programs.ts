@@ -1,4 +1,4 @@
-/** The README's two programs, with their lanes and limits. The simulator and a campaign run them beside tenants that are down. */
+/** The README's webhook sender and the guide's import, with their lanes and limits. The simulator and a campaign run them beside tenants that are down. */
 import {
   type Backend,
   batch,

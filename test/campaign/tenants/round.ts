@@ -1,4 +1,4 @@
-/** Three processes run the README's two programs for 10,000 tenants, of which 2 % are down. */
+/** Three processes run the webhook sender and the import for 10,000 tenants, of which 2 % are down. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'

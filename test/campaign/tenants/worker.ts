@@ -1,4 +1,4 @@
-/** One process of the campaign for many tenants. It runs the README's two programs until SIGTERM. */
+/** One process of the campaign for many tenants. It runs the webhook sender and the import until SIGTERM. */
 import { appendFileSync } from 'node:fs'
 import { Queue, RetryAfter } from 'millrace'
 import { PROGRAMS, type Row, runProgram } from '../../workload/readme-programs.js'

@@ -15,8 +15,6 @@ export interface Excerpt {
   readonly from: string
   /** The text before which it ends. Default: the end of its block. */
   readonly until?: string
-  /** The stand-ins of the excerpt that the test replaces. */
-  readonly without?: RegExp
   /** Makes a program of the excerpt, which stands in the place of `$`. */
   readonly within?: string
 }
@@ -30,12 +28,12 @@ export function blocksIn(page: string): string[] {
   return [...blocksOf(text, 'ts'), ...blocksOf(text, 'js')]
 }
 
-export function programOf({ page, from, until, without, within = '$' }: Excerpt): (names: object) => Promise<unknown> {
+export function programOf({ page, from, until, within = '$' }: Excerpt): (names: object) => Promise<unknown> {
   const block = blocksIn(page).find((code) => code.includes(from)) ?? ''
   const start = block.indexOf(from)
   const end = until === undefined ? block.length : block.indexOf(until, start)
   if (start < 0 || end < 0) throw new Error(`${page}.md has no block with "${from}" and "${until ?? ''}"`)
-  const excerpt = block.slice(start, end).replace(without ?? '', '')
+  const excerpt = block.slice(start, end)
   const source = `async function main() {\n${within.replace('$', () => `${excerpt}\n`)}\n}`
   const { code } = transformSync(source, { loader: 'ts', target: 'node20' })
   return (given) => {

@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parseDiagram } from '../../../site/diagram.js'
 import { ROOT } from '../../../site/page.js'
+import { blocksOf } from '../../examples/document-code.js'
 import { entriesOf, OPERATORS, updateIndex } from './comments.js'
 import { play } from './play.js'
 import { GROUPS } from './scenes.js'
@@ -26,6 +27,12 @@ it.each(OPERATORS)('%s runs as its diagram shows', async (name) => {
     expect(diagram).toContain(`${name}(`)
     expect(await play(parseDiagram(diagram), SCENES[name])).toBe(diagram)
   }
+})
+
+it("the README's stop runs as its diagram shows", async () => {
+  const diagram = blocksOf(readFileSync(join(ROOT, 'README.md'), 'utf8'), 'text')[0].trimEnd()
+  const drawn = await play(parseDiagram(diagram), { names: (run) => ({ ship: run.work('ship', 5) }) })
+  expect(drawn.trimEnd()).toBe(diagram)
 })
 
 it('lists each operator in the index as its doc comment describes it (--update writes the index)', async () => {

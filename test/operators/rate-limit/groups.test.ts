@@ -1,4 +1,4 @@
-/** A quick shared limit with a `burst` books its calls in groups. The pipeline is that of the README. */
+/** A quick shared limit with a `burst` books its calls in groups. The pipeline is that of the guide's import. */
 import { batch, flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'

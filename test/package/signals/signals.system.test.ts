@@ -20,7 +20,9 @@ let project: Project
 afterAll(() => redis.stop())
 beforeAll(async () => {
   project = await installCopy('test/package/signals/children')
-  const lines = blocksOf(readFileSync(join(ROOT, 'README.md'), 'utf8'), 'js').find((code) => code.includes('app.close'))
+  const lines = blocksOf(readFileSync(join(ROOT, 'docs/guide/5-production.md'), 'utf8'), 'js').find((code) =>
+    code.includes('app.close'),
+  )
   for (const file of ['closing.js', 'watched.js'])
     project.write(file, readFileSync(join(project.folder, 'fastify.js'), 'utf8') + lines)
 })
@@ -49,7 +51,7 @@ describe.concurrent('after the worker has stopped', () => {
     expect(await service.ended).toBe('SIGTERM')
   })
 
-  it("the README's two lines end that process", async (test) => {
+  it("the guide's two lines end that process", async (test) => {
     const service = await startAndTerminate(test, 'node closing.js')
     expect(await service.ended).toBe(0)
     expect(service.output).toContain('acked 1, released 0')

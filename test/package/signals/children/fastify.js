@@ -1,4 +1,4 @@
-// It closes nothing. The test adds the README's lines to a copy.
+// It closes nothing. The test adds the guide's lines to a copy.
 import fastify from 'fastify'
 import { Redis } from 'ioredis'
 import { work } from './job.js'

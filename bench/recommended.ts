@@ -74,7 +74,7 @@ await runBench({
   packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],
   notes: [
     'Each worker is a process, and has all the lanes. The servers run on loopback.',
-    'Only the recommended path gives the keys fair turns, except on etcd, which has no perKey.',
+    'Only the recommended path gives the keys fair turns. Releases before 0.11.0 have no perKey on etcd.',
     'groupmq runs one job of a key at a time, and pg-boss bounds the jobs of a key. The other contenders get no keys.',
   ],
   rounds: ROUNDS,

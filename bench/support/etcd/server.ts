@@ -28,6 +28,11 @@ export class Server {
     await gateway.compact()
   }
 
+  /** Counts the requests of all clients so far. */
+  requests(): Promise<number> {
+    return this.#server.gateway.metric('grpc_server_started_total')
+  }
+
   /** The version, for the head of the report. */
   async version(): Promise<string> {
     return (await this.#server.gateway.call('maintenance/status')).version

@@ -60,7 +60,10 @@ export async function openClient({ name, store, millrace }: Entrant, target: str
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
-  const jobs = new Queue<Payload>(queue, isPlain || store === 'etcd' ? { backend } : { backend, perKey: {} })
+  const jobs = new Queue<Payload>(
+    queue,
+    isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey: {} },
+  )
   return {
     add: (keys) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload: PAYLOAD } : { payload: PAYLOAD, key }))),
     consume: (concurrency, handler, signal) =>

@@ -32,9 +32,6 @@ export const PROGRAM = new URL('children/program.ts', import.meta.url)
 /** All processes read the clock of one machine. A busy one may hold any of them up for seconds. */
 const TOLERANCES = { isExact: false, isNetworkSound: false, clockErrorMs: 50, slackMs: 15_000 }
 
-/** etcd limits no claims, and so has no workflows. It has no topics either. */
-const WITHOUT_LIMITS = { maxClaimed: null, perKey: null, rate: null, hasRuns: false }
-
 const ROLES = ['producer', 'producer', 'worker', 'worker', 'worker', 'finisher'] as const
 
 /** Plays each fault of the backend `times` times. `program` is the bundle of `PROGRAM`. */
@@ -65,7 +62,7 @@ function planOf(seed: number, backend: BackendName): Plan {
     leases: [1_000, 2_000],
     waitMs: 4_000,
     rate: plan.rate && { ...plan.rate, limit: 5 * plan.rate.limit },
-    ...(backend === 'etcd' && { ...WITHOUT_LIMITS, verbs: plan.verbs.filter((verb) => verb !== 'publish') }),
+    ...(backend === 'etcd' && { hasRuns: false, verbs: plan.verbs.filter((verb) => verb !== 'publish') }),
   }
 }
 

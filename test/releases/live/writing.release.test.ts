@@ -106,7 +106,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
 }
 
 const NAMES = Object.keys(WRITERS)
-/** 57a0385 refused an old SQLite file, etcd has no workflows and no cursors, and PostgreSQL came with 55cebfad. */
+/** 57a0385 refused an old SQLite file, no release has workflows or cursors on etcd, and PostgreSQL came with 55cebfad. */
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,

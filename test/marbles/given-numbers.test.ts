@@ -1,5 +1,16 @@
 /** A default yields to a number that the user has given. Two given numbers stay as they are. */
-import { adaptive, batch, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, retryLater, run } from 'millrace'
+import {
+  adaptive,
+  batch,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  retryInPlace,
+  retryLater,
+  route,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
@@ -42,6 +53,12 @@ describe.each([
     ['the timeoutMs of a stage', ({ job }) => [mapPayload(job, { timeoutMs }), done()], [0]],
     ['the timeoutMs of a split', ({ job }) => [flatMapPayload(job, { timeoutMs }), done()], [0]],
     ['the timeoutMs for a part', ({ job }) => [flatMapPayload(() => [0]), mergeMap(job, { timeoutMs })], [0]],
+    ['the timeoutMs in a branch', ({ job }) => [route(() => 'long', { long: mergeMap(job, { timeoutMs }) })], [0]],
+    [
+      'the timeoutMs downstream of a route',
+      ({ job }) => [route(() => 'long', { long: retryLater() }), mergeMap(job, { timeoutMs })],
+      [0],
+    ],
     ['the withinMs of a batch', ({ start }) => [batch({ size: 9, withinMs: 2 * HOUR_MS }), mergeMap(start, 1)], [2]],
     ['an extend()', ({ job }) => [mergeMap(({ extend }) => extend(4 * HOUR_MS).then(job), 1)], [0]],
     ['the baseMs of retryLater', ({ failOnce }) => [retryLater(FOUR_HOURS), mergeMap(failOnce, 1)], [0, 4]],

@@ -112,6 +112,16 @@ describe('a queue with both formats loses neither', () => {
     expect(await settingsOf(backend, 'both')).toMatchObject({ maxDeliveries: 7 })
   })
 
+  it('on etcd, after it has asked to turn the limits on claims off', async () => {
+    const backend = (await written('both-formats', 'etcd')).backend()
+    const queue = new Queue('both', { backend, onWarning() {} })
+    await queue.configure({ limits: { maxClaimed: 9 } })
+    await expect(upgrade(backend)).rejects.toThrow('Turn perKey, rate and limits.maxClaimed off')
+    await queue.configure({ limits: { maxClaimed: null } })
+    await upgrade(backend)
+    expect(await payloadsOf(backend, 'both')).toHaveLength(4)
+  })
+
   it('on etcd, not even the messages that an old process has dropped', async () => {
     const store = await written('both-formats', 'etcd')
     // The new messages are stored, but their rows are gone.

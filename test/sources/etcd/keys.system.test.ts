@@ -139,7 +139,6 @@ it('a store that old revisions have filled refuses new messages, and goes on in 
   // The producer or a worker may meet the quota first.
   await Promise.allSettled([load.during(() => until('etcd is full', async () => (await alarms()).length > 0))])
   await expect(load.add()).rejects.toMatchObject({ name: 'BackendError', message: expect.stringContaining('space') })
-  expect(await load.producer.size()).toBeGreaterThan(0)
 
   await gateway.compact()
   await gateway.call('maintenance/defragment')

@@ -51,6 +51,7 @@ const INLINED = [
 /** These types stay a bare name. Most only steer the compiler, and TypeDoc cannot spell out every generic type. */
 const OPAQUE = [
   'AmqpChannel',
+  'BranchesBy',
   'DeliveriesBeforeTheHandler',
   'DeliveryOf',
   'EXPORTED_STATES',

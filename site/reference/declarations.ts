@@ -12,6 +12,7 @@ import {
   UnknownType,
 } from 'typedoc'
 import { blocks, code, fence, heading } from '../page.js'
+import { usualOptionsFirst } from './tiers.js'
 
 /** The site links the types in a block of this language. */
 const SIGNATURE = 'ts signature'
@@ -44,8 +45,9 @@ export function spellOutMethods(project: ProjectReflection): void {
       method.type = new UnknownType(method.signatures?.map((each) => callOf(each, '', ' => ')).join(' & ') ?? '')
 }
 
-function membersOf({ children = [] }: DeclarationReflection): DeclarationReflection[] {
-  return children.filter(({ name }) => !name.startsWith('['))
+function membersOf({ name, children = [] }: DeclarationReflection): DeclarationReflection[] {
+  const members = children.filter((member) => !member.name.startsWith('['))
+  return name.endsWith('Options') ? usualOptionsFirst(members) : members
 }
 
 /** The type from which a member is inherited, or `''`. */

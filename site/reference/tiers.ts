@@ -20,6 +20,14 @@ export function inTiers<E extends { readonly name: string }>(exports: readonly E
   return { overview: lines.join('\n'), sorted: [...new Set([...first, ...exports])] }
 }
 
+const USUAL_OPTIONS = ['concurrency', 'timeoutMs', 'retry', 'deadLetter']
+
+/** TypeDoc lists inherited members first, so a rare option such as `afterAbort` would precede `concurrency`. */
+export function usualOptionsFirst<M extends { readonly name: string }>(members: readonly M[]): M[] {
+  const usual = USUAL_OPTIONS.flatMap((option) => members.filter(({ name }) => name === option))
+  return [...new Set([...usual, ...members])]
+}
+
 function linkTo(name: string): string {
   return `[${code(name)}](#${name})`
 }

@@ -7,11 +7,13 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { describe, expect, it, type TestContext } from 'vitest'
+import { afterAll, describe, expect, it, type TestContext } from 'vitest'
 import { ROOT } from '../package/run.js'
-import { startStores } from '../releases/stores/stores.js'
 import { allBundled } from '../support/bundled.js'
 import { STEADY } from '../support/child.js'
+import { startEtcd } from '../support/servers/etcd-server.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
+import { startRedis } from '../support/servers/redis-server.js'
 import { blocksOf, outputOf, writePrograms } from './document-code.js'
 import { vitestLineOf } from './guide.js'
 
@@ -54,7 +56,23 @@ const files = Object.entries(PROGRAMS).flatMap(([name, code]) => {
   return KINDS.map((kind) => write(`${name}-${kind}`, onBackend(kind, code)))
 })
 const [testBundle, ...bundles] = await allBundled([write('orders.test', marbleTest), ...files])
-const stores = await startStores({ withPostgres: true })
+const [redis, postgres, etcd] = await Promise.all([
+  startRedis({ args: ['--databases', '1000'] }),
+  startPostgres(),
+  startEtcd(),
+])
+afterAll(() => Promise.all([redis.stop(), postgres.stop(), etcd.stop()]))
+
+let stores = 0
+/** Each call gives the address of an empty store. */
+const NEW_URL = {
+  memory: () => '',
+  sqlite: () => join(folder, `${++stores}.db`),
+  redis: () => `${redis.url}/${++stores}`,
+  postgres: () => `${postgres.url}?millraceSchema=store_${++stores}`,
+  etcd: () => `etcd://${new URL(etcd.url).host}/${++stores}/`,
+}
+
 const node = (...args: string[]) => promisify(execFile)(process.execPath, args, { cwd: folder })
 const linesOf = (output: string) => output.trimEnd().split('\n')
 
@@ -70,7 +88,7 @@ it('the marble test passes in Vitest', async () => {
 describe.concurrent.each(KINDS)('on %s', (kind) => {
   /** Starts a program on an empty store. It gets SIGTERM when it has printed `last`, and must exit with 0. */
   function start(test: TestContext, name: keyof typeof PROGRAMS, { last = '', hookUrl = '' } = {}) {
-    const url = kind === 'memory' ? '' : stores.empty(kind).url
+    const url = NEW_URL[kind]()
     const bundle = bundles.find((path) => path.endsWith(`${name}-${kind}.mjs`))
     const running = node(STEADY, '--disable-warning=ExperimentalWarning', bundle, url, hookUrl)
     test.onTestFinished(() => void running.child.kill('SIGKILL'))

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { allBundled, bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 
-const [program, loops] = await allBundled(
-  ['shutdown', 'graceful-loops'].map((name) => new URL(`children/${name}.ts`, import.meta.url)),
-)
+const [program, loops] = await allBundled([
+  new URL('children/shutdown.ts', import.meta.url),
+  new URL('children/graceful-loops.ts', import.meta.url),
+])
 const isSummary = (said: string) => said.startsWith('acked')
 
 async function stoppingWorker(signal: NodeJS.Signals, file = program): Promise<Child<string>> {

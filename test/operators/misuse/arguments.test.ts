@@ -67,7 +67,7 @@ it.each([
   ['mapPayload', () => mapPayload(work, 4)],
   ['mapBatch.map', () => mapBatch({ concurrency: 2 }, work)],
   ['filter.predicate', () => filter(true, { otherwise: 'ack' })],
-  ['route.by', () => route('kind', { a: work })],
+  ['route.by', () => route(7, { a: work })],
 ])('the error names %s (%#)', (field, build) => {
   expect(build).toThrow(expect.objectContaining({ field, message: expect.stringContaining('The call is') }))
 })

@@ -39,7 +39,7 @@ export async function adviseOnOutage(driver: WholeDriver, subject: Subject): Pro
     isAhead(wait, subject, own !== undefined),
   )
   const leading = leadingWait(own ? [own, ...ahead] : ahead)
-  return leading && adviseOnWait(subject, leading, own)
+  return leading && adviseOnWait(driver, subject, leading, own)
 }
 
 async function adviseOnKey(
@@ -55,7 +55,13 @@ async function adviseOnKey(
 }
 
 /** `own` is absent if the message's log has no line. Behind a cooldown, only the first messages have one. */
-function adviseOnWait({ queue, stats, message, explanation }: Subject, leading: OutageWait, own?: OutageWait): Advice {
+async function adviseOnWait(
+  driver: WholeDriver,
+  { queue, stats, message, explanation }: Subject,
+  leading: OutageWait,
+  own?: OutageWait,
+): Promise<Advice> {
+  const storedKeys = leading.key === undefined ? undefined : await readStoredKeys(driver)
   const wait = isCooling(explanation) ? { ...leading, place: 'cooldown' as const } : leading
   const shown = own ? { ...own, since: Math.min(own.since, wait.since) } : wait
   const reason =
@@ -65,7 +71,7 @@ function adviseOnWait({ queue, stats, message, explanation }: Subject, leading: 
   return {
     reason: `${reason}.${nextStartOf(explanation)}`,
     notes: [describeOutage(shown, Date.now()), describeCause(shown)],
-    remedy: outageRemedy(queue, own?.place === 'lane' && wait.place === 'lane' ? own : wait, stats),
+    remedy: outageRemedy(queue, own?.place === 'lane' && wait.place === 'lane' ? own : wait, stats, storedKeys?.items),
   }
 }
 

@@ -78,13 +78,16 @@ export function describePlace({ place, consumer = '' }: OutageWait): string {
 
 export const MEND_SERVICE = 'Bring the service back, and the work goes on.'
 
-/** A retry puts its message behind the backlog, and then makes no probe. */
+/** A retry puts its message behind the backlog, and then makes no probe. `storedKeys` are the failing keys that the store lists. */
 export function outageRemedy(
   queue: string,
   { place, id, key }: Pick<OutageWait, 'place' | 'id' | 'key'>,
-  { ready, limited }: QueueStats,
+  { ready, delayed, limited }: QueueStats,
+  storedKeys: readonly { readonly key: string }[] = [],
 ): Remedy {
-  if (place === 'cooldown')
+  // The backlog of a key that is still open waits in delays. A retry would end one of them, and a resume ends all.
+  const isInBacklog = place === 'delay' && delayed > storedKeys.length && storedKeys.some((each) => each.key === key)
+  if (place === 'cooldown' || isInBacklog)
     return {
       text: `${MEND_SERVICE} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
       action: { verb: 'resume', queue, ...(key !== undefined && { key }) },

@@ -51,16 +51,16 @@ describe.each([
     }))
 })
 
-it('a PDF gets its call although a mail has failed since its claim', { tags: 'slow' }, () =>
+it('each job gets its first call, although another call has failed during its claim', () =>
   inHours(async (helpers) => {
-    const { queue } = await orders(helpers, 201, { latencies: { claim: { reply: 3 } } })
-    const call = service(
-      ({ payload }) => payload < 200,
-      () => wait(12).then(FAILURES['refuses connections']),
+    const [{ queue }, called] = [await orders(helpers, 30, { latencies: { claim: { reply: 30 } } }), new Set()]
+    await work(
+      3 * SECOND,
+      queue,
+      ({ payload }) => called.add(payload) && wait(35).then(FAILURES['refuses connections']),
     )
-    expect(await work(5 * SECOND, queue, call)).toMatchObject({ acked: 1 })
-  }),
-)
+    expect([...called]).toEqual(upTo(30))
+  }))
 
 it('a resume ends the waits of a key that is still open', { tags: 'slow' }, () =>
   inHours(async (helpers) => {

@@ -19,12 +19,13 @@ export function outageOfAll(facts: Facts): Finding | undefined {
   if (!outage || findMassFailure(facts)) return undefined
   const isGrave = now - outage.since >= LONG_OUTAGE_MS && !trend?.finished && isStalledByOutage(facts)
   const isStored = 'place' in outage
+  const storedKeys = facts.failingKeys?.isSample ? [] : facts.failingKeys?.items
   const example = isStored ? ` ${nameOf(outage)} ${describePlace(outage)}.` : ''
   return {
     code: 'failing',
     severity: isGrave ? 'alarm' : 'warning',
     sentence: `${describeOutage(outage, now)}${example} ${describeCause(outage)}`,
-    remedy: isStored ? outageRemedy(queue, outage, stats) : { text: MEND_SERVICE },
+    remedy: isStored ? outageRemedy(queue, outage, stats, storedKeys) : { text: MEND_SERVICE },
   }
 }
 

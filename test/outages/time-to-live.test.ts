@@ -113,3 +113,26 @@ it('a message without finished work expires without a warning of its own', () =>
     await work([after(10, downBetween(0, Number.POSITIVE_INFINITY))])
     expect([await state(), warnings.filter((text) => text.includes('whenExpired'))]).toEqual(['expired', []])
   }))
+
+describe.each([
+  ['a handler', []],
+  ['a stage', [mapPayload(() => wait(10), { concurrency: 1 })]],
+  ['a split', [flatMapPayload(upTo)]],
+])('if the service of %s hangs', (_, upstream) => {
+  const hang = ({ signal }) => new Promise((_resolve, reject) => signal.addEventListener('abort', reject))
+
+  it('a stale message expires at most one timeoutMs late', () =>
+    play(async ({ work, state, now }) => {
+      const timeoutMs = 30_000
+      const call = (delivery) => now() <= ttlMs + timeoutMs && hang(delivery)
+      await work([...upstream, mergeMap(call, { concurrency: 2, timeoutMs })])
+      expect(await state()).toBe('expired')
+    }))
+
+  it('one timeout ends no message', () =>
+    play(async ({ work, state, now }) => {
+      const call = (delivery) => now() < WORK_MS && hang(delivery)
+      await work([...upstream, mergeMap(call, { concurrency: 2, timeoutMs: WORK_MS })])
+      expect(await state()).toBe('done')
+    }))
+})

@@ -12,12 +12,17 @@ export class TimeToLive {
   #beganAt: number | undefined
   #countedUntil = 0
   #workMs = 0
+  /** The work before the service began to hang. */
+  #workBeforeHangMs: number | undefined
 
   constructor(
     readonly clock: Clock,
     readonly claimedAt: number,
     readonly leftAtClaimMs: number,
-  ) {}
+    isInOutage: boolean,
+  ) {
+    if (isInOutage) this.#workBeforeHangMs = 0
+  }
 
   get workMs(): number {
     return this.#workMs + (this.#working.size > 0 ? this.clock.now() - this.#countedUntil : 0)
@@ -39,8 +44,15 @@ export class TimeToLive {
     this.#working.delete(held)
   }
 
+  /** The call that meets an outage first may have worked until its `timeoutMs`. Later calls that time out have only waited for the service. */
+  onTimeout(): void {
+    this.#workBeforeHangMs ??= this.workMs
+    this.#count(this.#workBeforeHangMs)
+  }
+
   /** An import spends most of its time behind a `rateLimit`, or meets a blip each minute. While its rows get done, all that is work. */
   countAllAsWork(): void {
+    this.#workBeforeHangMs = undefined
     this.#count(this.clock.now() - (this.#beganAt ?? this.claimedAt))
   }
 

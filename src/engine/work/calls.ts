@@ -113,6 +113,7 @@ export abstract class Calls<R> {
   protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
     if (limit?.isGraceOver) this.inputs.areInUse = true
     if (thrown) for (const { root } of members) root.onSurvived()
+    if (limit?.error) for (const { root } of members) root.timeToLive?.onTimeout()
     if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks)) this.#tell(endOfCall(members, thrown))
     this.#isInCall = false
   }

@@ -13,7 +13,7 @@ const PURGE_ORDER = ['claimed', 'delayed', 'ready', 'dead'] as const
 
 export function purgeKey<T>(queue: OpenQueue<T>, key: string, states: readonly PurgeState[]): Promise<number> {
   if (!queue.driver.purgeKey) throw new UnsupportedError(queue.backend.name, 'purge({ key })')
-  return queue.calls.search(key, async (send) => {
+  return queue.calls.search({ key, isPurge: true }, async (send) => {
     let count = 0
     for (const state of PURGE_ORDER.filter((each) => states.includes(each)))
       count += await changeAll(queue.clock, (page) =>
@@ -24,7 +24,7 @@ export function purgeKey<T>(queue: OpenQueue<T>, key: string, states: readonly P
 }
 
 export async function endOutageWaits<T>(queue: OpenQueue<T>, key: string): Promise<void> {
-  await queue.calls.search(key, (send) =>
+  await queue.calls.search({ key, isPurge: false }, (send) =>
     changeAll(queue.clock, (page) => send(async (driver) => driver.endOutageWaits?.(key, page))),
   )
 }

@@ -90,6 +90,10 @@ describe.each([
     expect(passed).toEqual(['other'])
   })
 
+  it('an enqueue with an id waits only for a purge', async () => {
+    expect(await passing({ named: enqueue({ key: 'b', id: 'b1' }) })).toEqual(method === 'purge' ? [] : ['named'])
+  })
+
   it('no call overtakes a change of the whole queue', async () => {
     expect(await passing({ all: (queue) => queue.purge(), other: enqueue({ key: 'b' }) })).toEqual([])
   })
@@ -127,3 +131,16 @@ it('in an outage, the calls behind a purge give up together with it', () =>
     expect(elapsed()).toBeLessThan(11_000)
     down.remove()
   }))
+
+it.each([
+  ['id', {}, { id: 'job' }],
+  ['place', { limits: { maxLength: 1 } }, {}],
+  ['bytes', { limits: { maxBytes: 1_500 } }, {}],
+])('an enqueue for another key gets the %s that an earlier purge frees', async (_, options, entry) => {
+  const { queue } = memoryQueue(options)
+  const payload = 'x'.repeat(1_000)
+  await queue.enqueue(payload, { key: 'a', ...entry })
+  const answers = await Promise.all([queue.purge({ key: 'a' }), queue.enqueue(payload, { key: 'b', ...entry })])
+  expect(answers).toMatchObject([1, { status: 'enqueued' }])
+  await expectStats(queue, { ready: 1 })
+})

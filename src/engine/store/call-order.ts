@@ -24,6 +24,8 @@ export interface Conditions {
   readonly check?: () => void
   /** Without them, the call concerns the whole queue. */
   readonly subjects?: readonly Subject[]
+  /** The call may need an id or the room that an earlier purge of another key frees. */
+  readonly waitsForPurge?: boolean
 }
 
 /** Sends one store call of a task. */
@@ -43,6 +45,8 @@ interface Turn {
   /** Both kinds keep their place in the line until they have ended. */
   readonly kind?: 'alone' | 'search'
   readonly subjects?: readonly Subject[] | undefined
+  readonly isPurge?: boolean
+  readonly waitsForPurge?: boolean
 }
 
 /** A call that has not started, that runs alone, or that searches. */
@@ -115,7 +119,7 @@ export class CallOrder {
   }
 
   /** As `alone`, for a task that changes only the messages of one key. Calls for other keys go on meanwhile. */
-  search<R>(key: string, task: (send: Send) => Promise<R>): Promise<R> {
+  search<R>({ key, isPurge }: { key: string; isPurge: boolean }, task: (send: Send) => Promise<R>): Promise<R> {
     const ordered = this.#orderedCalls
     const run = async (boundMs: () => number | undefined) => {
       await ordered.whenEnded()
@@ -126,7 +130,7 @@ export class CallOrder {
         throw error
       }
     }
-    return this.#inTurn({ kind: 'search', subjects: [{ key }] }, this.#queue.whenReady(), run)
+    return this.#inTurn({ kind: 'search', subjects: [{ key }], isPurge }, this.#queue.whenReady(), run)
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
@@ -158,10 +162,11 @@ export class CallOrder {
 
   /** Starts a call when `need` has fulfilled, and the calls before it have started. */
   #inTurn<R>(
-    { kind, subjects }: Turn,
+    turn: Turn,
     need: Promise<unknown> | undefined,
     run: (boundMs: () => number | undefined) => Promise<R>,
   ): Promise<R> {
+    const { kind } = turn
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
     // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
@@ -187,7 +192,7 @@ export class CallOrder {
       }
     }
     const call: WaitingCall = { kind, isHeldUp: need !== undefined, start }
-    this.#sort(call, subjects)
+    this.#sort(call, turn)
     if (this.#last) this.#last.behind = call
     this.#last = call
     this.#first ??= call
@@ -201,11 +206,12 @@ export class CallOrder {
   }
 
   /** Notes whether a new call may overtake the searches before it. */
-  #sort(call: WaitingCall, subjects: Turn['subjects']): void {
+  #sort(call: WaitingCall, { subjects, isPurge, waitsForPurge }: Turn): void {
     if (call.kind === 'search') {
       this.#searches ??= { last: call, rules: new Overtaking(), passing: new Fifo() }
       this.#searches.last = call
-    } else if (this.#searches?.rules.allows(subjects)) return this.#searches.passing.push(call)
+      if (isPurge) this.#searches.rules.hasPurge = true
+    } else if (this.#searches?.rules.allows(subjects, waitsForPurge)) return this.#searches.passing.push(call)
     this.#searches?.rules.hold(subjects)
   }
 

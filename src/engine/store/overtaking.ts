@@ -19,10 +19,11 @@ export class Overtaking {
   readonly #heldKeys = new Set<Subject['key']>([ANY_KEY])
   readonly #heldIds = new Set<string | undefined>()
   #holdsAll = false
+  hasPurge = false
 
   /** A call without `subjects` changes the whole queue. */
-  allows(subjects: readonly Subject[] | undefined): boolean {
-    if (!subjects || this.#holdsAll) return false
+  allows(subjects: readonly Subject[] | undefined, waitsForPurge = false): boolean {
+    if (!subjects || this.#holdsAll || (waitsForPurge && this.hasPurge)) return false
     return !subjects.some(({ key, id }) => this.#heldKeys.has(key) || this.#heldIds.has(id))
   }
 

@@ -4,10 +4,12 @@
  * An object inside a payload may belong to other payloads too, and a copy would lose its writes. So an object belongs to the message or
  * the part that holds it most directly. If parts look like `{ order, line }`, each owns its line, and they share the order.
  */
+import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { pathOf } from '../claims/place.js'
 import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fields.js'
 import { canRebuild, rebuild } from './rebuild.js'
+import { writeBack } from './write-back.js'
 
 /** The size of a record is its number of names and values, plus this much for each inner object. */
 const OBJECT_SIZE = 8
@@ -66,7 +68,7 @@ export class Original {
 
   private constructor(
     readonly object: object,
-    readonly fields: Fields,
+    public fields: Fields,
     readonly parent?: Original,
     readonly depth = 0,
     readonly isInInstance = false,
@@ -91,11 +93,7 @@ export class Original {
   /** Replaces only the changed objects, and those that lead to one. So the copy of `{ price, user }` with a new price has the same user. */
   copy({ withInstances, isInUse = false }: CopyOptions): Copy {
     const owned = [...this.#owned()]
-    const copyable = new Set<Original>()
-    for (const each of owned) {
-      const isReached = !each.parent || copyable.has(each.parent)
-      if (isReached && (withInstances || each.#isData) && canRebuild(each.object)) copyable.add(each)
-    }
+    const copyable = this.#copyable(withInstances)
     const stale = owned.filter((each) => each.#hasChanged || (isInUse && (each.#isData || each === this)))
     const replaced = withReferrers(
       stale.filter((each) => copyable.has(each)),
@@ -105,6 +103,31 @@ export class Original {
       payload: rebuild(replaced).get(this.object) ?? this.object,
       isExact: owned.every((each) => copyable.has(each) || !(each.#hasChanged || isStream(each.object))),
     }
+  }
+
+  /** The records of the changed objects that no copy can replace. None beside a connection, whose fields mirror the world outside. */
+  changesWithoutCopy(): Original[] {
+    const owned = [...this.#owned()]
+    if (owned.some(({ object }) => isStream(object) || object instanceof EventEmitter)) return []
+    const copyable = this.#copyable(true)
+    return owned.filter((each) => !copyable.has(each) && each.#hasChanged)
+  }
+
+  undoChange(): void {
+    writeBack(this.object, this.fields)
+  }
+
+  acceptChange(): void {
+    this.fields = fieldsOf(this.object) as Fields
+  }
+
+  #copyable(withInstances: boolean): Set<Original> {
+    const copyable = new Set<Original>()
+    for (const each of this.#owned()) {
+      const isReached = !each.parent || copyable.has(each.parent)
+      if (isReached && (withInstances || each.#isData) && canRebuild(each.object)) copyable.add(each)
+    }
+    return copyable
   }
 
   get #isData(): boolean {

@@ -1,5 +1,5 @@
 /**
- * Builds new objects from recorded fields. It writes only into the objects that it has made.
+ * Builds new objects from recorded fields.
  */
 import { EventEmitter } from 'node:events'
 import { isDate, isMap, isSet } from 'node:util/types'
@@ -55,7 +55,7 @@ function blankOf(object: object): object {
   return isMap(object) ? new Map() : Object.create(null)
 }
 
-function fill(copy: object, fields: Fields): void {
+export function fill(copy: object, fields: Fields): void {
   if (Array.isArray(copy)) Object.assign(copy, fields)
   else if (isDate(copy)) copy.setTime(fields[0] as number)
   else if (isSet(copy)) for (const value of fields) copy.add(value)

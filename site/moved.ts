@@ -37,6 +37,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/many-tenants#a-split': 'manual/many-tenants#many-tenants',
   'manual/many-tenants#a-worker': 'manual/many-tenants#many-tenants',
   'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
+  'manual/node-streams#coroutines-of-abort-controller-x': 'manual/coroutines',
   'manual/outages': 'manual/failures#a-service-that-is-down',
   'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',
   'manual/resuming': 'manual/splits#jobs-that-resume',

@@ -197,4 +197,38 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test lists the keys of a queue on Redis, and the format has grown by one.',
     line: 'On Redis, a queue may have one more key',
   },
+  {
+    tests: { d4b738d4: ['waits out a short outage without repeating the stage upstream'] },
+    reason: 'The tests expect a restore of a changed payload, which also undid the writes of other code.',
+    line: 'even a short outage runs the upstream stages again',
+  },
+  {
+    tests: { d4b738d4: ['wait for maxMs if no other message shows that the service is up'] },
+    reason: 'The test reads the first warning of a queue with one attempt.',
+    line: 'for a repeat despite `maxDeliveries: 1`',
+  },
+  {
+    tests: { d4b738d4: ['the error names route.by'] },
+    reason: 'The test expects the refusal of a text, which now names a field.',
+    line: '`route` accepts a text',
+  },
+  {
+    tests: {
+      d4b738d4: [
+        'gets one probe for all workers',
+        'while a waiting lane can probe for its key',
+        'a message behind a probe is explained',
+        'with keys > repeat few paid calls upstream of',
+        'leave the backlog where it is',
+        'a loop that reports its failures waits too',
+      ],
+    },
+    reason: 'The tests expect a backlog to stay untried, which also held back the healthy jobs in that backlog.',
+    line: 'Each message of the backlog may get one call',
+  },
+  {
+    tests: { d4b738d4: ['makes room in a full look-ahead', 'warns when that key fills the look-ahead'] },
+    reason: 'The tests expect the small look-ahead of a new worker, which one hanging tenant could fill.',
+    line: 'may hold 1,000 messages',
+  },
 ]

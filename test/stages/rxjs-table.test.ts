@@ -122,3 +122,28 @@ describe('the table of the operators of RxJS', () => {
     await expect(play(before(rx.map((delivery) => ({ ...delivery, payload: 0 }))))).rejects.toThrow(/use mapPayload/)
   })
 })
+
+describe('a takeUntil after 5 ms', () => {
+  const cancel = <T>(source: rx.Observable<T>) => source.pipe(rx.takeUntil(rx.timer(5)))
+  const work = mergeMap(() => rx.timer(20), 2)
+  const ignoreSignal = mergeMap(() => wait(20), 2)
+  const batch = millrace.batch({ size: 3, withinMs: 100 })
+
+  it.each<[string, number, number, (source: Source) => rx.Observable<unknown>]>([
+    ['downstream of the handler', 2, 5, (source) => pipe(source, work, cancel)],
+    ['upstream of the handler', 0, 20, (source) => pipe(source, cancel, work)],
+    ['with a handler that ignores its signal', 0, 20, (source) => pipe(source, ignoreSignal, cancel)],
+    ['with bufferTime', 2, 10_005, (source) => pipe(source, rx.bufferTime(100), work, cancel)],
+    ['with batch', 2, 5, (source) => pipe(source, batch, work, cancel)],
+  ])('%s releases %i of two messages, and has stopped after %i ms', (_, ready, stoppedMs, flowOf) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 2)
+      const source = queue.source()
+      const beganAt = rx.asyncScheduler.now()
+      await rx.lastValueFrom(flowOf(source).pipe(rx.count()))
+      await source.stop()
+      expect(rx.asyncScheduler.now() - beganAt).toBe(stoppedMs)
+      expect(await queue.stats()).toMatchObject({ ready, claimed: 0, delayed: 0 })
+    }),
+  )
+})

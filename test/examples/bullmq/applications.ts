@@ -14,6 +14,7 @@ const excerpt = (from: string, until: string | undefined, result: string) =>
   programOf({ page: PAGE, from, until, within: `$; return ${result}` })
 const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
 const startWorker = excerpt('async function runJob', 'process.once', '{ worker, stop }')
+const performAndAck = excerpt('const result = await perform', undefined, 'undefined')
 const startWithBackoff = excerpt('const withBackoff', undefined, 'worker')
 
 const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
@@ -67,7 +68,7 @@ export class OnBullMq extends Application {
     await this.jobs.add(kind, { row: id, ...data }, { jobId: id, attempts: this.attempts[kind], ...options.bullmq })
   }
 
-  async start(perform): Promise<void> {
+  async start(perform, onCompleted?): Promise<void> {
     const process = async (job) => {
       this.calls.push(job.data.row)
       return perform({ id: job.data.row, attempt: job.attemptsMade + 1, data: job.data, job })
@@ -75,6 +76,7 @@ export class OnBullMq extends Application {
     const options = { connection: this.connection, concurrency: 1, stalledInterval: 100 }
     const worker = new BullWorker(this.name, process, { ...options, ...this.settings.worker?.bullmq })
     worker.on('failed', (job) => (job.finishedOn ? this.marked.push(job.data.row) : this.delays.push(job.delay)))
+    worker.on('completed', (job) => onCompleted?.(job.data))
     onTestFinished(() => worker.close(true))
     this.#worker = worker
   }
@@ -98,6 +100,25 @@ export class OnBullMq extends Application {
 
   async remove(id: string): Promise<void> {
     await this.jobs.remove(id)
+  }
+
+  async addBulk(list): Promise<void> {
+    const jobOf = ({ id, delayMs, priority }) => ({
+      name: 'pdf',
+      data: { row: id },
+      opts: { jobId: id, delay: delayMs, priority },
+    })
+    await this.jobs.addBulk(list.map(jobOf))
+  }
+
+  async drain(alsoDelayed: boolean): Promise<void> {
+    await this.jobs.drain(alsoDelayed)
+  }
+
+  async stats() {
+    const { waiting, prioritized, delayed, active, failed, completed } = await this.jobs.getJobCounts()
+    const paused = await this.jobs.isPaused()
+    return { ready: waiting + prioritized, delayed, claimed: active, dead: failed, ackedTotal: completed, paused }
   }
 
   countOpen(): Promise<number> {
@@ -130,15 +151,16 @@ export class OnMillrace extends Application {
     await this.jobs.enqueue({ kind, row: id, ...data }, { id, ...options.millrace })
   }
 
-  async start(perform): Promise<void> {
+  async start(perform, onCompleted?): Promise<void> {
+    const process = (delivery) => {
+      this.calls.push(delivery.payload.row)
+      return perform({ id: delivery.payload.row, attempt: delivery.attempt, data: delivery.payload, delivery })
+    }
     this.#running = await startWorker({
       ...this.#names,
       jobs: { work: (runJob, options) => this.#work(runJob, options) },
       markFailed: (row) => this.marked.push(row),
-      perform: (delivery) => {
-        this.calls.push(delivery.payload.row)
-        return perform({ id: delivery.payload.row, attempt: delivery.attempt, data: delivery.payload, delivery })
-      },
+      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
     })
   }
 
@@ -169,6 +191,18 @@ export class OnMillrace extends Application {
 
   async remove(id: string): Promise<void> {
     await this.jobs.cancel(id)
+  }
+
+  async addBulk(list): Promise<void> {
+    await this.jobs.enqueueAll(list.map((entry) => ({ ...entry, payload: { kind: 'pdf', row: entry.id } })))
+  }
+
+  async drain(alsoDelayed: boolean): Promise<void> {
+    await this.jobs.purge(alsoDelayed ? undefined : { state: 'ready' })
+  }
+
+  stats() {
+    return this.jobs.stats()
   }
 
   async countOpen(): Promise<number> {

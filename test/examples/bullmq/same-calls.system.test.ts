@@ -265,7 +265,40 @@ describe('order and values', () => {
   })
 })
 
+describe('the whole queue', () => {
+  onBoth('a bulk waits in a paused queue, and the counts follow its jobs', {}, async (app) => {
+    await app.jobs.pause()
+    await app.start(failIfBad)
+    await app.addBulk([{ id: 'last', priority: 3 }, { id: 'good' }, { id: 'bad' }, { id: 'good' }])
+    expect(await app.stats()).toMatchObject({ ready: 3, claimed: 0, paused: true })
+    await app.jobs.resume()
+    await finish(app)
+    expect(app.calls).toEqual(['good', 'bad', 'last'])
+    expect(await app.stats()).toMatchObject({ ready: 0, dead: 1, ackedTotal: 2, paused: false })
+  })
+
+  onBoth('a drain frees the ids, and deletes delayed jobs only on request', {}, async (app) => {
+    await app.addBulk([{ id: 'now' }, { id: 'later', delayMs: 10 * MINUTE_MS }])
+    await app.drain(false)
+    expect(await app.stats()).toMatchObject({ ready: 0, delayed: 1 })
+    await app.drain(true)
+    await app.addBulk([{ id: 'now' }, { id: 'later' }])
+    expect(await app.stats()).toMatchObject({ ready: 2, delayed: 0 })
+  })
+})
+
 describe('crashes and stops', () => {
+  onBoth('a job is done before its hook begins, so a crash in the hook cannot repeat it', {}, async (app) => {
+    const seen = gate()
+    await app.add('pdf', 'p')
+    await app.start(
+      () => 'a.pdf',
+      ({ row }) => app.get(row).then(seen.open),
+    )
+    expect(await seen.promise).toMatchObject({ state: 'done', result: 'a.pdf' })
+    await finish(app)
+  })
+
   onBoth('a job of one attempt runs again after a crash', {}, async (app) => {
     await app.add('pdf', 'p')
     await crash(app)
@@ -320,6 +353,7 @@ it('the recipes for repeatable jobs and for events run as they are printed', asy
   const run = (from: string, result: string) => programOf({ page: PAGE, from, within: `$; return ${result}` })(names)
   const { schedules, scheduler } = await run('const schedules', '{ schedules, scheduler }')
   const { listener } = await run('const news', '{ listener }')
+  expect(await schedules.list()).toMatchObject([{ options: { overlap: 'skip' } }])
   await schedules.runNow('digest')
   expect([await app.jobs.take(), await heard.promise]).toMatchObject([{ kind: 'pdf' }, { state: 'done' }])
   stop.abort()

@@ -8,6 +8,7 @@ import {
   type Flow,
   json,
   mergeMap,
+  type Operator,
   pipe,
   type Queue,
   retryLater,
@@ -55,6 +56,20 @@ it('route refuses a missing branch, a wrong handler and an unknown field', () =>
   pipe(jobs.source(), route('kind', { mail, pdf: mail }))
   // @ts-expect-error: no job has this field.
   pipe(jobs.source(), route('type', { mail: any, pdf: any }))
+})
+
+it('route has an overload for both forms, so that the compiler can name a missing branch', () => {
+  type Order = { kind: 'mail' }
+  type By = Parameters<typeof route<Order, 'kind', { mail: Operator<Delivery<Order>, string> }, unknown, never>>[0]
+  expectTypeOf<'kind'>().toExtend<By>()
+})
+
+it('route with a function takes three type arguments without a call, and narrows no branch', () => {
+  const bySize = route<number, 'big', { big: Operator<Delivery<number>, string> }>
+  expectTypeOf(bySize).parameter(0).toEqualTypeOf<(delivery: Delivery<number>) => 'big'>()
+  const [toMail, branches] = [() => 'mail' as const, { mail: mergeMap(send, 1), pdf: mergeMap(ignore, 1) }]
+  // @ts-expect-error: the function sends a PDF to the branch for mails.
+  pipe(jobs.source(), route(toMail, branches))
 })
 
 it('route takes a member with several kinds, any text, and numbers', () => {

@@ -76,6 +76,15 @@ it('the advice to set perKey says to upgrade all processes first', async () => {
   )
 })
 
+it('a worker does not advise the perKey that a producer has set since the worker opened the queue', async () => {
+  const [warnings, stop] = [[], new AbortController()]
+  const worker = open({ onWarning: ({ message }) => warnings.push(message) })
+  await worker.tryReceive()
+  await fill(open({ perKey: {} }, server.url, worker.name), 1)
+  await worker.runWorker(() => stop.abort(), { signal: stop.signal })
+  expect(warnings).toEqual([])
+})
+
 it('workflows stay refused, with the reason', () => {
   const error = expect.objectContaining(refusal('workflows', /etcd takes 1.5 MiB/))
   expect(() => new Workflow('order', { backend: rig.backend(server.url) })).toThrow(error)

@@ -140,6 +140,16 @@ export const RECIPES: Record<string, Recipe> = {
     effects: NUMBERS.filter((number) => number % 4),
     left: 10,
   },
+  'a handler that acks before its hook': {
+    page: 'manual/coming-from',
+    from: 'const result = await perform(delivery)',
+    within: 'await run(pipe(queue.source(), mergeMap(async (delivery) => { $ }, 2)), { signal })',
+    queue: 'jobs',
+    names: ({ handler }) => ({
+      perform: (delivery) => handler(delivery).then(() => 'done'),
+      onCompleted: async () => {},
+    }),
+  },
   'a Writable that acks': {
     page: 'manual/node-streams',
     from: 'const writer = new Writable({',

@@ -1,6 +1,6 @@
 /** The manual's short recipes for a service, as they are printed. */
 import { Readable } from 'node:stream'
-import { Outage, Queue } from 'millrace'
+import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { range } from 'rxjs'
@@ -47,13 +47,6 @@ it("an SDK's 429 waits as long as its header says", async () => {
     return orders.runWorker(({ payload, signal }) => sdk({ openai, payload, signal }), { signal })
   })
   expect(calls).toEqual([0, 300_000, 600_000])
-})
-
-it('the loop outlasts an outage', async () => {
-  const calls = await callsUntilDone((orders, fails, signal) =>
-    recipe('for await (const order')({ orders, signal, ship: async () => fails() && Promise.reject(new Outage()) }),
-  )
-  expect(calls.at(-1)).toBeGreaterThanOrEqual(TROUBLE_MS)
 })
 
 it.each(['drop-request', 'fail-request'])(

@@ -1,4 +1,4 @@
-/** What fair turns between keys cost three worker processes, and whether a queue without them costs more than in the last release. */
+/** Measures three worker processes with and without keys, and compares the queue without keys with the last release. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'

@@ -65,7 +65,7 @@ export class Clocks {
       coolsUntil: record.cooldown ? ours(record.cooldown) : 0,
       permits: record.permits.map((permit) => ({ id: permit.id, cost: permit.cost, until: ours(permit) })),
     }
-    // What the rule has left unchanged keeps its author. Otherwise each new writer would add its own doubt.
+    // An unchanged permit keeps the clock of its author. Otherwise each new writer would add its own margin for skew.
     const unchanged = new Map(state?.permits.map((permit, index) => [textOf(permit), record?.permits[index]]))
     const toRecord = ({ state: next, expiresAt }: Booked): LimitRecord => {
       const permits = next.permits.map((permit) => unchanged.get(textOf(permit)) ?? { by: this.#own, ...permit })

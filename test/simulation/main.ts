@@ -13,7 +13,7 @@ import { drawLoad } from './scale/draw-load.js'
 import { printIncidents } from './scale/incidents/judge.js'
 import { printLoads } from './scale/judge.js'
 import { LOAD_NAMES, loadsNamed } from './scale/named-loads.js'
-import { replay, search } from './simulator.js'
+import { record, replay, search } from './simulator.js'
 
 const FAMILIES = {
   runs: 'draw other scenarios, which aim at the runs of a workflow',
@@ -84,6 +84,12 @@ command.addOption(
     .preset(TODAY)
     .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents']),
 )
+command.addOption(
+  new Option(
+    '--record',
+    'print a digest of the calls and their instants for each seed of the working tree, or all calls of one --seed',
+  ).conflicts(['compare', 'adaptive', 'scale', 'incidents']),
+)
 const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
@@ -91,7 +97,10 @@ const usual = Object.entries(USUAL_SEEDS).find(([name]) => flags[name])?.[1]
 const length = usual && command.getOptionValueSource('seeds') === 'default' ? usual : seeds
 const drawn = seed === undefined ? Array.from({ length }, (_, at) => (from ?? 1) + at) : [seed]
 
-if (flags.adaptive) end(await printVerdicts(drawn))
+if (flags.record) {
+  if ((flags.baseline ?? TODAY) !== TODAY) command.error('error: --record plays only the working tree')
+  console.log((await record({ seeds: drawn, family, isBaseline: Boolean(flags.baseline) }, planted)).join('\n'))
+} else if (flags.adaptive) end(await printVerdicts(drawn))
 else if (flags.scale === true) end(await printLoads(drawn.map((each) => [`--seed ${each}`, drawLoad(each)])))
 else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
 else if (flags.incidents) end(await printIncidents(drawn))

@@ -9,6 +9,7 @@ import type { BackendOwner, Hint, QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
 import type { Random } from '../workload/random.js'
+import { note } from './record.js'
 import { type Process, world } from './world.js'
 
 export interface Network {
@@ -103,6 +104,7 @@ export class Link implements Backend {
   }
 
   #call(remote: QueueDriver, verb: keyof QueueDriver, args: unknown[]): Promise<unknown> {
+    note(() => (verb === 'claim' || verb === 'settle' ? `${verb} ${JSON.stringify(args)}` : verb))
     if (verb !== 'claim') return this.#send(() => Reflect.apply(remote[verb] as () => unknown, remote, args))
     // A signal does not travel.
     const { signal: _, ...request } = args[0] as Parameters<QueueDriver['claim']>[0]

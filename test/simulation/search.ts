@@ -5,6 +5,8 @@ import type { Violation } from '../workload/checker/check.js'
 import { withoutAccepted } from './accepted.js'
 import { playAdvice } from './advice/play.js'
 import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
+import { drawService } from './baseline/draw-service.js'
+import { Play as BaselinePlay } from './baseline/play.js'
 import { ChangePlay } from './changes/play.js'
 import { CHANGE_SCENARIOS, type ChangeScenario } from './changes/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
@@ -23,6 +25,7 @@ import type { PipelineScenario } from './pipelines/scenario.js'
 import { Play, type Played, type Trial } from './play.js'
 import { ProgramPlay } from './programs/play.js'
 import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
+import { recordsOf } from './record.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { WORKER_SCENARIOS } from './workers/draw-scenario.js'
 import { playWorkers } from './workers/play.js'
@@ -61,6 +64,7 @@ type AnyScenario =
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
   | { readonly task: 'replay'; readonly seed: number; readonly shrinks: boolean; readonly rule?: string }
+  | { readonly task: 'record'; readonly seeds: readonly number[]; readonly isBaseline: boolean }
 )
 
 export interface Searched {
@@ -161,10 +165,17 @@ async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }
   return { scenario, lines: lines(), violations }
 }
 
+function record({ seeds, isBaseline }: Extract<Order, { task: 'record' }>): Promise<string[]> {
+  return recordsOf(seeds, async (seed) => {
+    if (isBaseline) return [JSON.stringify(await new BaselinePlay(drawService(seed), 'runWorker').run())]
+    return (await play(scenarioOf(seed))).lines()
+  })
+}
+
 // Stacks would take most of the time of a search.
 Error.stackTraceLimit = 0
 const order: Order = JSON.parse(process.argv[2] as string)
 const { family = 'queues' } = order
 const scenarios: fc.Arbitrary<AnyScenario> = FAMILIES[family]
-const result = await (order.task === 'search' ? search(order) : replay(order))
+const result = await (order.task === 'search' ? search(order) : order.task === 'replay' ? replay(order) : record(order))
 process.stdout.write(JSON.stringify(result))

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { scaled } from '../support/scale.js'
-import { replay, search } from './simulator.js'
+import { OUTAGE_FAULTS } from './outages/planted-faults.js'
+import { record, replay, search } from './simulator.js'
 
 it('the first 300 seeds of the simulator break no rule', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(300) })
@@ -43,6 +44,17 @@ it('in the first 100 pipelines for many tenants, a troubled key harms no other',
   // `npm run simulate -- --isolation --seed N` shows both plays of a seed.
   expect(broken).toEqual({})
   expect(counts.faults).toBeGreaterThan(100)
+})
+
+it('the record of an outage stays the same from run to run, and changes with a wait', async () => {
+  const order = { seeds: [1, 2, 4], family: 'outages', isBaseline: false } as const
+  const [first, second, changed] = await Promise.all([
+    record(order),
+    record(order),
+    record(order, OUTAGE_FAULTS['rare-probes']),
+  ])
+  expect(second).toEqual(first)
+  expect(changed).not.toEqual(first)
 })
 
 it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {

@@ -4,6 +4,7 @@
  *   main.ts            `npm run simulate`
  *   simulator.ts       bundles `search.ts`, and runs it in a process of its own
  *   search.ts          plays many seeds, or replays and shrinks one
+ *   record.ts          shows that a change has moved no call
  *   accepted.ts        the kinds of broken rules that fail no search
  *   scenario.ts        draws the processes and the faults of a seed
  *   play.ts            plays one scenario with the workload of `../workload`, and checks its history
@@ -43,6 +44,10 @@ export function search(options: Options<'search'>, planted?: PlantedFault): Prom
 
 export function replay(options: Options<'replay'>, planted?: PlantedFault): Promise<Replayed> {
   return run({ task: 'replay', ...options }, planted)
+}
+
+export function record(options: Options<'record'>, planted?: PlantedFault): Promise<string[]> {
+  return run({ task: 'record', ...options }, planted)
 }
 
 function run<Result>(order: Order, planted: PlantedFault | undefined): Promise<Result> {

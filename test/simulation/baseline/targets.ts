@@ -1,6 +1,7 @@
 /** The API and the database of a service, one of which has the trouble. */
 import { RetryAfter } from 'millrace'
 import type { Row } from '../../workload/readme-programs.js'
+import { note } from '../record.js'
 import { CONNECT_MS, errorOf, wait } from '../scale/endpoints.js'
 import { SECOND } from '../scale/load.js'
 import { world } from '../world.js'
@@ -23,6 +24,7 @@ export class Targets {
     const message = ledger.messages[of]
     const how = this.#fateOf(target, message, index)
     const fails = how !== undefined && how !== 'slows'
+    note(() => `${target} ${of}.${index} ${how ?? 'succeeds'}`)
     ledger.count('calls', message)
     // Half of the calls that time out take effect.
     if (!fails || (how === 'hangs' && message.random.chance(0.5))) {

@@ -66,6 +66,27 @@ it('a requeued file whose items differ in each delivery repeats only its page', 
     expect(save.done.map(({ id }) => id)).toEqual(upTo(50).slice(20))
   }))
 
+it('if two rows before an offset are deleted between two workers, the second warns, and starts two rows too late', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 0)
+    const [first, second] = [worker(10), worker(10)]
+    await work([reading(() => upTo(50)), mergeMap(first, 1)], 205)
+    await work([reading(() => upTo(50).slice(2)), mergeMap(second, 1)])
+    // The checkpoint is the offset 20, where row 22 stands now. Row 21 never runs.
+    expect([first.done, second.done]).toEqual([upTo(21), upTo(50).slice(22)])
+    expect(warnings[0]).toContain('checkpoint')
+  }))
+
+it('without a checkpoint, the same edit repeats the finished rows, and skips none', () =>
+  marbles(async (helpers) => {
+    const { work, warnings } = await fileOf(helpers, 0)
+    const [save, edited] = [worker(10), upTo(50).slice(2)]
+    await work([flatMapPayload(() => upTo(50), { resumable }), mergeMap(worker(10), 1)], 205)
+    await work([flatMapPayload(() => edited, { resumable }), mergeMap(save, 1)])
+    expect(save.done).toEqual(edited)
+    expect(warnings).toEqual([expect.stringContaining('run again')])
+  }))
+
 it('a reader that keeps the version of its file in the checkpoint loses no row of an edit between two workers', () =>
   marbles(async (helpers) => {
     function* read(version, rows, cursor) {

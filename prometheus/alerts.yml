@@ -57,7 +57,7 @@ groups:
           severity: critical
         annotations:
           summary: Queue {{ $labels.queue }} has the alarm {{ $labels.code }}.
-          description: The dashboard and millrace status say what is wrong, and how to mend it.
+          description: The dashboard and millrace status say what is wrong, and how to fix it.
 
       - alert: MillraceNoConsumer
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="no-consumer", severity!="note"}[2m]))
@@ -112,7 +112,7 @@ groups:
           severity: info
         annotations:
           summary: The retention of queue {{ $labels.queue }} keeps deleting dead letters.
-          description: Mend the cause of the failures, and requeue the dead letters that you still need.
+          description: Fix the cause of the failures, and requeue the dead letters that you still need.
 
       - alert: MillracePaused
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="paused", severity!="note"}[2m]))

@@ -3,7 +3,7 @@
  *
  *     npm run demo:operate
  *
- * Find the shop's five troubles on the dashboard or with the command, and mend them. Each run begins with a new store.
+ * Find the shop's five troubles on the dashboard or with the command, and fix them. Each run begins with a new store.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -24,7 +24,7 @@ const backend = sqliteBackend(url, { durability: 'normal' })
 const shop = new Shop(backend)
 try {
   await shop.open()
-  console.log(`A small shop has five troubles, and all show within 20 s. Find them, and mend them without losing a message.
+  console.log(`A small shop has five troubles, and all show within 20 s. Find them, and fix them without losing a message.
 
 Two things to know of this shop:
 - It starts workers by its schedules. Where a queue needs one, run the schedule now.

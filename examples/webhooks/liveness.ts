@@ -1,4 +1,4 @@
-/** A liveness probe that tests the worker. It never calls the store, because a restart cannot mend the store. */
+/** A liveness probe that tests the worker. It never calls the store, because a restart cannot fix the store. */
 import type { FlowReport } from 'millrace'
 
 /** Far above the `timeoutMs` of each step. */

@@ -25,7 +25,7 @@ const REMEDIES: readonly [RegExp, (deployment: Deployment, finding: Finding) => 
   [/runWorker/, (it) => it.deploy({ sink: 'runWorker' })],
   [/retry the message/i, (it, { remedy }) => it.queue.retry(remedy.action.id)],
   // The service of one tenant is not the operator's to mend.
-  [/Mend the cause|Bring the service back|higher quota/, async (it) => it.plan.traffic.ben ?? it.deploy(HEALTHY)],
+  [/Fix the cause|Bring the service back|higher quota/, async (it) => it.plan.traffic.ben ?? it.deploy(HEALTHY)],
 ]
 
 function ordered(lookAhead: number): Partial<Plan> {

@@ -46,7 +46,7 @@ it('draws the steps of all workers, keeps two versions apart, and shows names as
   await tab.sees(/2 workers.*enrich.*8 lanes/, card)
   for (const text of ['Bottleneck', /\d failed/, `Error: ${MARKUP}`, `Feeds save, ${MARKUP}`, 'wait <b>anna</b>'])
     await tab.sees(text, card)
-  await tab.sees(/Key.*<b>anna<\/b>/i, tab.get('region', 'At work'))
+  await tab.sees(/Key.*<b>anna<\/b>/i, tab.get('region', 'Claimed'))
 
   const stopNew = start(
     pipe(

@@ -110,7 +110,7 @@ describe('one queue', () => {
     await tab.lists(ids, more.slice(19))
     await tab.page.reload()
     await tab.lists(ids, more.slice(19))
-    for (const [state, expected] of Object.entries({ 'At work 1': ['held-1'], 'Delayed 1': ['later-1'] })) {
+    for (const [state, expected] of Object.entries({ 'Claimed 1': ['held-1'], 'Delayed 1': ['later-1'] })) {
       await tab.follow(state, states)
       await tab.lists(ids, expected)
     }

@@ -107,7 +107,7 @@ function fails(reading: Reading, { at }: Proposal): string | undefined {
 
 function isRefused(reading: Reading, { change, targets }: Proposal): string | undefined {
   if (!reading.isCoolingDown || (change === 'higher-quota' && targets.includes(reading))) return undefined
-  return `${nameOf(reading)} meets a RetryAfter at this rate already.`
+  return `The service of ${nameOf(reading)} already refuses calls, so more calls will not help.`
 }
 
 /** Even the quickest calls become slower only if all calls queue up somewhere. */

@@ -24,7 +24,7 @@ const VERBS = {
     doing: 'Requeueing',
     done: 'Requeued',
     look: 'primary',
-    effect: 'Each begins anew with attempt 1. Mend the cause first, or they die again.',
+    effect: 'Each begins anew with attempt 1. Fix the cause first, or they die again.',
   },
   purge: {
     name: 'Purge',

@@ -24,7 +24,7 @@ export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
   paused: ['Paused', 'note'],
   limited: ['Limited', 'note'],
   delayed: ['Delayed', 'idle'],
-  claimed: ['At work', 'busy'],
+  claimed: ['Claimed', 'busy'],
   dead: ['Dead', 'alarm'],
   'dead-elsewhere': ['Dead, and moved', 'warning'],
   done: ['Done', 'good'],

@@ -15,7 +15,7 @@ import { describeSearch, MessageTable } from './table.js'
 const PAGE_SIZE = 20
 const NO_MESSAGES: Record<MessageState, string> = {
   ready: 'No message is ready',
-  claimed: 'No message is at work',
+  claimed: 'No message is claimed',
   delayed: 'No message is delayed',
   dead: 'No message is dead',
   finished: 'The history has no such message',

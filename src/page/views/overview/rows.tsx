@@ -12,7 +12,7 @@ import { sentence } from '../../text/format.js'
 import type { Label } from '../../text/labels.js'
 import { type Entry, isTroubled } from './order.js'
 
-const COUNTER_TITLES = ['Ready', 'Oldest', 'At work', 'Delayed', 'Dead']
+const COUNTER_TITLES = ['Ready', 'Oldest', 'Claimed', 'Delayed', 'Dead']
 
 interface TableProps {
   label: string

@@ -17,7 +17,7 @@ export function Claims({ queue, claims, total }: { queue: string; claims: QueueH
   const rows = claims.slice(0, ROWS)
   const hint = total > rows.length && rows.length > 0 && `The oldest ${rows.length} of ${count(total)}`
   return (
-    <Card title="At work" hint={hint} class="claims">
+    <Card title="Claimed" hint={hint} class="claims">
       {rows.length === 0 ? (
         <Empty icon="idle" title={total === 0 ? 'No worker holds a message now' : 'The claims have just ended'} />
       ) : (

@@ -89,7 +89,7 @@ function Counters({ queue, stats }: { queue: string; stats: QueueHistory['stats'
   const counters = Object.entries({
     Ready: <Count value={stats.ready} />,
     Oldest: <Age ms={stats.oldestReadyAgeMs} />,
-    'At work': <Count value={stats.claimed} />,
+    Claimed: <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
     Dead: <DeadCount queue={queue} value={stats.dead} />,
     Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,

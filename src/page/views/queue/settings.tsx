@@ -22,7 +22,7 @@ export function Settings({ settings, trimmed }: { settings: SharedSettings; trim
               ? { reject: 'Rejects', dropOldest: 'Drops the oldest' }[whenFull]
               : undefined,
           ],
-          ['Max at work', maxClaimed == null ? noLimit : count(maxClaimed)],
+          ['Max claimed', maxClaimed == null ? noLimit : count(maxClaimed)],
           ['Max rate', rate ? describeRate(rate) : noLimit],
           ['Per key', perKey ? describeKeys(perKey) : undefined],
           ['Max of one key', perKey?.maxLength ? counted(perKey.maxLength, 'message') : undefined],

@@ -108,7 +108,7 @@ function confirmRetry({ workflow, group, hasMore }: GroupProps): void {
         <Text>{group.error}</Text>
       </p>
       <p>
-        Each run with this error goes on at its failed step, with fresh attempts. Mend the cause first, or the runs fail
+        Each run with this error goes on at its failed step, with fresh attempts. Fix the cause first, or the runs fail
         again.
       </p>
     </Dialog>

@@ -7,6 +7,7 @@ import type { Page } from './page.js'
 
 /** Old and new addresses below `docs`. A section without an entry follows its page, and keeps its anchor. */
 export const MOVED: Readonly<Record<string, string>> = {
+  'decisions/0039-bulkhead': 'decisions/0043-shared-lanes#a-fixed-bound-for-each-key',
   'guide/3-failures#when-a-service-says-later': 'guide/3-failures#when-a-service-is-down-or-says-later',
   'guide/5-first-workflow': 'guide/6-first-workflow',
   'guide/6-schedules': 'guide/7-schedules',
@@ -39,7 +40,11 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
   'manual/node-streams#coroutines-of-abort-controller-x': 'manual/coroutines',
   'manual/outages': 'manual/failures#a-service-that-is-down',
+  'manual/recipes#a-401-or-a-bad-deploy': 'manual/failures#a-401-or-a-bad-deploy',
+  'manual/recipes#a-long-outage-on-rabbitmq': 'manual/rabbitmq#long-waits-and-outages',
   'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',
+  'manual/recipes#an-sdks-own-429': 'manual/failures#an-sdks-own-429',
+  'manual/recipes#give-up-on-an-endpoint': 'manual/failures#give-up-on-an-endpoint',
   'manual/resuming': 'manual/splits#jobs-that-resume',
   'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',
   'manual/shared-limits#after-a-429': 'manual/failures#a-429-despite-a-rate-limit',

@@ -24,7 +24,10 @@ function follow(address: string): string {
 }
 
 it('leads from each address of the last release to a page or a section that exists', () => {
-  const files = git('ls-tree', '-r', '--name-only', NEWEST, 'docs/guide', 'docs/manual').trim().split('\n')
+  const folders = ['docs/guide', 'docs/manual', 'docs/decisions']
+  const files = git('ls-tree', '-r', '--name-only', NEWEST, ...folders)
+    .trim()
+    .split('\n')
   const addresses = files.flatMap((file) => {
     const page = file.replace(/\.md$/, '')
     // The title needs no entry, because an unknown anchor leads to the top of a page.

@@ -10,8 +10,9 @@ import { stopAt, upTo } from '../../support/pipelines.js'
 import { programOf } from './excerpt.js'
 
 const TROUBLE_MS = 600_000
-const recipe = (from: string) => programOf({ page: 'manual/recipes', from })
-const [unauthorised, sdk] = [recipe('if (response.status === 401)'), recipe('await openai.')]
+const unauthorised = programOf({ page: 'manual/failures', from: 'if (response.status === 401)' })
+const sdk = programOf({ page: 'manual/failures', from: 'await openai.' })
+const produce = programOf({ page: 'manual/recipes', from: 'const enqueue =' })
 
 /** Runs a worker on a message of one attempt, whose service fails for ten minutes. Fulfils with the instants of the calls. */
 async function callsUntilDone(work: (orders: Queue, fails: () => boolean, signal: AbortSignal) => Promise<unknown>) {
@@ -84,7 +85,7 @@ it.each(['drop-request', 'fail-request'])(
 it('a stream and an Observable wait for room in a queue', () =>
   onFakeClock(async () => {
     await using rows = new Queue('rows', { backend: memoryBackend(), limits: { maxLength: 2 } })
-    const producing = recipe('const enqueue =')({ rows, stream: Readable.from(upTo(4)), observable: range(4, 4) })
+    const producing = produce({ rows, stream: Readable.from(upTo(4)), observable: range(4, 4) })
     for (const row of upTo(8)) expect(await pass(10).then(() => rows.take())).toBe(row)
     await producing
   }))

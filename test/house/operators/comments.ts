@@ -54,14 +54,24 @@ export function entriesOf(operator: string): Entry[] {
   })
 }
 
-/** Replaces the table of the operators, and all sections from the first group on. */
+/** The question that leads a reader to each group. */
+const QUESTIONS = {
+  Handlers: 'How do I do the work, and ack the message?',
+  'Transforming and filtering': 'How do I change or skip a message on its way to the handler?',
+  'Batching and splitting': 'How do I work on many messages at once, or on the parts of one?',
+  'Merging and branching': 'How do I read several queues, or feed several handlers?',
+  Limits: 'How do I keep to a quota, keep an order, or hold back one tenant?',
+  'Failure policies': 'What should happen when a call fails?',
+}
+
+/** Replaces the tables of the operators, and all sections from the first group on. */
 export function updateIndex(page: string): string {
   const groups = Object.entries(GROUPS).map(([title, scenes]) => ({ title, names: Object.keys(scenes) }))
   const rowOf = (name: string) => [`[\`${name}\`](#${name.toLowerCase()})`, entriesOf(name)[0].sentence]
-  const overview = table(
-    ['operator', 'what it does'],
-    groups.flatMap(({ names }) => names.map(rowOf)),
-  )
+  const overview = groups.flatMap(({ title, names }) => [
+    `**${QUESTIONS[title]}**`,
+    table(['operator', 'what it does'], names.map(rowOf)),
+  ])
   const sectionOf = (name: string) =>
     blocks(
       `### ${name}`,
@@ -72,6 +82,7 @@ export function updateIndex(page: string): string {
     )
   const sections = blocks(...groups.flatMap(({ title, names }) => [`## ${title}`, ...names.map(sectionOf)]))
   const [written] = page.split(`## ${groups[0].title}\n`)
+  const introduction = written.replace(/(?<=^## Find an operator\n\n).*?(?=\n\n## )/ms, blocks(...overview))
   // In the manual, a `ts` block is a whole program.
-  return `${written.replace(/^\| operator (.+\n)+/m, `${overview}\n`)}${sections.replaceAll('```ts', '```js')}\n`
+  return `${introduction}${sections.replaceAll('```ts', '```js')}\n`
 }

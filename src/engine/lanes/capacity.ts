@@ -19,7 +19,7 @@ import type { Prefetch } from './prefetch.js'
  * stand still. With `autoAck`, a crash would lose the members that wait.
  */
 export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
-  return held.hasWorkToLose || (passage.charges !== undefined && !held.options.autoAck)
+  return held.stagesPassed > 0 || (passage.charges !== undefined && !held.options.autoAck)
 }
 
 export class Capacity implements ClaimThrottle {

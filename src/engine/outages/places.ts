@@ -4,7 +4,8 @@
  * After `delivery.fail`, in a loop and in `through`, Millrace cannot repeat the call, so the message always goes back.
  */
 import type { AnyDelivery } from '../claims/delivery.js'
-import { cursorKeepsParts, isFresh, MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
+import { isFresh, repeatsStages } from '../claims/lost-work.js'
+import { MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
 
 /** One message or part whose service fails. */
 export interface OutageCase {
@@ -31,12 +32,4 @@ export function staysInLane({
   if (isFresh(delivery) || inLaneMs >= delivery.held.options.maxLeaseMs) return false
   if (outageMs <= MAX_SHORT_WAIT_MS) return true
   return repeatsStages(delivery) && !needsEvidence && (blocksNobody || hasSpareLane)
-}
-
-/** A release repeats a stage, an async function or finished parts. The split of a resumable message does not count. */
-export function repeatsStages(delivery: AnyDelivery): boolean {
-  const { held, root } = delivery
-  if (held === root || !cursorKeepsParts(delivery)) return !isFresh(delivery)
-  // The split counts as the first call of each part.
-  return held.callsPassed > 1 || root.stagesPassed > 0
 }

@@ -55,6 +55,22 @@ export interface PerKey {
   readonly maxLength?: number | null
 }
 
+/** The limits of one key. Each replaces a number that holds for all other keys, and has no effect while there is no such number. */
+export interface KeyLimits {
+  /** Replaces `perKey.concurrency`. Only a queue whose own number is 1 keeps the order of a key through an outage. */
+  readonly concurrency?: number
+  /** Replaces the `limit` of a `rate` with `perKey`. The `perMs` of the queue stays. */
+  readonly rate?: { readonly limit: number }
+  /** For example, `{ api: 100 }` replaces the `limit` of `rateLimit({ name: 'api', by, limitsFrom: queue })`. */
+  readonly rateLimits?: Readonly<Record<string, number>>
+}
+
+/** A key that has limits of its own. */
+export interface KeyLimitsEntry {
+  readonly key: string
+  readonly limits: KeyLimits
+}
+
 /** At most `limit` messages start in any `perMs` milliseconds. Each claim is a start. */
 export interface Rate {
   readonly limit: number

@@ -72,10 +72,15 @@ export function isHeldBack(queue: GatedQueue): boolean {
   return ready > 0 && (ready === queue.gate.heldBack || holdOnQueue(queue) !== undefined)
 }
 
-/** Why a cooldown or a rate closes a gate. `undefined` if neither does. */
-export function timedHold({ restsUntil, starts }: Gate, rate: Rate | null, now: number): Hold | undefined {
+/** Why a cooldown or a rate closes a gate. `undefined` if neither does. `ownLimit` replaces the limit of the rate. */
+export function timedHold(
+  { restsUntil, starts }: Gate,
+  rate: Rate | null,
+  now: number,
+  ownLimit?: number,
+): Hold | undefined {
   if (restsUntil > now) return { limit: 'retryAfter', until: restsUntil }
-  const start = rate ? starts.at(-rate.limit) : undefined
+  const start = rate ? starts.at(-(ownLimit ?? rate.limit)) : undefined
   if (!rate || start === undefined || start + rate.perMs <= now) return undefined
   return { limit: 'rate', until: start + rate.perMs }
 }

@@ -6,6 +6,7 @@ import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.j
 import type { Counters } from './counters.js'
 import { newGate, type QueueGate } from './gate.js'
 import type { HistoryStore } from './history.js'
+import type { KeyLimitStore } from './key-limits.js'
 import type { KeyQueueStore } from './key-queues.js'
 import { type Message, NEVER } from './message.js'
 import type { Listed } from './order.js'
@@ -65,6 +66,11 @@ export abstract class QueueStorage {
 
   /** The key queues. `undefined` unless the present settings give each key a key queue: see `hasKeyQueues`. */
   get keyQueues(): KeyQueueStore | undefined {
+    return undefined
+  }
+
+  /** The limits of single keys, under any settings. Only stores with the feature `keyLimits` have them. */
+  get keyLimits(): KeyLimitStore | undefined {
     return undefined
   }
 

@@ -160,6 +160,15 @@ CREATE INDEX millrace_bookings_by_expiry ON millrace_bookings (expiresAt)`,
 ALTER TABLE millrace_lines ADD COLUMN stalled INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE millrace_lines ADD COLUMN outage TEXT;
 CREATE INDEX millrace_failing ON millrace_lines (queue) WHERE outage IS NOT NULL`,
+  `ALTER TABLE millrace_queues ADD COLUMN keyLimits INTEGER NOT NULL DEFAULT 0;
+CREATE TABLE millrace_key_limits (
+  queue INTEGER NOT NULL,
+  key TEXT NOT NULL,
+  limits TEXT NOT NULL,
+  PRIMARY KEY (queue, key)
+) STRICT, WITHOUT ROWID;
+CREATE TRIGGER millrace_key_limits_removal AFTER DELETE ON millrace_queues
+  BEGIN DELETE FROM millrace_key_limits WHERE queue = old.id; END`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

@@ -17,6 +17,8 @@ export interface QueueRow extends Counters {
   gate: string | null
   /** The `CountedRange` of the history as JSON. Null unless the queue has had `history.maxBytes`. */
   counted: string | null
+  /** How many keys have limits of their own. */
+  keyLimits: number
 }
 
 /** Each transaction copies the row. On Node 20 a spread of so many fields is slow, and so is each later use of its result. */
@@ -29,6 +31,7 @@ export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
     nextDueAt: row.nextDueAt,
     gate: row.gate,
     counted: row.counted,
+    keyLimits: row.keyLimits,
     enqueued: row.enqueued,
     acked: row.acked,
     forwarded: row.forwarded,

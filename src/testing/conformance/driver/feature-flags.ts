@@ -106,6 +106,11 @@ export const featureFlags: Concern = {
       lacking('claimLimits'),
     ),
     scenario(
+      'a backend without limits of single keys refuses them with an error that names the feature',
+      (bench) => assert.rejects(bench.queue().setKeyLimits('a', { concurrency: 2 }), unsupported('keyLimits')),
+      lacking('keyLimits'),
+    ),
+    scenario(
       'a backend without follow-ups refuses to store a message again, with an error that names the feature',
       (bench) => assert.rejects(bench.queue().enqueue('a', { id: 'a', ifExists: 'again' }), unsupported('followUps')),
       lacking('followUps'),

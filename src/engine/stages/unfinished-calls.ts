@@ -6,7 +6,7 @@ import { type Deferred, deferred } from '../async/deferred.js'
 import { RecentMap } from '../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import { cooldownKeyOf, sharesCooldown } from './claim-groups.js'
+import { cooldownKeyOf, sharesCooldown } from '../cooldowns/claim-groups.js'
 
 /** How many calls of a key have got a result. */
 interface LearnedQuota {

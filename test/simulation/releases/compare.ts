@@ -38,7 +38,7 @@ export async function compare(releases: readonly [string, string], seeds: readon
   const folder = mkdtempSync(join(tmpdir(), 'millrace-compare-'))
   try {
     const roots = releases.map((release) => rootOf(release, folder))
-    const hasKeyedLimits = roots.every((root) => existsSync(join(root, 'src/operators/bulkhead.ts')))
+    const bothHave = (file: string) => roots.every((root) => existsSync(join(root, file)))
     const results = new Map<number, Compared>()
     let open = seeds
     for (const jitters of ROUNDS) {
@@ -47,14 +47,20 @@ export async function compare(releases: readonly [string, string], seeds: readon
         runOn<Played[]>(root, 'releases/play.ts', {
           seeds: open,
           jitters: jitters.map((each) => each + side * LATER_JITTERS),
-          hasKeyedLimits,
+          hasKeyedLimits: bothHave('src/operators/bulkhead.ts'),
+          hasRunWorker: bothHave('src/sinks/run-worker.ts'),
         } satisfies Order)
       const [earlier, later] = await Promise.all(roots.map(playOn))
       for (const [at, { program, outcomes }] of earlier.entries()) {
         const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
         const after = [...(results.get(program.seed)?.after ?? []), ...later[at].outcomes]
         const isBreak = (each: Regression) => releases[1] !== TODAY || !isAccepted(releases[0], program, each)
-        results.set(program.seed, { program, before, after, regressions: regressionsOf(before, after).filter(isBreak) })
+        results.set(program.seed, {
+          program,
+          before,
+          after,
+          regressions: regressionsOf(program, before, after).filter(isBreak),
+        })
       }
       open = open.filter((seed) => results.get(seed)?.regressions.length)
     }

@@ -4,7 +4,7 @@
  * A release breaks a program where a trouble meets the feature that deals with it. So each trouble raises the odds of such features.
  */
 import { Random } from '../../workload/random.js'
-import type { Call, Program, Step, Trouble } from './program.js'
+import type { Call, Outage, Program, Step, Trouble } from './program.js'
 
 const USUAL = {
   route: 0.2,
@@ -22,14 +22,18 @@ const USUAL = {
 }
 type Odds = typeof USUAL
 
-export function drawProgram(seed: number): Program {
+/** If both releases have `runWorker`, each fourth seed uses that sink, mostly through an outage. */
+export function drawProgram(seed: number, hasRunWorker: boolean): Program {
   const random = new Random(seed)
   const [troubles, raised] = drawTroubles(random)
+  const sink = hasRunWorker && seed % 4 === 0 ? 'runWorker' : 'run'
+  if (sink === 'runWorker' && random.chance(0.8)) troubles.unshift(drawOutage(random))
   const odds = { ...USUAL, ...random.maybe(0.75, raised) }
   const troubled = drawChain(random, odds, troubles)
   const route = random.maybe(odds.route, { kind: 'route', branches: [troubled, drawChain(random, USUAL, [])] })
   return {
     seed,
+    sink,
     workers: random.pick([1, 1, 2]),
     latencyMs: random.pick([0, 2, 10, 40]),
     queues: random.chance(odds.merge) ? 2 : 1,
@@ -75,6 +79,18 @@ function drawTroubles(random: Random): [Trouble[], Partial<Odds>] {
     [[{ kind: 'poison', nth: random.pick([5, 20]) }], withPolicies],
     [[{ kind: 'outage', fromMs, untilMs: fromMs + random.pick([3_000, 30_000]) }], withPolicies],
   ])
+}
+
+/** The longest outage outlasts the five minutes after which a key closes. */
+function drawOutage(random: Random): Outage {
+  const fromMs = random.pick([0, 300, 2_000])
+  return {
+    kind: 'outage',
+    fromMs,
+    untilMs: fromMs + random.pick([3_000, 60_000, 60_000, 400_000]),
+    symptom: random.pick(['refusal', 'timeout', 502, 503]),
+    only: random.pick([undefined, undefined, 'tenant', 'job']),
+  }
 }
 
 function drawPolicies(random: Random, odds: Odds): Step[] {

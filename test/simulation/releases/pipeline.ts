@@ -15,7 +15,7 @@ export interface Surroundings {
   onHandled(items: readonly Item[]): void
 }
 
-const PARTS = [0, 1, 2]
+export const PARTS = [0, 1, 2]
 const BATCHES = { size: 5, withinMs: 100 }
 
 export function pipelineOf(steps: readonly Step[], around: Surroundings, place = 'step'): Operator {

@@ -1,8 +1,9 @@
-/** A user's program and its load, as data. Each release from 0.7.0 on can run it. */
+/** A user's program and its load, as data. Each release from 0.7.0 on can run it, but `runWorker` needs 0.9.0. */
 
 /** A *tenant* has one key, or a key for each of its messages. Tenant 0 has the troubles that meet only one. */
 export interface Program {
   readonly seed: number
+  readonly sink: 'run' | 'runWorker'
   readonly workers: number
   readonly latencyMs: number
   /** A `merge` joins two queues. Tenants take the queues in turn. */
@@ -50,7 +51,17 @@ export type Trouble =
   /** The calls of tenant 0 get a 502 and a 429 in turn. */
   | { readonly kind: 'broken'; readonly waitMs: number; readonly untilMs: number }
   | { readonly kind: 'flaky'; readonly share: number }
-  | { readonly kind: 'outage'; readonly fromMs: number; readonly untilMs: number }
+  | Outage
+
+export interface Outage {
+  readonly kind: 'outage'
+  readonly fromMs: number
+  readonly untilMs: number
+  /** Without a symptom, the calls fail with an error that does not look like an outage. */
+  readonly symptom?: 'refusal' | 'timeout' | 502 | 503
+  /** `'job'`: every other message of each tenant. Default: all calls fail. */
+  readonly only?: 'tenant' | 'job' | undefined
+}
 
 /** The payload of a message, or of a part. */
 export interface Item {

@@ -2,7 +2,7 @@
 import { RetryAfter } from 'millrace'
 import { Random } from '../../workload/random.js'
 import { world } from '../world.js'
-import type { Call, Item, Program, Trouble } from './program.js'
+import type { Call, Item, Outage, Program, Trouble } from './program.js'
 
 export class Service {
   /** The calls that it has not refused with a 429. */
@@ -29,11 +29,12 @@ export class Service {
     if (refusal) throw refusal
     this.paid += 1
     await sleep(Math.max(ms, ...answers.filter((answer) => typeof answer === 'number')))
-    if (answers.includes('fails')) throw new Error('502')
+    const error = answers.find((answer) => answer instanceof Error)
+    if (error) throw error
   }
 
   /** A number is the time of a slow call. */
-  #answer(trouble: Trouble, visits: readonly (Item & { visit: number })[]): RetryAfter | 'fails' | number | false {
+  #answer(trouble: Trouble, visits: readonly (Item & { visit: number })[]): Error | number | false {
     const { seed, tenants } = this.program
     const troubled = visits.filter(({ tenant }) => tenant === 0)
     const each = (nth: number, offset: number) => troubled.filter(({ n }) => (n / tenants) % nth === offset)
@@ -50,18 +51,28 @@ export class Service {
       case 'slow':
         return each(trouble.nth, 2).length > 0 && trouble.ms
       case 'poison':
-        return each(trouble.nth, 1).length > 0 && 'fails'
+        return each(trouble.nth, 1).length > 0 && errorOf()
       case 'broken':
         if (troubled.length === 0 || now >= trouble.untilMs) return false
-        return ++this.#brokenCalls % 2 === 1 ? 'fails' : new RetryAfter(trouble.waitMs)
+        return ++this.#brokenCalls % 2 === 1 ? errorOf() : new RetryAfter(trouble.waitMs)
       case 'flaky': {
         const [{ n, part = 0, visit }] = visits
-        return new Random(((seed * 1_009 + n) * 7 + part) * 101 + visit).split().chance(trouble.share) && 'fails'
+        return new Random(((seed * 1_009 + n) * 7 + part) * 101 + visit).split().chance(trouble.share) && errorOf()
       }
-      case 'outage':
-        return now >= trouble.fromMs && now < trouble.untilMs && 'fails'
+      case 'outage': {
+        const { fromMs, untilMs, symptom, only = 'all' } = trouble
+        const hit = { all: visits, tenant: troubled, job: visits.filter(({ n }) => Math.floor(n / tenants) % 2 === 0) }
+        return now >= fromMs && now < untilMs && hit[only].length > 0 && errorOf(symptom)
+      }
     }
   }
+}
+
+function errorOf(symptom?: Outage['symptom']): Error {
+  if (symptom === undefined) return new Error('502')
+  const codes = { refusal: 'ECONNREFUSED', timeout: 'ETIMEDOUT' }
+  const fields = typeof symptom === 'number' ? { status: symptom } : { code: codes[symptom] }
+  return Object.assign(new Error('the call failed'), fields)
 }
 
 function count(counts: Map<string, number>, name: string): number {

@@ -7,8 +7,9 @@
 import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { pathOf } from '../claims/place.js'
+import { noteCopies } from './copied-parts.js'
 import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fields.js'
-import { canRebuild, rebuild } from './rebuild.js'
+import { canRebuild, rebuild, withReferrers } from './rebuild.js'
 import { writeBack } from './write-back.js'
 
 /** The size of a record is its number of names and values, plus this much for each inner object. */
@@ -37,6 +38,8 @@ const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 export type PayloadState = 'unchanged' | 'changed' | 'unknown' | 'shared'
 
 interface CopyOptions {
+  /** The claim of which the payload is a part. */
+  readonly whole: HeldClaim | undefined
   /** Also copies instances of classes. An ORM may know an entity by its identity, so that is a last resort. */
   readonly withInstances: boolean
   /** A call may still write to the payload, so the copy also replaces the unchanged data. */
@@ -91,16 +94,18 @@ export class Original {
   }
 
   /** Replaces only the changed objects, and those that lead to one. So the copy of `{ price, user }` with a new price has the same user. */
-  copy({ withInstances, isInUse = false }: CopyOptions): Copy {
+  copy({ whole, withInstances, isInUse = false }: CopyOptions): Copy {
     const owned = [...this.#owned()]
     const copyable = this.#copyable(withInstances)
     const stale = owned.filter((each) => each.#hasChanged || (isInUse && (each.#isData || each === this)))
     const replaced = withReferrers(
       stale.filter((each) => copyable.has(each)),
-      copyable,
+      [...copyable],
     )
+    const copies = rebuild(replaced)
+    noteCopies(whole, copies)
     return {
-      payload: rebuild(replaced).get(this.object) ?? this.object,
+      payload: copies.get(this.object) ?? this.object,
       isExact: owned.every((each) => copyable.has(each) || !(each.#hasChanged || isStream(each.object))),
     }
   }
@@ -172,15 +177,6 @@ export class Original {
     this.#inner = { records: records.slice(1), path }
     return true
   }
-}
-
-/** Adds each record of `all` whose object leads to an object of `records`. */
-function withReferrers(records: readonly Original[], all: ReadonlySet<Original>): Original[] {
-  const referrers = new Map<unknown, Original[]>([...all].map(({ object }) => [object, []]))
-  for (const each of all) for (const value of each.fields) referrers.get(value)?.push(each)
-  const found = new Set(records)
-  for (const { object } of found) for (const each of referrers.get(object) ?? []) found.add(each)
-  return [...found]
 }
 
 /** A record follows no instance inside another, because the client of a service leads to most objects of its process. */

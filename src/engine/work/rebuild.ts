@@ -5,7 +5,7 @@ import { EventEmitter } from 'node:events'
 import { isDate, isMap, isSet } from 'node:util/types'
 import { type Fields, isData, isStream, PRIVATE_ACCESS } from './fields.js'
 
-interface Recorded {
+export interface Recorded {
   readonly object: object
   readonly fields: Fields
 }
@@ -22,6 +22,15 @@ export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
     Object.setPrototypeOf(copy, Object.getPrototypeOf(object))
   }
   return copies
+}
+
+/** Adds each record of `all` whose object leads to an object of `records`. */
+export function withReferrers(records: readonly Recorded[], all: readonly Recorded[]): Recorded[] {
+  const referrers = new Map<unknown, Recorded[]>(all.map(({ object }) => [object, []]))
+  for (const each of all) for (const value of each.fields) referrers.get(value)?.push(each)
+  const found = new Set(records)
+  for (const { object } of found) for (const each of referrers.get(object) ?? []) found.add(each)
+  return [...found]
 }
 
 /** Whether a copy of the fields would work like the object. A connection or a class with a `#private` field has more state than that. */

@@ -1,6 +1,7 @@
 /**
  * What all errors of Millrace share: a base class, a name that outlasts a minifier, a form for JSON, and an `instanceof` across copies.
  */
+import { isNativeError } from 'node:util/types'
 import { escaped, printable, withoutSecrets } from './safe-text.js'
 
 type ClassesByName = Readonly<Record<string, object>>
@@ -29,7 +30,25 @@ function toJSON(this: Error): object {
 /** The text and the fields of an error. A field may be the very value that JSON has refused, such as a `bigint`. */
 export function errorAsJson(error: Error): object {
   const fields = Object.entries(error).map(([name, value]) => [name, asJson(value)])
-  return { name: error.name, message: printable(String(error.message)), ...Object.fromEntries(fields) }
+  const shown = { name: error.name, message: printable(String(error.message)), ...Object.fromEntries(fields) }
+  return standingInFor(error, shown)
+}
+
+/**
+ * A logger's replacer asks `value instanceof Error`, and then reads the stack. But `JSON.stringify` gives it only the result of `toJSON`.
+ * So that result gets the class of the error, and all its other members, which are not enumerable.
+ */
+function standingInFor(error: Error, shown: object): object {
+  // Some serialisers call `toJSON` again on its result.
+  Object.defineProperty(shown, 'toJSON', { value: undefined })
+  for (let owner = error; owner && Object.getPrototypeOf(owner); owner = Object.getPrototypeOf(owner))
+    for (const name of Object.getOwnPropertyNames(owner).filter((each) => !Object.hasOwn(shown, each)))
+      Object.defineProperty(shown, name, {
+        get: () => Reflect.get(error, name),
+        set: (value) => Object.defineProperty(shown, name, { value, writable: true, enumerable: true }),
+        configurable: true,
+      })
+  return Object.setPrototypeOf(shown, Object.getPrototypeOf(error))
 }
 
 /** The values that `asJson` is copying now. A field may refer back to its error, whose `toJSON` then comes here again. */
@@ -39,6 +58,7 @@ function asJson(value: unknown): unknown {
   if (copying.has(value)) return describeValue(value)
   copying.add(value)
   try {
+    if (isNativeError(value) && (!('toJSON' in value) || value.toJSON === toJSON)) return errorAsJson(value)
     return JSON.parse(JSON.stringify({ value })).value
   } catch {
     return describeValue(value)

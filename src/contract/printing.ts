@@ -47,7 +47,9 @@ export function neverPrint({ prototype }: { readonly prototype: object }): void 
 /** Gives the JSON of a failure or an event the text of its `error`. An error has no `message` in JSON, and may contain itself. */
 export function printingError<E>(event: E): E {
   const { error } = event as { readonly error?: unknown }
-  return isNativeError(error) ? Object.defineProperty(event, 'toJSON', asMethod(eventAsJson)) : event
+  // An earlier observer may have frozen the event, and `Object.defineProperty` would then throw.
+  if (isNativeError(error)) Reflect.defineProperty(event as object, 'toJSON', asMethod(eventAsJson))
+  return event
 }
 
 function eventAsJson(this: { readonly error: unknown }): object {

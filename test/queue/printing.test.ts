@@ -118,6 +118,43 @@ describe('as JSON', () => {
     expect(asJson(error)).toEqual({ name, code, field, message, value: shown })
   })
 
+  it('an error has its stack for a program that lists its names', () => {
+    const error = new PayloadError('payload', 1, 'is odd', { cause: 'a rule' })
+    const logged = JSON.parse(JSON.stringify(error, Object.getOwnPropertyNames(error)))
+    expect(logged).toMatchObject({ stack: error.stack, cause: 'a rule' })
+  })
+
+  it('a replacer still finds the errors in a failure, with their classes, stacks and causes', async () => {
+    class HttpError extends Error {
+      readonly #status = 400
+      readonly first = new Error('the first try')
+      get status() {
+        return this.#status
+      }
+    }
+    const error = new HttpError('refused', { cause: new PayloadError('payload', 1, 'is odd') })
+    function replacer(_: string, value: unknown) {
+      if (value instanceof HttpError) return [value.stack, value.status, value.cause, value.first]
+      return value instanceof Error ? value.stack : value
+    }
+    const lines: string[] = []
+    const fail = mergeMap(() => Promise.reject(error), 1)
+    await drain(pipe((await filled('a')).source, fail), {
+      onFailure: (each) => lines.push(JSON.stringify(each, replacer)),
+    })
+    expect(JSON.parse(lines[0]).error).toEqual([error.stack, 400, error.cause.stack, error.first.stack])
+  })
+
+  it('a failure reaches each observer, also if the first one freezes it', async () => {
+    const { source } = await filled('a')
+    const events: object[] = []
+    source.events.subscribe(Object.freeze)
+    source.events.subscribe((event) => event.type === 'failed' && events.push(event))
+    const fail = mergeMap(() => Promise.reject(new Error('refused')), 1)
+    await drain(pipe(source, fail), { onFailure() {} })
+    expect(asJson(events)).toMatchObject([{ error: { message: 'refused' } }])
+  })
+
   it('a failure has the text of its error, also if that error contains itself', async () => {
     const { source } = await filled('a')
     const error = Object.assign(new Error('refused'), { status: 400, socket: loop })

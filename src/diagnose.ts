@@ -21,6 +21,7 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
   loadDiagnosis()
     .then(async ({ diagnoseQueue, readPipelines, withStoreFindings }) => {
       const { findings } = await diagnoseQueue(queue.name, (read) => queue.call(read, signal), {
+        features: queue.backend.features,
         clock: queue.clock,
         signal,
         readReports: ({ ready, claimed, delayed, dead }) =>

@@ -3,6 +3,7 @@
  */
 
 import type { QueueStats } from '../../contract/driver.js'
+import type { DriverFeatures } from '../../contract/features.js'
 import type { Finding } from '../../contract/finding.js'
 import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
@@ -25,6 +26,7 @@ export const MOST = 0.8
 
 export interface Facts extends Details {
   readonly queue: string
+  readonly features: DriverFeatures | undefined
   readonly now: number
   readonly stats: QueueStats
   readonly trend: Trend | undefined

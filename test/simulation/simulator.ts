@@ -86,7 +86,7 @@ export async function runBundled<Result>(program: string, order: object, options
 }
 
 /** Changes the file on its way into the bundle. */
-function planting({ file, changes }: PlantedFault): Plugin {
+export function planting({ file, changes }: PlantedFault): Plugin {
   let contents = readFileSync(join(ROOT, file), 'utf8')
   for (const [from, to] of Object.entries(changes)) {
     if (!contents.includes(from)) throw new Error(`the planted fault does not fit any more: ${file} lacks "${from}"`)

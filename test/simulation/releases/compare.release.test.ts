@@ -1,6 +1,6 @@
 /** The comparison finds real regressions, and takes no jitter for one. A change of `draw.ts` needs new seeds. */
 import { expect, it } from 'vitest'
-import { NEWEST } from '../../releases/versions.js'
+import { NEWEST, TODAY } from '../../releases/versions.js'
 import { compare } from './compare.js'
 
 it.each([
@@ -11,6 +11,24 @@ it.each([
 ])('finds that 0.8.0 serves a program worse than 0.7.0: %s', async (_, seed, rule) => {
   const [{ regressions }] = await compare(['45f73e93', 'b358e522'], [seed])
   expect(regressions.map((each) => each.rule)).toContain(rule)
+})
+
+it.each([
+  {
+    fault: 'no longer waits out outages',
+    file: 'src/sinks/run-worker.ts',
+    changes: { 'outlastOutages = true': 'outlastOutages = false' },
+    rule: 'the same messages are done',
+  },
+  {
+    fault: 'acks a message in an outage',
+    file: 'src/engine/claims/failure.ts',
+    changes: { "kind: 'requeue', delayMs, countAttempt: false, isWait: true, isOutage: true": "kind: 'ack'" },
+    rule: 'no message is lost',
+  },
+])('finds a runWorker that $fault', async (planted) => {
+  const all = await compare([NEWEST, TODAY], [4, 8, 12, 16], planted)
+  expect(all.flatMap(({ regressions }) => regressions.map(({ rule }) => rule))).toContain(planted.rule)
 })
 
 it('finds no difference between a release and itself, with other jitter', async () => {

@@ -13,7 +13,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { checkOutRelease, ROOT } from '../../releases/live/build-release.js'
 import { TODAY } from '../../releases/versions.js'
-import { runBundled } from '../simulator.js'
+import type { PlantedFault } from '../planted-faults.js'
+import { planting, runBundled } from '../simulator.js'
 import { isAccepted } from './accepted.js'
 import type { Order, Played } from './play.js'
 import type { Program } from './program.js'
@@ -33,8 +34,12 @@ export interface Compared {
 const ROUNDS = [[1], [2, 3], [4, 5, 6, 7, 8]]
 const LATER_JITTERS = 100
 
-/** Each release is a commit, or `TODAY` for the working tree. */
-export async function compare(releases: readonly [string, string], seeds: readonly number[]): Promise<Compared[]> {
+/** Each release is a commit, or `TODAY` for the working tree, which gets the `planted` fault. */
+export async function compare(
+  releases: readonly [string, string],
+  seeds: readonly number[],
+  planted?: PlantedFault,
+): Promise<Compared[]> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-compare-'))
   try {
     const roots = releases.map((release) => rootOf(release, folder))
@@ -43,13 +48,15 @@ export async function compare(releases: readonly [string, string], seeds: readon
     let open = seeds
     for (const jitters of ROUNDS) {
       if (open.length === 0) break
-      const playOn = (root: string, side: number) =>
-        runOn<Played[]>(root, 'releases/play.ts', {
+      const playOn = (root: string, side: number) => {
+        const order: Order = {
           seeds: open,
           jitters: jitters.map((each) => each + side * LATER_JITTERS),
           hasKeyedLimits: bothHave('src/operators/bulkhead.ts'),
           hasRunWorker: bothHave('src/sinks/run-worker.ts'),
-        } satisfies Order)
+        }
+        return runOn<Played[]>(root, 'releases/play.ts', order, planted)
+      }
       const [earlier, later] = await Promise.all(roots.map(playOn))
       for (const [at, { program, outcomes }] of earlier.entries()) {
         const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
@@ -79,11 +86,12 @@ export function rootOf(release: string, folder: string): string {
 }
 
 /** Runs a program of the simulator with the library that lies below `root`. */
-export function runOn<Result>(root: string, program: string, order: object): Promise<Result> {
+export function runOn<Result>(root: string, program: string, order: object, planted?: PlantedFault): Promise<Result> {
   const alias = {
     millrace: join(root, 'src/index.ts'),
     'millrace/memory': join(root, 'src/sources/memory/index.ts'),
     'millrace/workflow': join(root, 'src/workflow/index.ts'),
   }
-  return runBundled(program, order, { alias, logOverride: { 'import-is-undefined': 'silent' } })
+  const plugins = planted ? [planting(planted)] : []
+  return runBundled(program, order, { alias, plugins, logOverride: { 'import-is-undefined': 'silent' } })
 }

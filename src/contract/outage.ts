@@ -4,6 +4,8 @@
 import type { Delivery } from './delivery.js'
 import { keepNames, MillraceError, matchByCode } from './error-base.js'
 
+export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
+
 export interface OutlastOutagesOptions {
   /**
    * Returns true for further errors that may mean an outage. Millrace treats them like a timeout, so a message that keeps failing

@@ -15,6 +15,7 @@ import { BATCH_SIZE } from '../workflow/records.js'
 import { unreported } from '../workflow/steps/checks.js'
 import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/stored/record.js'
 import { hasMessages, isOver, type Step } from '../workflow/stored/step.js'
+import { wakeMessages } from '../workflow/stored/wake.js'
 
 /**
  * The messages and child runs that one retry of a step makes ready, also in the command. The oldest come first.
@@ -24,7 +25,7 @@ const MAX_RETRIED = 1_000
 
 export interface StepRetry {
   /**
-   * - `'retried'`: `count` messages or blocked runs are ready now.
+   * - `'retried'`: `count` messages, closures or blocked runs are ready now.
    * - `'ready'`: the work was ready before, and waits for a worker.
    * - `'waiting'`: only time, a value or its closure can end the step.
    * - `'finished'`: the step or the run has ended, or the run stops the step.
@@ -42,19 +43,25 @@ interface Tally {
   retried: number
   ready: number
   closures: number
+  /** The closures whose wait has ended. */
+  woken: number
 }
 
 /**
  * Retries the open messages of a step as `queue.retry()` does, also those of its child runs. Without `step` it takes all open
- * steps. A blocked run gets its next replay now.
+ * steps. A blocked run gets its next replay now, and a closure that waits out an outage or a `RetryAfter` its next call.
  */
 export async function retryStep(backend: Backend, workflow: string, id: string, step?: string): Promise<StepRetry> {
   nameRule(id, 'id')
-  const tally = { seen: 0, retried: 0, ready: 0, closures: 0 }
+  const tally = { seen: 0, retried: 0, ready: 0, closures: 0, woken: 0 }
   const record = await retryRun(backend, tally, workflow, id, step)
   const run = `Run ${shellWord(id)}`
   const subject = step === undefined ? run : `Step ${shellWord(step)} of run ${shellWord(id)}`
-  const answer = (state: StepRetry['state'], sentence: string) => ({ state, count: tally.retried, sentence })
+  const answer = (state: StepRetry['state'], sentence: string) => ({
+    state,
+    count: tally.retried + tally.woken,
+    sentence,
+  })
   if (!record) return answer('unknown', `${run} is unknown.`)
   const steps = stepsAtWork(record, step)
   const isMissing = step !== undefined && steps.length === 0
@@ -62,15 +69,25 @@ export async function retryStep(backend: Backend, workflow: string, id: string, 
     return answer('unknown', `${run} has begun no step ${shellWord(step)}.`)
   if (record.end || isMissing)
     return answer('finished', `${subject} has ended, and cannot run again. You can retry a failed run as a whole.`)
+  const pause = (await onWorkflow(backend, workflow, (opened) => opened.isPaused()))
+    ? ' But the workflow is paused.'
+    : ''
+  if (record.error !== undefined)
+    return answer('retried', `${run} was blocked. The next free worker tries it again.${pause}`)
+  const [state, predicate] = describeTally(tally, steps)
+  return answer(state, `${subject} ${predicate}${pause}`)
+}
+
+function describeTally(tally: Tally, steps: readonly Step[]): [state: StepRetry['state'], predicate: string] {
   const rest = tally.seen >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
-  if (record.error !== undefined) return answer('retried', `${run} was blocked. The next free worker tries it again.`)
-  if (tally.retried > 0) return answer('retried', `${subject} runs again: ${count(tally.retried, 'message')}.${rest}`)
+  if (tally.retried > 0) return ['retried', `runs again: ${count(tally.retried, 'message')}.${rest}`]
+  if (tally.woken > 0) return ['retried', `waits no longer. The next free worker makes the call.${rest}`]
   if (tally.ready === 0 && tally.closures > 0)
-    return answer('waiting', `${subject} waits for a closure. Its worker begins each attempt when it is due.`)
+    return ['waiting', 'waits for a closure. Its worker begins each attempt when it is due.']
   const isWaiting = tally.ready === 0 && (tally.seen > 0 || !steps.every(hasMessages))
   return isWaiting
-    ? answer('waiting', `${subject} sleeps or waits for a value, so it has nothing to run again.`)
-    : answer('ready', `${subject} is ready, and waits for a worker.`)
+    ? ['waiting', 'sleeps or waits for a value, so it has nothing to run again.']
+    : ['ready', 'is ready, and waits for a worker.']
 }
 
 /** A record of an earlier release also has the steps that are over. */
@@ -101,6 +118,9 @@ function retryRun(
       await records.store([replayMessage(id)])
       tally.retried += 1
     }
+    const wakes = wakeMessages(id, steps)
+    if (wakes.length > 0) await records.store(wakes)
+    tally.woken += wakes.length
     tally.closures += steps.filter(({ kind }) => kind === 'do').length
     const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
     for (const step of steps.filter(hasMessages)) await retryOpen(backend, tally, reader, step)

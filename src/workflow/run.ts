@@ -2,8 +2,15 @@
  * The object with which the function of a workflow names its steps.
  */
 import type { AfterAbortOption, Backoff, RetryDelay } from '../contract/handler.js'
+import type { OutlastOutagesOptions } from '../contract/outage.js'
 import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
 import type { End } from '../engine/claims/report.js'
+
+/** The fields of a step take precedence over those of its worker. */
+export interface StepOutageOptions extends Pick<OutlastOutagesOptions, 'when'> {
+  /** After a step has waited so long for its service, its failures count as attempts again. Default: a day. */
+  readonly maxMs?: number
+}
 
 interface AfterRetryOption {
   /**
@@ -84,6 +91,11 @@ export interface DoOptions extends AfterAbortOption, AfterRetryOption {
   readonly retry?: Backoff | RetryDelay
   /** How long one attempt may take, in milliseconds. Its signal then aborts, and it has `graceMs` to end. Default: no limit. */
   readonly timeoutMs?: number
+  /**
+   * Lets the step wait while its service is down, without using up its attempts. Turn this off for a step that has a fallback, or
+   * give it a short `maxMs`. Default: false with `maxDeliveries: 1`, and otherwise the option of the worker.
+   */
+  readonly outlastOutages?: boolean | StepOutageOptions
 }
 
 /**

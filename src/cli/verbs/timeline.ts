@@ -37,7 +37,7 @@ export function addTimeline(program: Command): void {
 }
 
 function describeRun(run: RunStatus): string {
-  const { id, state, startedAt, input, end, blocked, stack, key, queued } = run
+  const { id, state, startedAt, input, end, blocked, stack, key, queued, outage } = run
   return textOf([
     `Run ${shellWord(id)}: ${state}`,
     key !== undefined && `Key: ${shellWord(key)}`,
@@ -47,6 +47,7 @@ function describeRun(run: RunStatus): string {
     input !== undefined && `Input: ${quoted(input)}`,
     end && describeEnd(end, quoted),
     blocked && `Blocked: ${blocked.error}`,
+    outage && `Outage in step ${shellWord(outage.step)}: ${outage.error}`,
     ...(stack?.split('\n').map((frame) => `    ${frame.trim()}`) ?? []),
   ])
 }
@@ -65,7 +66,7 @@ function rowOf(step: StepStatus, runStartedAt: number | undefined): (string | nu
   const inputs = total > 1 ? ` (${Math.max(0, ended - failures)} of ${total} done)` : ''
   const failed = errors.find(({ index }) => index !== undefined)
   const own = end?.state === 'done' ? end.result !== undefined && quoted(end.result) : (end ?? errors.at(-1))?.reason
-  const note = failed ? `${titleOfFailure(failed)}: ${failed.reason}` : own
+  const note = failed ? `${titleOfFailure(failed)}: ${failed.reason}` : (step.postponed?.error ?? own)
   return [shellWord(name), isUndo ? 'undo' : kind, stateOfStep(step) + inputs, ...times, attempts, cut(note || '')]
 }
 

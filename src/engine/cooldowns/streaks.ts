@@ -11,7 +11,7 @@ import type { PassedLimit } from './passed-limits.js'
 const GROWTH = 0.1
 const MAX_GUESS_MS = 60_000
 /** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */
-const LASTING_MS = 600_000
+export const LASTING_MS = 600_000
 const LASTING_WAITS = 10
 /** This many keys in a row close a shared limit. That time grows slowly, because healthy keys may wait behind dozens without credit. */
 const SEVERAL_KEYS = 3

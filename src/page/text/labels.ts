@@ -33,9 +33,10 @@ export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
   unknown: ['Unknown', 'note'],
 }
 
-export const RUN_STATES: Record<RunState | 'queued', Label> = {
+export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {
   queued: ['Queued', 'idle'],
   running: ['Running', 'busy'],
+  outage: ['In outage', 'warning'],
   stopping: ['Stopping', 'warning'],
   undoing: ['Undoing', 'warning'],
   done: ['Done', 'good'],
@@ -43,6 +44,7 @@ export const RUN_STATES: Record<RunState | 'queued', Label> = {
   cancelled: ['Cancelled', 'note'],
 }
 
-export function labelOfRun({ state, queued }: RunSummary): Label {
+export function labelOfRun({ state, queued, outage }: RunSummary): Label {
+  if (outage && state === 'running') return RUN_STATES.outage
   return RUN_STATES[queued ? 'queued' : state]
 }

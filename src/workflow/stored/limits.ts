@@ -1,9 +1,10 @@
 /**
  * The bounds of a run, and the rules for its names. They keep a record, an id and an activation within what a store takes.
  */
+import { notAsync } from '../../contract/arguments.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { escapePart, RUN, STEP } from '../../contract/names.js'
-import { name, type Rule } from '../../contract/options.js'
+import { duration, name, options, type Rule } from '../../contract/options.js'
 import { enqueueOptions } from '../../contract/rules.js'
 
 /** How long a run is kept after its end. */
@@ -90,6 +91,11 @@ export const repeatedNames: Rule = (value, field) => {
   if (!Array.isArray(value) || value.length > MAX_REPEATED_NAMES)
     throw new InvalidOptionError(field, value, `a list of at most ${MAX_REPEATED_NAMES} names`)
   for (const [at, each] of value.entries()) stepName(each, `${field}[${at}]`)
+}
+
+export const stepOutages: Rule = (value, field) => {
+  if (typeof value === 'object') options({ when: notAsync, maxMs: duration(1) })(value, field)
+  else if (typeof value !== 'boolean') throw new InvalidOptionError(field, value, 'true, false or an object')
 }
 
 export const runId: Rule = (value, field) => {

@@ -165,6 +165,8 @@ export async function takeTour(backend: FaultyBackend): Promise<void> {
 
   expect((await use('search', { text: SECRET })).messages).toHaveLength(5)
   await steer(use)
+  expect(await use('pause-workflow', {})).toEqual({ paused: true })
+  expect(await use('resume-workflow', {})).toEqual({ paused: false, woken: 0 })
   await use('remove', {}, 409)
   await use('remove-workflow', {}, 409)
   expect(await use('remove', { force: true })).toEqual({ purged: expect.any(Number) })

@@ -3,6 +3,7 @@ import { closures } from './closures.js'
 import { deploys } from './deploys.js'
 import { errors } from './errors.js'
 import { jobs } from './jobs.js'
+import { operating } from './operating.js'
 import { parents } from './parents.js'
 import { retries } from './retries.js'
 import { steps } from './steps.js'
@@ -27,4 +28,5 @@ export const CASES = Object.entries({
   ...turns,
   ...parents,
   ...again,
+  ...operating,
 })

@@ -21,6 +21,8 @@ export interface Outage extends Pick<Failure, 'id' | 'key'> {
   readonly isOfKey: boolean
 }
 
+type OfWaitingStep = Pick<Outage, 'id' | 'key' | 'step' | 'ms'>
+
 export const FAILURES = {
   /** An attempt of one message has failed. Event: `failed`. */
   attempt: {
@@ -79,6 +81,21 @@ export const FAILURES = {
     text: ({ id, reason }: OfMessage & { reason: string }) =>
       `message ${describeName(id)} will run again despite maxDeliveries: 1, although its call may have had an effect. ` +
       `To count each failure as an attempt, set outlastOutages: false. This error looks like an outage: ${reason}`,
+  },
+  /** A closure of a workflow waits for its service. */
+  'step-outage': {
+    code: 'MILLRACE_OUTAGE',
+    text: ({ ms, reason, needsPerKey, ...work }: OfWaitingStep & { reason: string; needsPerKey: boolean }) =>
+      `${describeWork(work)} waits out an outage, and loses no attempt. ` +
+      (needsPerKey ? 'One key can fill all lanes and places, so give the workflow a perKey.concurrency. ' : '') +
+      `Its calls have failed for ${Math.round(ms / 1_000)} s: ${reason}`,
+  },
+  /** Without `outlastOutages`, a closure keeps throwing a `RetryAfter` that names no wait. */
+  'step-refused': {
+    code: 'MILLRACE_OUTAGE',
+    text: ({ ms, ...work }: OfWaitingStep) =>
+      `${describeWork(work)} has been refused for ${Math.round(ms / 60_000)} min. Its RetryAfter names no wait, so the step runs ` +
+      'each second. With runWorker or outlastOutages, that wait grows.',
   },
   'circuit-opened': {
     code: 'MILLRACE_CIRCUIT_OPENED',

@@ -152,10 +152,11 @@ function Fold(props: { title: string; preview: string; children: ComponentChildr
   )
 }
 
-/** The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's. */
+/** The step has buttons of its own to retry a message and to send. A pause, or the wait of a closure, needs the remedy's. */
 function StepAdvice({ reason, notes, remedy }: Advice): JSX.Element {
   const verb = remedy.action?.verb
-  const shown = verb === 'resume' ? remedy : { text: verb === 'send' || verb === 'post' ? '' : remedy.text }
+  const hasButton = verb === 'resume' || verb === 'resume-workflow' || verb === 'retry-step'
+  const shown = hasButton ? remedy : { text: verb === 'send' || verb === 'post' ? '' : remedy.text }
   return (
     <div class="row apart">
       <Statement sentence={`It ${reason}`} notes={notes} remedy={shown} />

@@ -11,6 +11,7 @@ import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded, Problem } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
 import { Badge, NameLink, None, Snippet, When } from '../../parts/text.js'
+import { pauseWorkflow } from '../../state/actions.js'
 import { RequestError } from '../../state/api.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
@@ -29,6 +30,7 @@ type Filter = { state: (typeof STATES)[number] | undefined; idPrefix: string | u
 
 export function WorkflowView({ workflow, query }: { workflow: string; query: Query }) {
   const answer = useWorkflows()
+  const summary = answer.data?.workflows.find(({ name }) => name === workflow)
   const state = STATES.find((each) => each === query['state'])
   const filter = { state, idPrefix: query['idPrefix'] || undefined, error: query['error'] || undefined }
   return (
@@ -40,7 +42,12 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
           button="Find"
           onSearch={(text) => goTo(links.workflow(workflow, { idPrefix: text || undefined }))}
         />
-        {answer.data?.workflows.some(({ name }) => name === workflow) && (
+        {summary?.findings.every(({ code }) => code !== 'paused') && (
+          <Action icon="pause" onClick={() => pauseWorkflow(workflow)}>
+            Pause workflow
+          </Action>
+        )}
+        {summary && (
           <Action icon="trash" onClick={() => confirmRemove('workflow', workflow)}>
             Remove workflow
           </Action>
@@ -68,9 +75,10 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
 
 function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
   const { state, idPrefix, error } = filter
-  const queued = state === 'queued' && { state: undefined, queued: 'true' }
+  const flag = (state === 'queued' || state === 'outage') && { state: undefined, [state]: 'true' }
+  const none = state === 'outage' ? 'No runs in an outage' : `No ${state ?? ''} runs`
   const answer = useAnswer<RunList>(
-    urlOf(['workflows', workflow, 'runs'], { ...filter, ...queued, limit: String(ROWS) }),
+    urlOf(['workflows', workflow, 'runs'], { ...filter, ...flag, limit: String(ROWS) }),
     'once',
   )
   const tabs = [undefined, ...STATES].map((each) => ({
@@ -91,7 +99,7 @@ function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
             {runs.length > 0 ? (
               <RunTable workflow={workflow} runs={runs} />
             ) : (
-              <Empty icon="workflow" title={`No ${state ?? ''} runs${hasMore || idPrefix || error ? ' found' : ''}`} />
+              <Empty icon="workflow" title={`${none}${hasMore || idPrefix || error ? ' found' : ''}`} />
             )}
             {hasMore && (
               <p class="card-note">
@@ -138,6 +146,6 @@ function State(run: RunSummary): JSX.Element {
   )
 }
 
-function reasonOf({ end, blocked }: RunSummary): string | undefined {
-  return end && 'reason' in end ? end.reason : blocked?.error
+function reasonOf({ end, blocked, outage }: RunSummary): string | undefined {
+  return end && 'reason' in end ? end.reason : (blocked ?? outage)?.error
 }

@@ -1,0 +1,104 @@
+/**
+ * Decides which failures of a closure cost no attempt: a `RetryAfter`, and under `outlastOutages` an outage.
+ *
+ * A run waits in the store, and probes for itself, ever more rarely. The errors, the waits and the evidence against a bad input are
+ * those of messages.
+ */
+import { callSync } from '../../contract/arguments.js'
+import { cooldownMsOf } from '../../contract/checks.js'
+import { DEFAULT_MAX_OUTAGE_MS } from '../../contract/outage.js'
+import { withGuessedWait } from '../../contract/retry-after.js'
+import { LASTING_MS } from '../../engine/cooldowns/streaks.js'
+import { describeReason } from '../../engine/events/causes/describe.js'
+import { type Symptom, symptomOf } from '../../engine/events/symptoms.js'
+import { FIRST_WAIT_MS, messageWaitMs, spread } from '../../engine/outages/waits.js'
+import type { Worker } from '../activation/activation.js'
+import type { Call } from '../replay/calls.js'
+import type { Replay } from '../replay/replay.js'
+import type { StepOutageOptions } from '../run.js'
+import type { RunDelivery } from '../stored/host.js'
+import { postponementOf, type StepOutage } from '../stored/step.js'
+import { BadInputs, type JudgedCall } from './bad-inputs.js'
+
+export interface ClosureCall extends JudgedCall {
+  readonly host: Worker
+  readonly replay: Replay
+  readonly delivery: RunDelivery
+  readonly call: Call
+  readonly attempt: number
+}
+
+/** The wait after a call that does not count. Without `outage`, the closure has asked for that wait. */
+interface Wait {
+  readonly delayMs: number
+  readonly outage?: StepOutage
+}
+
+export class ClosureOutages {
+  readonly badInputs = new BadInputs()
+
+  /** `option` is the `outlastOutages` of the worker. */
+  constructor(readonly option: boolean | StepOutageOptions) {}
+
+  /** Returns `undefined` if the failure counts as an attempt. `now` is by the store's clock. */
+  waitAfter(plan: ClosureCall, error: unknown, now: number): Wait | undefined {
+    const askedMs = cooldownMsOf(error)
+    const isGuess = withGuessedWait.has(error as object)
+    if (askedMs !== undefined && !isGuess) return { delayMs: askedMs }
+    // A step with one attempt must not run twice. But its `RetryAfter` asks for another call.
+    const { maxDeliveries, outlastOutages = (maxDeliveries !== 1 || isGuess) && this.option } = plan.call.options ?? {}
+    if (outlastOutages) return this.#waitOut(plan, error, now, asOptions(outlastOutages))
+    if (askedMs === undefined) return undefined
+    const ms = now - (postponementOf(plan.step)?.since ?? now)
+    if (ms >= LASTING_MS) plan.delivery.held.reporter.warn('step-refused', { ...workOf(plan), ms })
+    return { delayMs: askedMs }
+  }
+
+  #waitOut(plan: ClosureCall, error: unknown, now: number, own: StepOutageOptions): Wait | undefined {
+    const ofWorker = asOptions(this.option)
+    const { when = ofWorker.when, maxMs = ofWorker.maxMs ?? DEFAULT_MAX_OUTAGE_MS } = own
+    const { since = now, calls = 0 } = plan.step.outage ?? {}
+    const failingMs = Math.max(0, now - since)
+    const symptom = failingMs < maxMs && symptomIn(plan, error, when)
+    if (!symptom || this.badInputs.onFailure(plan, symptom, now)) return undefined
+    const waitMs = spread(messageWaitMs(failingMs, calls + 1), plan.host.records.queue.clock.random())
+    const wait = { delayMs: Math.min(waitMs, maxMs - failingMs), outage: { since, calls: calls + 1 } }
+    announce(plan, error, wait, failingMs)
+    return wait
+  }
+}
+
+/** Names a closure in a failure or a warning. */
+export function workOf({ delivery, call, key }: ClosureCall): { id: string; step: string; key?: string } {
+  return { id: delivery.id, step: call.name, ...(key !== undefined && { key }) }
+}
+
+function asOptions(option: boolean | StepOutageOptions): StepOutageOptions {
+  return typeof option === 'object' ? option : {}
+}
+
+/** A getter of the error may throw, and so may `when`. */
+function symptomIn(
+  { delivery, replay }: ClosureCall,
+  error: unknown,
+  when: StepOutageOptions['when'],
+): Symptom | undefined {
+  if (withGuessedWait.has(error as object)) return 'down'
+  try {
+    const isNamed = (): unknown => when && callSync('outlastOutages.when', when, error)
+    return symptomOf(error, replay.input) ?? (isNamed() ? 'unclear' : undefined)
+  } catch (cause) {
+    return void delivery.held.reporter.onCallbackError(cause)
+  }
+}
+
+function announce(plan: ClosureCall, error: unknown, { delayMs, outage }: Required<Wait>, ms: number): void {
+  const { attempt, delivery, host, key } = plan
+  const { reporter } = delivery.held
+  const failure = { ...workOf(plan), attempt, error, delayMs, outage: { since: outage.since } }
+  reporter.onFailedSilently({ ...failure, next: 'retry' }, undefined)
+  // A blip that ends with the first wait is no news.
+  if (ms <= FIRST_WAIT_MS) return
+  const needsPerKey = key !== undefined && host.turns.isOpen && !host.turns.hasKeyLimit
+  reporter.warn('step-outage', { ...workOf(plan), ms, reason: describeReason(error), needsPerKey })
+}

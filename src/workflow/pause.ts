@@ -1,0 +1,44 @@
+/**
+ * Pauses and resumes a workflow. The pause is that of its two queues, so the workers of every release obey it.
+ */
+import type { NewMessage } from '../contract/driver.js'
+import { ListReader } from './listing/list-reader.js'
+import { runsAtWork } from './listing/run-index.js'
+import { BATCH_SIZE, type Records } from './records.js'
+import type { Host } from './stored/host.js'
+import { wakeMessages } from './stored/wake.js'
+import { isMarked, turnsQueueOf } from './turns.js'
+
+export async function pause(host: Host): Promise<void> {
+  await host.records.queue.calls.alone(async (send) => {
+    await send((driver) => driver.pause(undefined))
+    await steerTickets(host, 'pause')
+  })
+}
+
+/** The tickets come first. So after a failure in between, the workflow still shows as paused. */
+export async function resume(host: Host): Promise<{ woken: number }> {
+  await host.records.queue.calls.alone(async (send) => {
+    await steerTickets(host, 'resume')
+    await send((driver) => driver.resume(undefined))
+  })
+  return { woken: await wakeRuns(host.records) }
+}
+
+/** Workers would otherwise keep offering places that no run can take, and use up the rate. */
+async function steerTickets({ records, queueNamed }: Host, verb: 'pause' | 'resume'): Promise<void> {
+  if (isMarked(await records.queue.request((driver) => driver.settings({}))))
+    await queueNamed(turnsQueueOf(records.name)).request((driver) => driver[verb](undefined))
+}
+
+async function wakeRuns(records: Records): Promise<number> {
+  const batch: NewMessage[] = []
+  let woken = 0
+  for await (const { id, record } of runsAtWork(new ListReader(records))) {
+    const messages = wakeMessages(id, record.steps)
+    if (messages.length > 0) woken += 1
+    if (batch.push(...messages) >= BATCH_SIZE) await records.store(batch.splice(0, BATCH_SIZE))
+  }
+  if (batch.length > 0) await records.store(batch)
+  return woken
+}

@@ -1,0 +1,16 @@
+/**
+ * The message with which an operator ends the wait of a closure. A worker of version 0.10.0 acks it, and leaves the wait as it is.
+ */
+import type { NewMessage } from '../../contract/driver.js'
+import { escapePart, RUN } from '../../contract/names.js'
+import { messageForRun } from './record.js'
+import { postponementOf, type Step } from './step.js'
+
+export const WAKES = `${RUN}wake/`
+
+/** One message for each step that waits out an outage or a `RetryAfter`. Its payload is the name of the step. */
+export function wakeMessages(run: string, steps: readonly Step[]): NewMessage[] {
+  return steps
+    .filter((step) => postponementOf(step) && !step.running)
+    .map(({ name, index }) => messageForRun(run, `${WAKES}${escapePart(run)}/${index}`, name))
+}

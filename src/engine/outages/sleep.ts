@@ -1,15 +1,20 @@
 /**
  * The wait of a lane for its next probe, or for its turn.
  */
+import type { Clock } from '../../contract/clock.js'
 import { deferred } from '../async/deferred.js'
-import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import type { Deliveries } from '../claims/delivery.js'
 import { onceOver } from '../claims/listener.js'
 import { type Announce, waitInLane } from '../cooldowns/wait.js'
 import type { Service } from './service.js'
 
 /** Fulfils at `until`, when one of the services wakes its sleepers, or when all members have ended. */
-export function sleepInLane(members: Deliveries, until: number, services: ReadonlySet<Service>): Promise<void> {
-  const { clock } = (members[0] as AnyDelivery).held.queue
+export function sleepInLane(
+  members: Deliveries,
+  clock: Clock,
+  until: number,
+  services: ReadonlySet<Service>,
+): Promise<void> {
   const sleep = async (announce: Announce): Promise<void> => {
     const due = deferred()
     const wake = (): void => due.resolve()

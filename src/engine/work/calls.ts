@@ -64,10 +64,10 @@ export abstract class Calls<R> {
   attempt(members: Deliveries, callNumber: CallNumber, repeat: Repeat = 'needed', isPaid = false): Called<R> {
     const prepared = this.#calls > 0 ? members.filter((member) => this.inputs.tryPrepare(member, repeat)) : members
     if (prepared.length < members.length) return this.#goOnWith(prepared, members, callNumber, repeat, isPaid)
-    const isTroubled = this.#guard !== undefined && members.some(isTroubledMember)
-    const admitted = isTroubled ? this.#guardLane().admit(members) : members
-    if (isTroubled && admitted.length === 0) return undefined
-    const pacing = isTroubled ? this.#guard?.waitFor(admitted, this.step) : undefined
+    const guard = this.#guard && members.some(isTroubledMember) ? this.#guard : undefined
+    const admitted = guard ? this.#guardLane(guard).admit(members) : members
+    if (guard && admitted.length === 0) return undefined
+    const pacing = guard?.waitFor(admitted, this.step)
     const cooling = pacing ?? this.step.cooldowns.waitFor(admitted)
     if (cooling !== undefined) {
       // The other members of a batch may still need the lane.
@@ -92,8 +92,8 @@ export abstract class Calls<R> {
   /** Ends a member as the policies have decided. In an outage, the guard may keep the member for `outlast` instead. */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
     // A fresh message waits in its store. An attempt to prepare it would make the step record all later payloads.
-    if (isOutage(decision) && !isFresh(member) && this.inputs.tryPrepare(member, 'outage'))
-      return void this.#guardLane().onOutage(member, error)
+    if (this.#guard && isOutage(decision) && !isFresh(member) && this.inputs.tryPrepare(member, 'outage'))
+      return void this.#guardLane(this.#guard).onOutage(member, error, decision)
     return this.settle([member], () => fail(member, error, decision), error)
   }
 
@@ -160,10 +160,8 @@ export abstract class Calls<R> {
     return result
   }
 
-  #guardLane(): LaneGuard {
-    this.#laneGuard ??= (this.#guard as Guard).guardLane(this.step, (member, settle, error) =>
-      this.settle([member], settle, error),
-    )
+  #guardLane(guard: Guard): LaneGuard {
+    this.#laneGuard ??= guard.guardLane(this.step, (member, settle, error) => this.settle([member], settle, error))
     return this.#laneGuard
   }
 

@@ -10,7 +10,6 @@ import { codecOutageMsOf, decodeBy, encodeBy, isCodecOutage } from '../../contra
 import type { Settlement } from '../../contract/delivery.js'
 import { PayloadError } from '../../contract/errors.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
-import type { OpenQueue } from '../store/open-queue.js'
 import { encodeResult, encodeResultBy, encodeResultError, wrapEncoded } from '../store/stored-result.js'
 import type { Command } from './commands.js'
 import { endedWithClaim } from './end-signal.js'
@@ -63,7 +62,7 @@ export function ackCommand(held: HeldClaim, result: unknown): Command | (() => P
   try {
     return { kind: 'ack', result: encodeResult(result) }
   } catch (error) {
-    const { codec } = (held.queue as OpenQueue<unknown>).options
+    const { codec } = held.queue.options
     if (!codec || !wantsReport(held.claim) || !(error instanceof PayloadError)) throw error
     return async () => {
       const bytes = await encodeExactly(codec, result).catch((cause) => {

@@ -7,7 +7,7 @@ import { decodeBy } from '../../contract/codec-calls.js'
 import type { Claim } from '../../contract/driver.js'
 import { asPlainUtf8 } from '../../contract/json-text.js'
 import type { ForwardTarget } from '../../contract/queue.js'
-import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
+import { openQueueOf } from '../store/open-queue.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
 
@@ -27,7 +27,7 @@ export async function asStored<U>(
   payload: unknown,
   mayDiffer = true,
 ): Promise<U> {
-  const { codec } = held.queue as OpenQueue<unknown>
+  const { codec } = held.queue
   const target = openQueueOf(to)
   // With `autoAck` the claim is over.
   if (target && !target.isReady) await target.ready(held.options.autoAck ? undefined : endSignalOf(held))

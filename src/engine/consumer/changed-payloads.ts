@@ -5,10 +5,9 @@
 import { json, LOOSE_JSON_CODEC } from '../../contract/codec.js'
 import { changeIn } from '../../contract/json-changes.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { OpenQueue } from '../store/open-queue.js'
 
 export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): void {
-  const { codec } = queue as OpenQueue<unknown>
+  const { codec } = queue
   // A client of the HTTP server gets the stored bytes.
   if ((codec !== json() && codec !== LOOSE_JSON_CODEC) || options.leavesProcess) return
   const change = changeIn(claim.bytes)

@@ -2,7 +2,7 @@ import { isAbortError } from 'abort-controller-x'
 import { UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
 import { YoungSet } from '../async/young-set.js'
-import { type Deliveries, type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
+import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../claims/delivery.js'
 import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
 import type { Caller } from './callers.js'
@@ -41,10 +41,10 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       }
       if (result.done) return this.#onDone()
       if (this.#isLeft) return this.#release(result.value)
-      const shown = show(result.value)
-      if (!shown) continue
-      for (const delivery of shown.deliveries) this.#give(delivery)
-      return { done: false, value: shown.value }
+      const delivered = tryDeliverAll(result.value)
+      if (!delivered) continue
+      for (const delivery of delivered.deliveries) this.#give(delivery)
+      return { done: false, value: delivered.value }
     }
   }
 

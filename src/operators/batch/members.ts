@@ -14,7 +14,7 @@ import { comparable } from '../keys/key.js'
 export interface Measures<T> {
   readonly by: ((delivery: Delivery<T>) => unknown) | undefined
   /** `undefined` if the batch has no limit on bytes. */
-  readonly bytesOf: ((delivery: Delivery<T>) => number) | undefined
+  readonly bytesOf: ((delivery: DeliveryHandle<T>) => number) | undefined
 }
 
 export interface Member<T> {
@@ -40,8 +40,7 @@ export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measur
 }
 
 /** The default of `bytesOf`. No store has seen the payload of a part. */
-export function usualBytesOf(delivery: Delivery<unknown>): number {
-  const { held, payload } = delivery as DeliveryHandle<unknown>
+export function usualBytesOf({ held, payload }: DeliveryHandle<unknown>): number {
   const isOwnPayload = held.parent !== undefined && payload !== held.payload
   return (isOwnPayload ? weigh(payload) : undefined) ?? held.claim.bytes.length
 }

@@ -47,12 +47,12 @@ export function changeDeliveries<T, R, A>(
     const step = new LoneStep(name, scope, compute, apply, { buffersResults: turns !== undefined })
     let isAsync = false
     const change: Change<Delivery<T>, Delivery<R>> = (value, index) => {
-      assertDelivery(value, name)
-      if (turns && !(value as DeliveryHandle<T>).held.isHeld) return value as Delivery<never>
-      const changed = step.change(value as DeliveryHandle<T>, index)
+      assertDelivery<T>(value, name)
+      if (turns && !value.held.isHeld) return value as never
+      const changed = step.change(value, index)
       isAsync ||= changed instanceof Promise
-      if (isAsync) watch?.(value as DeliveryHandle<T>, index)
-      return turns ? turns.keep(value as DeliveryHandle<T>, changed) : changed
+      if (isAsync) watch?.(value, index)
+      return turns ? turns.keep(value, changed) : changed
     }
     if (mayHaveOwnLanes(scope)) return new OwnLanes(step, flow, scope, change)
     return new TransformReader(flow.read(order ? scope.with({ order }) : scope), change)

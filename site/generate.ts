@@ -55,6 +55,7 @@ for (const { path, text } of [...pages, ...reference, ...written.sources]) {
   write(join('public', path), text.replaceAll(/ \{: #.*\}$/gm, ''))
 }
 for (const image of written.images) cpSync(join(ROOT, image), join(PAGES, image))
+cpSync(join(ROOT, 'src/page/icon.svg'), join(PAGES, 'public/icon.svg'))
 for (const { path, text } of stubs()) write(join('public', path), text)
 write('public/llms.txt', llmsText(description, groups))
 write(

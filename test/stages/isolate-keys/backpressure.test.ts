@@ -15,6 +15,17 @@ describe('with perKey', () => {
       expect(calls.map(({ at }) => at)).toEqual([0, 0, 1_000, 1_000])
     }))
 
+  it('50 keys that hang add at most one claim each to the lanes', { tags: 'slow' }, () =>
+    marbles(async (helpers) => {
+      const keys = upTo(50).map(String)
+      const { queue, seen, call, send } = await tenants(helpers, Object.fromEntries(keys.map((key) => [key, HANGS])))
+      for (const key of keys) await send(key, 10)
+      await runFor(60_000, pipe(queue.source(), mergeMap(call, { concurrency: 8, timeoutMs: 2_000 })))
+      expect(seen.mostClaims).toBeGreaterThan(8)
+      expect(seen.mostClaims).toBeLessThanOrEqual(58)
+    }),
+  )
+
   it('a message that has passed a stage waits, so that the stage does not run again', () =>
     marbles(async (helpers) => {
       const { queue, seen, call, send } = await tenants(helpers, { anna: 3_000 })

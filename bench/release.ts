@@ -22,7 +22,7 @@ const rounds = Number(values.rounds)
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds must be a positive integer, not ${values.rounds}`)
 
-/** The operations of a round. Short rounds keep the two builds close in time, so a busy host slows down both. */
+/** The operations of a round. Short rounds keep the builds close in time, so a busy host slows down all. */
 const COUNTS = {
   memory: { oneLane: 30_000, manyLanes: 40_000, closures: 2_500, messageSteps: 1_200 },
   sqlite: { oneLane: 1_500, manyLanes: 5_000, closures: 800, messageSteps: 500 },
@@ -112,6 +112,7 @@ await runBench({
   durability: "none; SQLite with 'normal'; etcd on disk",
   packages: ['millrace', 'better-sqlite3', 'ioredis', 'pg', 'rxjs'],
   notes: [
+    '"today again" is a second process of the same build. Its difference from "today" is the noise of this run',
     'Goal for the CPU per operation with 5000 lanes: at most that with 500',
     'Goal for the server CPU of a keyed batch: at most 0.6 times that of 0.7.0 (--commit 45f73e93)',
     "The CPU is that of the contender's process; the Redis server has a column of its own",

@@ -14,11 +14,17 @@ import { importFrom } from '../release/last.js'
 import { plainjob } from '../sqlite/plainjob.js'
 import type { StoreName } from './stores.js'
 
+/** Departures from the recommended path. */
+export interface Tuning {
+  readonly perKey?: { readonly concurrency?: number }
+  readonly prefetch?: number
+}
+
 /** A library, or one way to use a build of Millrace. */
 export interface Entrant {
   readonly name: string
   readonly store: StoreName
-  readonly millrace?: { readonly root: string; readonly isPlain: boolean }
+  readonly millrace?: Tuning & { readonly root: string; readonly isPlain: boolean }
 }
 
 type Handler = (payload?: Payload, signal?: AbortSignal) => Promise<void>
@@ -56,20 +62,18 @@ export function entrantsOn(store: StoreName, earlier: readonly { commit: string;
 
 export async function openClient({ name, store, millrace }: Entrant, target: string, queue: string): Promise<Client> {
   if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
-  const { root, isPlain } = millrace
+  const { root, isPlain, perKey = {}, prefetch } = millrace
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
-  const jobs = new Queue<Payload>(
-    queue,
-    isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey: {} },
-  )
+  const jobs = new Queue<Payload>(queue, isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey })
+  const options = { timeoutMs: 10_000, ...(prefetch && { prefetch }) }
   return {
     add: (keys) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload: PAYLOAD } : { payload: PAYLOAD, key }))),
     consume: (concurrency, handler, signal) =>
       isPlain
         ? jobs.work(({ payload }) => handler(payload), { concurrency, signal })
-        : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, timeoutMs: 10_000 }),
+        : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, ...options }),
   }
 }
 

@@ -34,7 +34,7 @@ async function ask<V extends keyof Verbs>(
 }
 
 export function contender(entrant: Entrant, store: Store, { keys, lanes, ms, workers }: Load): Contender {
-  const skipped = 3 * lanes
+  const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
   const most = Math.ceil(Math.min(scaled(store.backlog) / workers, (lanes * WINDOW_MS) / ms))
   let children: ChildProcess[] = []
   let place: Place | undefined

@@ -100,7 +100,11 @@ export function besideCommit(commit: string, server: Server): Beside {
       baseline: commit,
       rounds: store === 'redis' && load === 'draining' ? MANY_ROUNDS : ROUNDS,
       staysWarm: true,
-      contenders: [contender(server, 'today', { ...job, root: ROOT }), contender(server, commit, { ...job, root })],
+      contenders: [
+        contender(server, 'today', { ...job, root: ROOT }),
+        contender(server, commit, { ...job, root }),
+        contender(server, 'today again', { ...job, root: ROOT }),
+      ],
     }
   }
 }

@@ -40,6 +40,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
   'manual/node-streams#coroutines-of-abort-controller-x': 'manual/coroutines',
   'manual/outages': 'manual/failures#a-service-that-is-down',
+  'manual/performance#failures': 'manual/performance#postgresql',
   'manual/recipes#a-401-or-a-bad-deploy': 'manual/failures#a-401-or-a-bad-deploy',
   'manual/recipes#a-long-outage-on-rabbitmq': 'manual/rabbitmq#long-waits-and-outages',
   'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { hasKeyQueues } from '../../contract/checks.js'
 import { UnsupportedError } from '../../contract/errors.js'
-import type { SharedSettings } from '../../contract/settings.js'
+import type { Rate, SharedSettings } from '../../contract/settings.js'
 import { changesKeyRules } from '../lifecycle/key-queues.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 
@@ -14,7 +14,7 @@ import type { QueueStore } from '../lifecycle/queue-store.js'
  * @limit etcd
  */
 const MAX_MOVED = 500
-/** The `limit` of a queue's `rate`. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
+/** The `limit` of the `rate` of a queue or key. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
 const MAX_RATE_LIMIT = 1_000
 
 const WAY_OUT =
@@ -31,8 +31,11 @@ export function checkNewSettings({ settings, counters, length }: QueueStore, key
   if (!isDeepStrictEqual(settings.ageing, next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')
   if (hasKeyQueues(settings) !== hasKeyQueues(next)) refuseAbove(length, keySetting, 'messages are unfinished')
   if (changesKeyRules(settings, next)) refuseAbove(keys, keySetting, 'keys have messages, a pause or a wait')
-  if (next.rate && next.rate.limit > MAX_RATE_LIMIT) {
-    const rule = `on etcd, rate.limit must be at most ${MAX_RATE_LIMIT}, but it is ${next.rate.limit}`
-    throw new UnsupportedError('etcd', 'rate', `${rule}. Use a shorter perMs, or a shared rateLimit() in the workers`)
-  }
+  checkRate(next.rate)
+}
+
+export function checkRate(rate: Pick<Rate, 'limit'> | null | undefined): void {
+  if (!rate || rate.limit <= MAX_RATE_LIMIT) return
+  const rule = `on etcd, rate.limit must be at most ${MAX_RATE_LIMIT}, but it is ${rate.limit}`
+  throw new UnsupportedError('etcd', 'rate', `${rule}. Use a shorter perMs, or a shared rateLimit() in the workers`)
 }

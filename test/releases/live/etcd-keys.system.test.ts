@@ -38,6 +38,15 @@ describe.each([SAME_FORMAT[0], LAST_WITHOUT_KEYS])('a process of %s', (release) 
     expect(q.taken.map(({ payload }) => payload)).toEqual(['a1', 'a2', 'b1', 'b2'])
   })
 
+  it('keeps the limits of a key, in a queue whose keys take no turns', async () => {
+    const store = empty('etcd')
+    const [old, queue] = [new Process(release, store), new Queue('q', { backend: store.backend() })]
+    await queue.setKeyLimits('a', { rateLimits: { api: 100 } })
+    await old.ask('call', 'q', 'enqueue', 'x', { key: 'a' })
+    expect((await old.ask('takeAll')).q.taken).toHaveLength(1)
+    expect(await queue.keyLimits('a')).toEqual({ rateLimits: { api: 100 } })
+  })
+
   it('does not take a shared limit for a queue', async () => {
     const store = empty('etcd')
     await askLimit(store.backend(), 'api', undefined, { cooldownMs: 60_000 })

@@ -64,6 +64,8 @@ export class KeyQueues implements KeyQueueStore {
   }
 
   read(key: string): KeyQueue | undefined {
+    // The rules ask for the limits only when they have the record, which would cost a second round trip.
+    this.queue.keyLimits?.read(key)
     return this.records.read(key).queue
   }
 
@@ -93,8 +95,11 @@ export class KeyQueues implements KeyQueueStore {
     const messages = round.flatMap((each) => this.#firstMessages(each, 1))
     if (this.plan.isComplete) return messages
     // Also read for the later rounds. Otherwise each round would cost a round trip.
-    const rounds = Math.min(Math.ceil(max / open.length), this.queue.settings.perKey?.concurrency ?? max)
-    for (const each of open) this.#firstMessages(each, rounds)
+    const { keyLimits, settings } = this.queue
+    for (const each of open) {
+      const concurrency = keyLimits?.read(each.key)?.concurrency ?? settings.perKey?.concurrency ?? max
+      this.#firstMessages(each, Math.min(Math.ceil(max / open.length), concurrency))
+    }
     return []
   }
 
@@ -161,7 +166,7 @@ export class KeyQueues implements KeyQueueStore {
 
   /** Also reads what a claim of these messages needs: the record of their key, and the position of its next message. */
   #firstMessages(open: OpenKey, count: number): readonly Message[] {
-    this.records.read(open.key)
+    this.read(open.key)
     return this.messages.messagesOf(this.records.firstRows(open, open.first, count + 1).slice(0, count))
   }
 

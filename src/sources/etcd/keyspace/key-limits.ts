@@ -1,0 +1,50 @@
+/**
+ * The limits of single keys, as the operations of a plan see them.
+ *
+ *   l/<key in hex>  the key and its limits
+ *
+ * The head counts these records, so a queue without any never looks for one.
+ */
+import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver.js'
+import type { Counters } from '../../lifecycle/counters.js'
+import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
+import type { Plan } from '../plan.js'
+import { decode, encode, endOf, type Keys } from '../records.js'
+import { checkRate } from '../setting-limits.js'
+
+export class KeyLimitRecords implements KeyLimitStore {
+  /** The plan must then write the head. Otherwise a rival could still commit a claim under the old limits. */
+  isChanged = false
+
+  constructor(
+    readonly keys: Keys,
+    readonly plan: Plan,
+    /** The count stands among the counters, because every release keeps unknown keys there. */
+    readonly counters: Counters & { keyLimits?: number },
+  ) {}
+
+  read(key: string): KeyLimits | undefined {
+    const stored = this.counters.keyLimits ? this.plan.get(this.#nameOf(key)) : undefined
+    return stored && decode<KeyLimitsEntry>(stored).value.limits
+  }
+
+  write(key: string, limits: KeyLimits | null): void {
+    checkRate(limits?.rate)
+    const added = (limits ? 1 : 0) - (this.read(key) ? 1 : 0)
+    this.counters.keyLimits = (this.counters.keyLimits ?? 0) + added
+    if (limits) this.plan.put(this.#nameOf(key), encode({ key, limits }))
+    else this.plan.delete(this.#nameOf(key))
+    this.isChanged = true
+  }
+
+  list(after: string, limit: number): readonly KeyLimitsEntry[] {
+    if (!this.counters.keyLimits) return []
+    const rows = this.plan.range(`${this.#nameOf(after)}\0`, endOf(this.keys.rows('limits')), limit)
+    return rows.map(({ value }) => decode<KeyLimitsEntry>(value).value)
+  }
+
+  /** etcd sorts by UTF-8, and a plan by UTF-16. In hex the two orders agree. */
+  #nameOf(key: string): string {
+    return this.keys.rows('limits') + Buffer.from(key).toString('hex')
+  }
+}

@@ -10,12 +10,16 @@ export interface KeyLimitStore {
   read(key: string): KeyLimits | undefined
   /** `null` deletes the limits. */
   write(key: string, limits: KeyLimits | null): void
-  /** The first keys that follow `after`, in the order of their UTF-8 bytes. */
-  list(after: string, limit: number): readonly KeyLimitsEntry[]
+  /** The first keys that follow `after`, in the order of their UTF-8 bytes. Absent if the driver lists them by itself. */
+  list?(after: string, limit: number): readonly KeyLimitsEntry[]
 }
 
 export function listKeyLimits(store: KeyLimitStore | undefined, { after = '', limit }: Page): Paged<KeyLimitsEntry> {
-  const found = store?.list(after, limit + 1) ?? []
+  return pageOfKeyLimits(store?.list?.(after, limit + 1) ?? [], limit)
+}
+
+/** `found` has one entry more than `limit` if another page follows. */
+export function pageOfKeyLimits(found: readonly KeyLimitsEntry[], limit: number): Paged<KeyLimitsEntry> {
   const last = found.length > limit && found[limit - 1]
   return { items: found.slice(0, limit), ...(last && { next: last.key }) }
 }

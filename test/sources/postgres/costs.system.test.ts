@@ -60,7 +60,14 @@ async function open(settings, fieldsOf) {
     return Math.min(...costs)
   }
   const enqueueWithin = (length) => driver.asyncTransactions.enqueue(pool, messages(length), {})
-  return { client, driver, enqueue, enqueueWithin, work, costOf }
+  return { schema, client, driver, enqueue, enqueueWithin, work, costOf }
+}
+
+async function holdSnapshot() {
+  const old = new pg.Client(server.url)
+  await old.connect()
+  onTestFinished(() => old.end())
+  await old.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_current_xact_id()')
 }
 
 const rate = { limit: 10_000, perMs: 1, perKey: false }
@@ -104,10 +111,7 @@ describe.for([
 
   it('enqueues, claims and acks at the same cost under an old snapshot', async () => {
     const { enqueue, enqueueWithin, work, costOf } = await open(settings, fieldsOf)
-    const old = new pg.Client(server.url)
-    await old.connect()
-    onTestFinished(() => old.end())
-    await old.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_current_xact_id()')
+    await holdSnapshot()
     const pass = async (count) => {
       await enqueueWithin(1)
       await enqueue(count - 1)
@@ -126,4 +130,38 @@ it('a claim does not read the keys of the next priority for each message', async
   const alone = await costOf(() => client.claim(100))
   await enqueue(100)
   expect(await costOf(() => client.claim(100))).toBeLessThan(2 * alone)
+})
+
+it('ordered keys are claimed and acked at the same cost under an old snapshot', async () => {
+  const { enqueue, work, costOf } = await open({ perKey: { ...perKey, concurrency: 1 } }, (number) => ({
+    key: `k${number % 10}`,
+  }))
+  await enqueue(1_500)
+  await holdSnapshot()
+  const costAfter = async (rounds) => {
+    for (let round = 0; round < rounds; round += 1) await work(10)
+    return costOf(() => work(10))
+  }
+  const early = await costAfter(20)
+  expect(await costAfter(100)).toBeLessThan(1.5 * early)
+})
+
+it('with 100,000 stored limits, claims and listings pay only for the deeper index', async () => {
+  const { schema, driver, enqueue, work, costOf } = await open({ perKey: { ...perKey, concurrency: 1 } }, (number) => ({
+    key: `k${number % 10}`,
+  }))
+  await enqueue(500)
+  for (let key = 0; key < 10; key += 1) await driver.setKeyLimits(`k${key}`, { concurrency: 2 })
+  const actions = [
+    () => work(20),
+    () => driver.setKeyLimits('k1', { concurrency: 2 }),
+    () => driver.listKeyLimits({ after: 'k3', limit: 5 }),
+  ]
+  const costs = async () => [await costOf(actions[0]), await costOf(actions[1]), await costOf(actions[2])]
+  for (let round = 0; round < 10; round += 1) await work(20)
+  const few = await costs()
+  await server.query(`INSERT INTO ${schema}.key_limits (queue, key, key_utf8, concurrency, limits)
+    SELECT 'q', 'k' || n, ('k' || n)::bytea, 2, '{"concurrency":2}' FROM generate_series(10, 99999) n`)
+  for (const [index, cost] of (await costs()).entries())
+    expect.soft(cost, `${actions[index]}`).toBeLessThan(1.2 * few[index] + 20)
 })

@@ -24,6 +24,7 @@ export const NO_SNAPSHOT: Snapshot = {
   state: NO_STATE,
   rows: new Map(),
   keyQueues: new Map(),
+  keyLimits: new Map(),
   lists: new Map(),
   inbox: [],
   hasLongerInbox: false,

@@ -1,0 +1,24 @@
+/**
+ * Lists the limits of single keys. `millrace copy` uses this list, so it is a read-only statement, as those of `copying.ts` are.
+ */
+import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver.js'
+import { pageOfKeyLimits } from '../lifecycle/key-limits.js'
+import type { Database } from './connection/database.js'
+import { FIRST_KEY_LIMITS_REVISION } from './sql/schema.js'
+import { fromText, toText } from './working-set/rows.js'
+
+export async function listKeyLimits(
+  database: Database,
+  queue: string,
+  { after = '', limit }: Page,
+): Promise<Paged<KeyLimitsEntry>> {
+  const statement = `SELECT json_build_array(key, limits) FROM ${database.schema}.key_limits
+    WHERE queue = $1::jsonb->>'queue' AND key_utf8 > decode($1::jsonb->>'after', 'hex') ORDER BY key_utf8 LIMIT ${BigInt(limit + 1)}`
+  const sent = JSON.stringify({ queue: toText(queue), after: Buffer.from(after).toString('hex') })
+  const rows = await database.readIfPresent(statement, [sent], FIRST_KEY_LIMITS_REVISION)
+  const found = rows.map((row): KeyLimitsEntry => {
+    const [key, limits]: [string, string] = JSON.parse(row)
+    return { key: fromText(key), limits: JSON.parse(limits) }
+  })
+  return pageOfKeyLimits(found, limit)
+}

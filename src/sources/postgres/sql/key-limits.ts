@@ -1,0 +1,44 @@
+/**
+ * Stores the limits of single keys. SQL applies only their `concurrency`, because a queue with a rate for each key makes exact calls.
+ */
+import { passOnTableGrants } from './grants.js'
+
+/**
+ * `limits` is the JSON of a `KeyLimits`. It is a text, because `jsonb` cannot hold the character 0. `key` has escapes and the encoding of the
+ * database, so `key_utf8` gives the order of the listing. That index is partial only to keep the search for one key from walking it.
+ */
+export const KEY_LIMITS_TABLE = `ALTER TABLE queue_states ADD IF NOT EXISTS has_key_limits boolean;
+CREATE TABLE IF NOT EXISTS key_limits (
+  queue text COLLATE "C", key text COLLATE "C", key_utf8 bytea, concurrency bigint, limits text NOT NULL,
+  PRIMARY KEY (queue, key)
+);
+CREATE INDEX IF NOT EXISTS key_limits_listed ON key_limits (queue, key_utf8) WHERE key_utf8 IS NOT NULL;
+${passOnTableGrants('key_limits')}`
+
+/** The `concurrency` in the limits of a key, or null. With a subquery, a queue without limits would open the table in each statement. */
+export function ownConcurrency(key: string): string {
+  return `CASE WHEN s.has_key_limits AND s.key_concurrency > 0 THEN concurrency_of(s.queue, ${key}) END`
+}
+
+export const KEY_LIMIT_FUNCTIONS = `
+CREATE OR REPLACE FUNCTION concurrency_of(queue_name text, name text) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
+  RETURN (SELECT concurrency FROM key_limits WHERE (queue, key) = (queue_name, name));
+END $$;
+
+-- Pairs of a key and its limits, for those of the keys that have some.
+CREATE OR REPLACE FUNCTION read_key_limits(s queue_states, keys text[]) RETURNS json LANGUAGE plpgsql STABLE AS $$ BEGIN
+  RETURN (SELECT json_agg(ARRAY[name, limits]) FROM (SELECT DISTINCT unnest(keys)) wanted(name),
+    LATERAL (SELECT limits FROM key_limits WHERE (queue, key) = (s.queue, name) LIMIT 1) stored);
+END $$;
+
+-- A row without "limits" deletes those of its key.
+CREATE OR REPLACE FUNCTION write_key_limits(s queue_states, changed jsonb) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE r record;
+BEGIN
+  FOR r IN SELECT * FROM jsonb_to_recordset(changed) AS sent(key text, key_utf8 bytea, concurrency bigint, limits text) LOOP
+    DELETE FROM key_limits WHERE (queue, key) = (s.queue, r.key);
+    IF r.limits IS NOT NULL THEN INSERT INTO key_limits VALUES (s.queue, r.key, r.key_utf8, r.concurrency, r.limits); END IF;
+  END LOOP;
+  s.has_key_limits := EXISTS (SELECT FROM key_limits WHERE queue = s.queue);
+  RETURN s;
+END $$;`

@@ -1,0 +1,33 @@
+import type { KeyLimits } from '../../../contract/driver.js'
+import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
+import { type Fields, toText } from './rows.js'
+import { oldSchemaError } from './state.js'
+import type { WorkingSet } from './working-set.js'
+
+/** The limits of single keys that a snapshot has. A load brings those of each key queue that it reads. */
+export class LoadedKeyLimits implements KeyLimitStore {
+  readonly #changed = new Map<string, KeyLimits | undefined>()
+
+  constructor(readonly queue: WorkingSet) {}
+
+  read(key: string): KeyLimits | undefined {
+    if (this.#changed.has(key)) return this.#changed.get(key)
+    const { state, keyLimits } = this.queue.snapshot
+    if (state.hasKeyLimits && !keyLimits.has(key)) this.queue.miss().keyLimits.add(key)
+    return keyLimits.get(key)
+  }
+
+  write(key: string, limits: KeyLimits | null): void {
+    if (!this.queue.snapshot.state.takesKeyLimits) throw oldSchemaError('setKeyLimits')
+    this.#changed.set(key, limits ?? undefined)
+  }
+
+  changedRows(): Fields[] {
+    return [...this.#changed].map(([key, limits]) => ({
+      key: toText(key),
+      key_utf8: `\\x${Buffer.from(key).toString('hex')}`,
+      concurrency: limits?.concurrency,
+      limits: JSON.stringify(limits),
+    }))
+  }
+}

@@ -34,10 +34,15 @@ function sendParcel(city: string): string {
 }
 
 const workers = [
-  charge.work(({ payload }) => void paid.add(payload.key), { signal }),
-  ship.work(({ payload }) => sendParcel(payload), { concurrency: 8, retry: { baseMs: 10 }, onFailure() {}, signal }),
-  refund.work(({ payload }) => payBack(payload), { signal }),
-  orders.work(
+  charge.runWorker(({ payload }) => void paid.add(payload.key), { signal }),
+  ship.runWorker(({ payload }) => sendParcel(payload), {
+    concurrency: 8,
+    retry: { baseMs: 10 },
+    onFailure() {},
+    signal,
+  }),
+  refund.runWorker(({ payload }) => payBack(payload), { signal }),
+  orders.runWorker(
     async (run, { cents, parcels }) => {
       const payment = { key: run.uuid(), cents }
       run.undo('refund', refund, payment)

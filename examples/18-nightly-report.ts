@@ -19,10 +19,10 @@ function salesOf(customer: number): number {
 }
 
 const workers = [
-  findCustomers.work(() => Array.from({ length: 500 }, (_, customer) => customer), { signal }),
-  addUp.work(({ payload }) => salesOf(payload), { concurrency: 20, onFailure() {}, signal }),
-  mail.work(({ payload }) => console.log(payload), { signal }),
-  report.work(
+  findCustomers.runWorker(() => Array.from({ length: 500 }, (_, customer) => customer), { signal }),
+  addUp.runWorker(({ payload }) => salesOf(payload), { concurrency: 20, onFailure() {}, signal }),
+  mail.runWorker(({ payload }) => console.log(payload), { signal }),
+  report.runWorker(
     async (run, { region }) => {
       const customers = await run.step('find', findCustomers, region)
       // One broken account must not cost the whole report.
@@ -33,7 +33,7 @@ const workers = [
     },
     { signal },
   ),
-  schedules.work({ signal }),
+  schedules.runWorker({ signal }),
 ]
 
 // Each process may do this at each start. If no worker lives at 02:30, the next one sends the slot.

@@ -22,7 +22,7 @@ async function main(): Promise<void> {
   const onboard = onboardWith(async (user, text) => console.log(`to ${user}: ${text}`))
   const onboarding = new Workflow<string, void>('onboarding', { backend: memoryBackend() })
   const shutdown = new AbortController()
-  void onboarding.work(onboard, { signal: shutdown.signal, blockWhen: (error) => error instanceof TypeError })
+  void onboarding.runWorker(onboard, { signal: shutdown.signal, blockWhen: (error) => error instanceof TypeError })
   for (const user of ['Ada', 'Bob']) await onboarding.start(user, { id: user })
   await onboarding.post('Bob', 'first project', 'the bakery')
   await onboarding.outcome('Ada')

@@ -11,6 +11,8 @@ export const MOVED: Readonly<Record<string, string>> = {
   'guide/3-failures#when-a-service-says-later': 'guide/3-failures#when-a-service-is-down-or-says-later',
   'guide/5-first-workflow': 'guide/6-first-workflow',
   'guide/6-schedules': 'guide/7-schedules',
+  'guide/7-schedules#run-scheduleswork-beside-the-queues-worker':
+    'guide/7-schedules#run-schedulesrunworker-beside-the-queues-worker',
   'guide/7-tests': 'guide/8-tests',
   'guide/8-production': 'guide/5-production',
   'guide/8-production#deploy-while-runs-are-open': 'guide/6-first-workflow#deploy-while-runs-are-open',

@@ -1,5 +1,6 @@
 /** Works on the runs of the agent, and serves their page. */
 import { readFileSync } from 'node:fs'
+import type { Server } from 'node:http'
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
 import { csrf } from 'hono/csrf'
@@ -26,5 +27,8 @@ const app = new Hono()
   )
 
 const address = { hostname: '127.0.0.1', port: Number(process.env['PORT'] ?? 3000) }
-serve({ fetch: app.fetch, ...address }, ({ port }) => console.log(`http://127.0.0.1:${port}`))
-await trips.work(agent, { afterAbort: 'discard', blockWhen: (error) => error instanceof TypeError })
+const server = serve({ fetch: app.fetch, ...address }, ({ port }) => console.log(`http://127.0.0.1:${port}`)) as Server
+await trips.runWorker(agent, { afterAbort: 'discard', blockWhen: (error) => error instanceof TypeError })
+// The streams of open runs would keep the process alive. Their browsers resume them at the next server.
+server.close().closeAllConnections()
+await trips.close()

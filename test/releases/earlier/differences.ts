@@ -231,4 +231,15 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The tests expect the small look-ahead of a new worker, which one hanging tenant could fill.',
     line: 'may hold 1,000 messages',
   },
+  {
+    tests: { d4b738d4: ['names the expected and the actual marbles'] },
+    reason: 'The test expects the whole text of an error, which now also has two diagrams.',
+    line: 'Some texts of warnings and errors have changed',
+  },
+  {
+    tests: { d4b738d4: ['etcd refuses a resumable split', 'on etcd > finds the pause of a key'] },
+    reason:
+      'The first test expects a refusal. The release skipped the second on etcd, where a queue without limits still has no cooldown.',
+    line: 'etcd accepts the settings and calls for keys',
+  },
 ]

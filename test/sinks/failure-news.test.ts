@@ -22,6 +22,17 @@ it.each([
   }),
 )
 
+it('a subscriber, which has no onFailure, finds its failures where the warning says', () =>
+  marbles(async ({ testQueue }) => {
+    const messages: string[] = []
+    const onWarning = ({ message }) => messages.push(message)
+    const source = testQueue('a|', undefined, { maxDeliveries: 1, onWarning }).source()
+    const errors: unknown[] = []
+    source.events.subscribe((event) => event.type === 'failed' && errors.push(event.error))
+    await new Promise<void>((complete) => source.pipe(failing('no')).subscribe({ complete }))
+    expect([messages, errors]).toEqual([[expect.stringContaining('subscribe to source.events')], ['no']])
+  }))
+
 it('a warning keeps only the beginning and the end of a huge error', () =>
   marbles(async (helpers) => {
     const messages: string[] = []

@@ -147,7 +147,7 @@ function describeFailure(failure: Failure & { readonly couldOutlast: boolean }):
   const place = describePlace(failure)
   return (
     `${describeWork(failure)} failed on attempt ${attempt}${place && ` ${place}`}: ${describeReason(error)}. ` +
-    `${describeNext(failure)} To handle failures yourself, pass onFailure.${couldOutlast ? ` ${OUTLAST_ADVICE}` : ''}`
+    `${describeNext(failure)} To handle failures yourself, pass onFailure to a sink such as runWorker, or subscribe to source.events.${couldOutlast ? ` ${OUTLAST_ADVICE}` : ''}`
   )
 }
 

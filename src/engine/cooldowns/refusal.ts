@@ -17,7 +17,10 @@ import { type StepWithStreaks, Streaks } from './streaks.js'
 export function meetRefusal(
   members: Deliveries,
   error: unknown,
-  { isFromLane = false, step = members[0]?.held.step as StepWithStreaks | undefined } = {},
+  {
+    isFromLane = false,
+    step = members[0]?.held.step,
+  }: { isFromLane?: boolean; step?: StepWithStreaks | undefined } = {},
 ): RefusedCall | undefined {
   const askedMs = cooldownMsOf(error)
   const [first] = members

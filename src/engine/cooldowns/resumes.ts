@@ -4,8 +4,8 @@
  * A store sends no hint for a resume. So the consumer that has started the two cooldowns asks the store for as long as they last.
  */
 import type { Timer } from '../../contract/clock.js'
+import type { PassedLimit } from '../claims/passed-limit.js'
 import type { StoreClaim } from '../claims/store-claim.js'
-import type { PassedLimit } from './passed-limits.js'
 
 const ASK_EVERY_MS = 2_000
 

@@ -4,8 +4,8 @@
  */
 import { RecentMap } from '../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
+import type { StepName } from '../claims/step-name.js'
 import { cooldownKeyOf } from './claim-groups.js'
-import type { PassedLimit } from './passed-limits.js'
 
 /** A guessed wait is this share of the waits so far. So the work goes on soon after a short refusal has ended. */
 const GROWTH = 0.1
@@ -25,9 +25,9 @@ interface Streak {
   until: number
 }
 
-export interface StepWithStreaks {
+export interface StepWithStreaks extends StepName {
   /** Made at its first refusal. */
-  streaks: Streaks | undefined
+  streaks?: Streaks | undefined
 }
 
 export class Streaks {
@@ -79,5 +79,5 @@ function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: numbe
 
 /** The key that a `RetryAfter` of this member cools down. */
 function keyOf({ passage, root }: AnyDelivery): string | undefined {
-  return (passage.charges?.at(-1) as PassedLimit | undefined)?.key ?? cooldownKeyOf(root)
+  return passage.charges?.at(-1)?.key ?? cooldownKeyOf(root)
 }

@@ -6,7 +6,7 @@
  */
 import { deferred } from '../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../claims/delivery.js'
-import type { PassedLimit } from '../cooldowns/passed-limits.js'
+import type { PassedLimit } from '../claims/passed-limit.js'
 import { waitInLane } from '../cooldowns/wait.js'
 import { type RateGate, Turn } from './rate-window.js'
 
@@ -109,6 +109,7 @@ export class RateCharges {
   }
 }
 
+/** `rateLimit` adds only whole charges. A delivery cannot name their type, because `../claims` must not import this folder. */
 function chargesOf({ passage }: DeliveryHandle<unknown>): readonly RateCharge[] {
   return (passage.charges ?? []) as readonly RateCharge[]
 }

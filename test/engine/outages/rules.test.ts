@@ -22,7 +22,7 @@ describe('the waits after a failure', () => {
   const firstRefusal = {
     ...{ symptom: 'down', callMs: 10, lanes: 8, hasKey: false, othersSucceed: false, otherProbes: 0 },
     message: { isNew: true, failingMs: 0, callsWithEffect: 0, repeatsStages: false, keepsPlace: false },
-    service: { ...once, failsAlone: false, followsStore: false },
+    service: { ...once, otherKeySucceeded: false, followsStore: false },
     worker: once,
   }
   const age = (failingMs) => ({ message: { failingMs, isNew: false } })
@@ -59,7 +59,11 @@ describe('the waits after a failure', () => {
     ['dead addresses for all', [allDown(5), address], { workerMs: 20 }],
     ['refusals after a stage', [allDown(5), stage], { claimGapMs: 30_000, workerMs: 30_000, inStoreMs: 30_000 }],
     ['500s after a stage', [allDown(5), stage, unclear(1)], { claimGapMs: 20 }],
-    ['one refused key after a stage', [allDown(5), stage, { service: { failsAlone: true } }], { claimGapMs: 20 }],
+    [
+      'one refused key after a stage',
+      [allDown(5), stage, { service: { otherKeySucceeded: true } }],
+      { claimGapMs: 20 },
+    ],
     ['five dead keys in a quiet night', [key, allDown(5), beside(0)], { workerMs: undefined }],
 
     ['one of 1,000 dead keys', [key, down(5), beside(1_000)], { serviceMs: 250_000, budgetMs: 250_000 }],
@@ -78,7 +82,7 @@ describe('the waits after a failure', () => {
 
 describe('the next message for a failing service', () => {
   const untried = { isFresh: true, claimedAfterMs: 0, service: { isDown: true } }
-  const [failed, marked, paced] = [{ hasFailedHere: true }, { isMarked: true }, { wasPaced: true }]
+  const [failed, marked, paced] = [{ hasFailedHere: true }, { isMarked: true }, { hasTurn: true }]
   const [youngKey, allDown] = [{ ...key, keyStaysOpen: true }, { workerWaits: true }]
   const [unclear, lane] = [{ service: { mayBeUp: true } }, { service: { hasWaitingLane: true } }]
 
@@ -86,20 +90,25 @@ describe('the next message for a failing service', () => {
     ['an untried message after 500s', [unclear], 'nothing', false],
     ['an untried message of a key that is open', [youngKey], 'nothing', false],
     ['an untried message of a key that is gone', [key], 'next probe', false],
-    ['an untried message without a key', [paced, allDown, { claimedAfterMs: -5 }], 'next probe', true],
+    ['an untried message without a key', [paced, allDown, { claimedAfterMs: -5 }], 'nothing', true],
     ['a message that has failed', [youngKey, failed], 'next probe', false],
     ['a message that was refused elsewhere', [youngKey, marked], 'next probe', false],
     ['a message that got a 500 elsewhere', [unclear, marked], 'nothing', false],
     ['a message that an operator retries', [failed, { isEarly: true }], 'nothing', true],
-    ['the probe of a closed key', [key, failed, paced], 'next probe', true],
+    ['the probe of a closed key', [key, failed, paced], 'nothing', true],
     ['a probe that another failure has overtaken', [key, paced, { claimedAfterMs: -5 }], 'next probe', false],
     ['a fresh message beside a waiting lane', [paced, lane], 'next round', false],
     ['the same a second later', [paced, lane, { claimedAfterMs: 1_000 }], 'next round', true],
     ['the work in that lane', [failed, lane, { isFresh: false, isEarly: true }], 'next probe', false],
     ['a key that has failed with all others', [key, failed, allDown], 'next round', false],
-    ['a key that has failed alone', [key, failed, allDown, { service: { failsAlone: true } }], 'next probe', false],
+    [
+      'a key that has failed alone',
+      [key, failed, allDown, { service: { otherKeySucceeded: true } }],
+      'next probe',
+      false,
+    ],
   ])('%s', (_, changes, waitsFor, opensService) => {
-    expect(beforeCall(changed(untried, changes))).toEqual({ waitsFor, opensService })
+    expect(beforeCall(changed(untried, changes))).toMatchObject({ waitsFor, opensService })
   })
 })
 

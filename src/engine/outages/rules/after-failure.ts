@@ -46,7 +46,7 @@ export interface FailureFacts {
   /** Its `failures` count messages. */
   readonly service: Streak & {
     /** Another key has succeeded since this service began to fail. */
-    readonly failsAlone: boolean
+    readonly otherKeySucceeded: boolean
     /** The store decides which message of the key probes next. See `keys.ts`. */
     readonly followsStore: boolean
   }
@@ -61,6 +61,10 @@ export interface Streak {
   readonly isDown: boolean
 }
 
+/**
+ * The waits hold back different messages. Ten minutes into an outage for all, a failed message returns after `inStoreMs`, about 30 s.
+ * It then gets a call only if `serviceMs` and `workerMs` allow a probe. An untried message usually waits only for `claimGapMs`, 20 ms.
+ */
 export interface Waits {
   /** The wait of the message, if it goes back to its store. `places.ts` chooses between this wait and the next. */
   readonly inStoreMs: number
@@ -146,7 +150,7 @@ function searchWaitMs({ callMs, othersSucceed, message, service: { failures, fai
  * pays for a stage, that search needs a reason: the payload may be at fault, or another key has succeeded meanwhile.
  */
 function claimGapMsOf(facts: FailureFacts): number {
-  const maySearch = !facts.message.repeatsStages || facts.symptom !== 'down' || facts.service.failsAlone
+  const maySearch = !facts.message.repeatsStages || facts.symptom !== 'down' || facts.service.otherKeySucceeded
   return maySearch ? SEARCH_STEP_MS : probeGapMs(facts, 1)
 }
 

@@ -16,8 +16,11 @@ export interface CallFacts {
   readonly hasFailedHere: boolean
   /** The store says that the message has waited for an outage, in any worker. */
   readonly isMarked: boolean
-  /** The claim has had to wait for its turn: a closed key or the worker's gap between claims. True only once for each claim. */
-  readonly wasPaced: boolean
+  /**
+   * A closed key and a worker that is down space their claims out. So where one of them can apply, each claim counts as a turn to probe.
+   * The claim can use that turn once.
+   */
+  readonly hasTurn: boolean
   /** The time from the latest failure of the service to the claim. Negative if the claim came first. */
   readonly claimedAfterMs: number
   /** The key has failed for less than five minutes, and its store can keep the failed messages. See `keys.ts`. */
@@ -29,7 +32,7 @@ export interface CallFacts {
     /** Its latest error may be the fault of a payload. */
     readonly mayBeUp: boolean
     /** Another key has succeeded since this service began to fail. */
-    readonly failsAlone: boolean
+    readonly otherKeySucceeded: boolean
     /** Work waits for this service in a lane, and probes from there. */
     readonly hasWaitingLane: boolean
   }
@@ -44,13 +47,16 @@ export interface CallAnswer {
   readonly waitsFor: 'nothing' | 'next probe' | 'next round'
   /** The next probe of the service is due now, whatever is left of `serviceMs`. */
   readonly opensService: boolean
+  readonly usesTurn: boolean
 }
 
 export function beforeCall(facts: CallFacts): CallAnswer {
   // An operator has fixed the cause, and has ended the delay by `retry` or `resume`.
-  if (facts.isFresh && facts.isEarly) return { waitsFor: 'nothing', opensService: true }
-  if (!hasFailed(facts) && mayBeHealthy(facts)) return { waitsFor: 'nothing', opensService: false }
-  return { waitsFor: anotherProbes(facts) ? 'next round' : 'next probe', opensService: isProbe(facts) }
+  if (facts.isFresh && facts.isEarly) return { waitsFor: 'nothing', opensService: true, usesTurn: false }
+  if (!hasFailed(facts) && mayBeHealthy(facts)) return { waitsFor: 'nothing', opensService: false, usesTurn: false }
+  const [opensService, usesTurn] = [isProbe(facts), facts.hasTurn]
+  if (anotherProbes(facts)) return { waitsFor: 'next round', opensService, usesTurn }
+  return { waitsFor: opensService ? 'nothing' : 'next probe', opensService, usesTurn }
 }
 
 /** A refusal in another worker counts too. After a 500 it does not: each worker needs its own calls to tell whether the message is bad. */
@@ -68,7 +74,7 @@ function mayBeHealthy({ hasKey, keyStaysOpen, service }: CallFacts): boolean {
 
 /** A claim that has waited for its turn need not wait a second time. */
 function isProbe(facts: CallFacts): boolean {
-  if (!facts.wasPaced) return false
+  if (!facts.hasTurn) return false
   // A waiting lane has just made the probe of this round.
   if (facts.service.hasWaitingLane) return facts.claimedAfterMs >= FIRST_WAIT_MS
   // A call that has failed since the claim was the probe. But without keys, that failure says nothing about an untried message.
@@ -76,12 +82,12 @@ function isProbe(facts: CallFacts): boolean {
 }
 
 function anotherProbes(facts: CallFacts): boolean {
-  const { isDown, mayBeUp, hasWaitingLane, failsAlone } = facts.service
+  const { isDown, mayBeUp, hasWaitingLane, otherKeySucceeded } = facts.service
   if (!facts.isFresh) return false
   // The work in a lane has passed its stages already, so its probe is cheaper.
   if (isDown && !mayBeUp && hasWaitingLane) return true
   // All keys have failed together, so the probe of one key speaks for the others.
-  return facts.workerWaits && !failsAlone && !isUntriedWithoutKey(facts)
+  return facts.workerWaits && !otherKeySucceeded && !isUntriedWithoutKey(facts)
 }
 
 function isUntriedWithoutKey(facts: CallFacts): boolean {

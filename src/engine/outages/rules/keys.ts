@@ -23,6 +23,7 @@ export interface KeyFacts {
   readonly recordMs: number | undefined
 }
 
+/** `closes` says at which age a record closes its key. Only `../rare/until-empty.ts` has another rule. */
 export function keyStateOf({ isTracked, recordMs }: KeyFacts, closes = isGone): KeyState {
   if (!isTracked) return 'untracked'
   if (recordMs === undefined) return 'healthy'
@@ -33,7 +34,10 @@ export function isGone(failingMs: number): boolean {
   return failingMs >= GONE_AFTER_MS
 }
 
-/** Another worker may have seen the end of the outage, or most of its probes. In these states, the store knows more than this worker. */
+/**
+ * Whether the store knows more than this worker. If a key is healthy, another worker may have seen its outage end. If a key is gone, other
+ * workers make most of its probes. In between, the store holds nothing back, so the worker must keep its own waits.
+ */
 export function followsStore(state: KeyState): boolean {
   return state === 'healthy' || state === 'gone'
 }

@@ -1,7 +1,7 @@
 /**
  * The operations about the keys of messages, and their replies.
  */
-import type { ChangedPage, FailingKeys, Page, Pauses, PurgeState } from '../../../contract/driver.js'
+import type { ChangedPage, FailingKeys, KeyLimits, KeyLimitsEntry, Page, Paged, Pauses, PurgeState } from '../../../contract/driver.js'
 import { type KeyOutage, showFailingKeys } from '../../lifecycle/outages.js'
 import type { ScriptOperation } from './batcher.js'
 import { cursorIn } from './listings.js'
@@ -31,6 +31,29 @@ export function endOutageWaits(key: string, page: Page): ScriptOperation<Changed
 
 export function failingKeys(limit: number): ScriptOperation<FailingKeys> {
   return { ...generalOperation('failing_keys', { limit: whole(limit) }), decode: failingKeysIn }
+}
+
+export function setKeyLimits(key: string, limits: KeyLimits | null): ScriptOperation<void> {
+  const json = limits ? JSON.stringify(limits) : undefined
+  return { ...generalOperation('set_key_limits', { key, json }), decode: () => {} }
+}
+
+export function keyLimits(key: string): ScriptOperation<KeyLimits | undefined> {
+  return { ...generalOperation('read_key_limits', { key }), decode: limitsIn }
+}
+
+export function listKeyLimits({ after = '', limit }: Page): ScriptOperation<Paged<KeyLimitsEntry>> {
+  const entryIn = (item: Reply): KeyLimitsEntry => ({ key: textIn(fieldIn(item, 'key')), limits: limitsIn(item) ?? {} })
+  const decode = (reply: Reply): Paged<KeyLimitsEntry> => {
+    const { items, last } = fieldsIn(reply)
+    return { items: arrayIn(items).map(entryIn), ...(last && { next: textIn(last) }) }
+  }
+  return { ...generalOperation('list_key_limits', { after, limit: whole(limit) }), decode, messages: limit }
+}
+
+function limitsIn(reply: Reply): KeyLimits | undefined {
+  const { json } = fieldsIn(reply)
+  return json ? JSON.parse(textIn(json)) : undefined
 }
 
 function changedPageIn(reply: Reply): ChangedPage {

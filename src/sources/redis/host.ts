@@ -1,0 +1,20 @@
+import type { Clock } from '../../contract/clock.js'
+import type { BaseBackend } from '../backend/base-backend.js'
+import type { Call } from './calls/batcher.js'
+import type { QueueNames } from './queue-names.js'
+
+/** The backend, as its drivers see it. */
+export interface RedisHost extends BaseBackend {
+  readonly call: Call
+  readonly callBook: Call
+  /** For a call whose reply does not matter. */
+  readonly callIfConnected: Call
+  readonly clock: Clock
+  readonly names: QueueNames
+  readonly isConnected: boolean
+  readonly isCluster: boolean
+  prefixOf(queue: string): string
+  /** Whether one call of the script can change both queues. */
+  canReach(from: string, to: string): boolean
+}
+

@@ -34,6 +34,11 @@ export class Booker {
     this.#key = bookKeyOf(key)
   }
 
+  /** When a refused turn is worth another request. */
+  get nextTurnAt(): number {
+    return this.#askAt.turn === UNTIL_WOKEN ? 0 : this.#askAt.turn
+  }
+
   isIdle(now: number): boolean {
     return this.#unsentUntil <= now && !this.#hasWaiters
   }

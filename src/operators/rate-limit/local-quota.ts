@@ -3,7 +3,7 @@
  */
 
 import type { Quota } from '../../engine/work/rate-charges.js'
-import { RateWindow, type Terms } from '../../engine/work/rate-window.js'
+import { RateWindow, type Terms, wake } from '../../engine/work/rate-window.js'
 
 export class LocalQuota implements Quota {
   readonly passes: RateWindow
@@ -26,6 +26,12 @@ export class LocalQuota implements Quota {
   endCooldown(): void {
     this.passes.unblock()
     this.calls.unblock()
+  }
+
+  /** Ends the pause that the lower limit has put after the last value. `calls` has no pace, so only a cooldown makes it due later. */
+  onRaised(now: number): void {
+    this.passes.unblock(this.calls.dueAt(now))
+    wake(this.calls)
   }
 
   isIdle(now: number): boolean {

@@ -6,7 +6,7 @@
  */
 import type { Wish } from '../../contract/bookings.js'
 import type { Quota } from '../../engine/work/rate-charges.js'
-import { burstMsOf, msOf, type RateGate, type Terms } from '../../engine/work/rate-window.js'
+import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/work/rate-window.js'
 import { Booker } from './booker.js'
 import type { LimitStore } from './limit-store.js'
 import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
@@ -23,6 +23,7 @@ export class SharedQuota implements Quota {
   #turn = { left: 0, from: 0, epoch: 0, hasWaited: false }
   /** When the next turn would be due if this process were alone. */
   #dueAt = Number.NEGATIVE_INFINITY
+  #pacesAloneUntil = Number.NEGATIVE_INFINITY
 
   constructor(
     readonly terms: Terms,
@@ -55,6 +56,16 @@ export class SharedQuota implements Quota {
     this.#booker.coolDown(ms, now)
   }
 
+  /**
+   * Under a limit of one call an hour, the store grants no turn for an hour, even if the key has a higher limit by now. Until then,
+   * this process sets its own pace. The permits still keep the limit.
+   */
+  onRaised(now: number): void {
+    this.#pacesAloneUntil = Math.max(this.#pacesAloneUntil, this.#dueAt, this.#booker.nextTurnAt)
+    this.#dueAt = Math.min(this.#dueAt, now)
+    for (const gate of this.#booker.gates) wake(gate)
+  }
+
   isIdle(now: number): boolean {
     return this.#booker.isIdle(now)
   }
@@ -65,6 +76,7 @@ export class SharedQuota implements Quota {
   }
 
   #msUntilTurn(cost: number, now: number): number {
+    if (now < this.#pacesAloneUntil) return Math.max(0, this.dueAt(now) - now)
     const { left, from, epoch, hasWaited } = this.#turn
     if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, from - now)
     const { limit, perMs } = this.terms
@@ -89,7 +101,7 @@ export class SharedQuota implements Quota {
   }
 
   #useTurn(cost: number, now: number): void {
-    this.#turn.left -= cost
+    this.#turn.left = Math.max(0, this.#turn.left - cost)
     this.#dueAt = Math.max(this.#dueAt, now - burstMsOf(this.terms)) + msOf(this.terms, cost)
   }
 }

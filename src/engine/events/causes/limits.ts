@@ -57,6 +57,13 @@ export const LIMITS = {
       `for ${Math.round(ms / 60_000)} minutes, each call${key === undefined ? '' : ` for key ${describeName(key)}`} has ended with a RetryAfter, ` +
       `most recently for message ${describeName(id)}. The messages wait without a limit, so check the credit and the quota of that service.`,
   },
+  /** The `limitsFrom` of a `rateLimit` has failed, is slow, or has given a bad number. */
+  'limits-from': {
+    code: 'MILLRACE_ERROR',
+    per: 'name',
+    text: ({ name, key, limit, error }: { name: string; key: string; limit: number; error: unknown }) =>
+      `the rateLimit ${describeName(name)} goes on with the limit ${limit} for key ${describeName(key)}, because its limitsFrom has failed: ${describeReason(error)}`,
+  },
   /** One cost far above its limit pauses a `rateLimit` for long. */
   'high-cost': {
     code: 'MILLRACE_ERROR',

@@ -10,6 +10,7 @@
  *   checks.ts     refuses a source that is in use, and a wrong target
  *   mark.ts       the mark of an unfinished copy
  *   settings.ts   copies the settings and the pauses
+ *   key-limits.ts copies the limits of single keys
  *   comparing.ts  compares the messages of both sides
  */
 import { COPY_MARK } from '../contract/copy-mark.js'
@@ -18,6 +19,7 @@ import { REPORTS, topicOf } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
 import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.js'
 import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.js'
+import { copyKeyLimits, haveSameKeyLimits } from './key-limits.js'
 import { clearMark, setMark } from './mark.js'
 import { copySettings, duringCopy, haveSamePauses, haveSameSettings } from './settings.js'
 import { onSide, type Queues, type Side } from './side.js'
@@ -77,7 +79,7 @@ export async function copyStore(
       await setMark(target)
       // The settings come first. Otherwise the store would have to put all messages into a new order.
       for (const [name, queue] of queues) await onSide(target, name, (to) => copySettings(to, duringCopy(queue)))
-      await runPhase('copied', queues, copyMessages)
+      await runPhase('copied', queues, copyQueue)
       await runPhase('compared', queues, compareQueue)
       const late = [...(await readQueues(source)).keys()].find((name) => !all.has(name))
       if (late) throw new Error(`the source has got the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
@@ -98,8 +100,9 @@ async function readQueues(backend: Backend): Promise<Queues> {
   return queues
 }
 
-async function copyMessages(from: Side, to: Side, { fence }: ExportedQueue, onPage: OnPage): Promise<void> {
+async function copyQueue(from: Side, to: Side, { fence }: ExportedQueue, onPage: OnPage): Promise<void> {
   await to.call((driver) => driver.importMessages({ messages: [], fence }))
+  await copyKeyLimits(from, to)
   let previous: ExportedMessage | undefined
   const lastReady = new Map<number, string>()
   for await (const page of from.pages()) {
@@ -122,6 +125,7 @@ async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage:
   if (back.difference) fail(from, describe(back.difference, 'source'))
   const misplaced = await comparison.findMisplaced(there, back)
   if (misplaced !== undefined) fail(from, `message ${shellWord(misplaced)} has another position`)
+  if (!(await haveSameKeyLimits(from, to))) fail(from, 'a key has other limits')
   const source = await from.read()
   if (source.fence !== before.fence || source.hasInbox) fail(from, 'a process has used the source meanwhile')
   checkSettings(from, source, before)

@@ -48,6 +48,25 @@ async function expectRunsToEnd(target: Store): Promise<void> {
   await Promise.all(working)
 }
 
+it.each(DIRECTIONS)('the limits of keys move from %s to %s, and replace those of the target', async (from, to) => {
+  const [source, target] = [empty(from), empty(to)]
+  const open = (store: Store) => new Queue('jobs', { backend: store.backend(), perKey: { concurrency: 1 } })
+  const [old, present] = [open(source), open(target)]
+  const keys = ['\0', '😀', '\ufffd', ...Array.from({ length: 110 }, (_, n) => `k${n}`)]
+  for (const key of keys) await old.setKeyLimits(key, { concurrency: 2, rateLimits: { api: 9 } })
+  await old.enqueueAll([1, 2, 3].map((payload) => ({ payload, key: 'k1' })))
+  await present.setKeyLimits('stale', { concurrency: 9 })
+  const listed = await all(old.listKeyLimits())
+  await Promise.all([old.close(), present.close()])
+  await expectCopied(source, target)
+
+  const copied = open(target)
+  expect([listed.length, await all(copied.listKeyLimits())]).toEqual([keys.length, listed])
+  const claims = [await copied.tryReceive(), await copied.tryReceive(), await copied.tryReceive()]
+  expect(claims.map((each) => each?.payload)).toEqual([1, 2, undefined])
+  await copied.close({ graceMs: 0 })
+})
+
 it.each(DIRECTIONS)('a service moves from %s to %s with all that it has stored', async (from, to) => {
   const [source, target] = [empty(from), empty(to)]
   await fillShop(source.backend())

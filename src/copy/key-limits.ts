@@ -1,0 +1,30 @@
+/**
+ * Copies and compares the limits of single keys, a page at a time.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver.js'
+import { pages } from '../queue/paging.js'
+import type { Side } from './side.js'
+
+/** The target may have limits of an earlier start, or of its own. Those make way, as its settings and pauses do. */
+export async function copyKeyLimits(from: Side, to: Side): Promise<void> {
+  if (await haveSameKeyLimits(from, to)) return
+  const set = (key: string, limits: KeyLimits | null): Promise<void> =>
+    to.call(async (driver) => driver.setKeyLimits?.(key, limits))
+  for await (const page of pagesOf(to)) await Promise.all(page.map(({ key }) => set(key, null)))
+  for await (const page of pagesOf(from)) await Promise.all(page.map(({ key, limits }) => set(key, limits)))
+}
+
+export async function haveSameKeyLimits(from: Side, to: Side): Promise<boolean> {
+  const others = entriesOf(to)
+  for await (const entry of entriesOf(from)) if (!isDeepStrictEqual(entry, (await others.next()).value)) return false
+  return (await others.next()).done === true
+}
+
+async function* entriesOf(side: Side): AsyncGenerator<KeyLimitsEntry> {
+  for await (const page of pagesOf(side)) yield* page
+}
+
+function pagesOf(side: Side): AsyncIterable<readonly KeyLimitsEntry[]> {
+  return pages((page) => side.call(async (driver) => driver.listKeyLimits?.(page) ?? { items: [] }))
+}

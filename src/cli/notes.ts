@@ -48,6 +48,9 @@ the target, look for it in the source, and remove it.`,
   configure: `The value none removes a limit. If your code passes the same setting to
 new Queue(), the next process that starts overwrites your change. A workflow
 takes --per-key, --rate and --max-running, which then count its runs.`,
+  'key-limits': `Limits that you leave out stay as they are. The value none gives the key the
+number of all other keys again. A change holds for all workers and for the
+backlog. --rate-limit takes five seconds, and needs limitsFrom in your code.`,
   timeline: `Without --from, the page has the open step, the failed step, or else the last.
 The table shortens long values, and --json does not.`,
   failed: `--error needs the whole text of a group. --retry also takes the runs that fail

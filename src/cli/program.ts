@@ -8,6 +8,7 @@ import { addConfigure } from './verbs/configure.js'
 import { addCopy } from './verbs/copy.js'
 import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
+import { addKeyLimits } from './verbs/key-limits.js'
 import { addLimit } from './verbs/limit.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
@@ -36,6 +37,7 @@ const VERBS = [
   addPurge,
   addRemove,
   addConfigure,
+  addKeyLimits,
   addRuns,
   addTimeline,
   addFailed,

@@ -32,7 +32,7 @@ export async function* listKeyLimits<T>(queue: OpenQueue<T>): AsyncGenerator<Key
 }
 
 /** Returns a copy for the store, or `null` if the limits have no number. */
-function checkKeyLimits(given: KeyLimits | null): KeyLimits | null {
+export function checkKeyLimits(given: KeyLimits | null): KeyLimits | null {
   if (given === null) return null
   record(given, 'limits')
   const { concurrency, rate, rateLimits = {} } = checkOptions(given, 'limits', rules.keyLimits)

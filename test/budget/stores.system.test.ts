@@ -9,6 +9,7 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { range } from '../../src/testing/conformance/wait.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { waitingHandlers } from './waiting-handlers.js'
@@ -30,7 +31,8 @@ const STORES = {
     const spies = ['run', 'get', 'all'].map((method) => vi.spyOn(statement, method))
     async function count() {
       const all = spies.flatMap(({ mock }) => mock.contexts)
-      return { requests: all.filter(({ source }) => source === 'COMMIT').length, statements: all.length }
+      const lookups = all.filter(({ source }) => source.includes('key_limits')).length
+      return { lookups, requests: all.filter(({ source }) => source === 'COMMIT').length, statements: all.length }
     }
     return { backend, count }
   },
@@ -41,7 +43,11 @@ const STORES = {
     async function count() {
       const info = await admin.info('commandstats')
       const sum = (pattern) => [...info.matchAll(pattern)].reduce((total, [, calls]) => total + Number(calls), 0)
-      return { requests: sum(/_eval\w*:calls=(\d+)/g), statements: sum(/:calls=(\d+)/g) }
+      return {
+        lookups: sum(/_hget:calls=(\d+)/g),
+        requests: sum(/_eval\w*:calls=(\d+)/g),
+        statements: sum(/:calls=(\d+)/g),
+      }
     }
     return { backend: redisBackend(server.url), count }
   },
@@ -72,4 +78,40 @@ it.for(Object.keys(STORES))('a message on %s stays within its budget', async (st
 
   for (const [figure, budget] of Object.entries(BUDGETS[store]))
     expect.soft((after[figure] - before[figure]) / MESSAGES, figure).toBeLessThanOrEqual(budget)
+})
+
+it.for(['sqlite', 'redis'])('a claim on %s reads as much with 100,000 limits of keys as with ten', async (store) => {
+  onTestFinished(() => vi.restoreAllMocks())
+  const { backend, count } = await STORES[store]()
+  onTestFinished(() => backend.close())
+  const queue = new millrace.Queue('q', { backend, perKey: { concurrency: 2 } })
+  await queue.enqueueAll(range(500).map((payload) => ({ payload, key: `k${payload % 10}` })))
+  const driver = backend.open('q', { close: () => driver.close() })
+  let seq = 0
+  const token = () => ({ session: 'counted', seq: ++seq, floor: seq })
+  const setLimits = (numbers: number[], limits) => Promise.all(numbers.map((n) => driver.setKeyLimits(`k${n}`, limits)))
+  /** The single records that the claim and the ack of ten messages read. Some rounds also tidy up, so the cheapest counts. */
+  async function cost(): Promise<number> {
+    vi.clearAllMocks()
+    const costs: number[] = []
+    for (const _ of range(5)) {
+      const before = await count()
+      const { claims } = await driver.claim({ token: token(), max: 10, leaseMs: 600_000, take: false, consumer: 'c' })
+      await driver.settle(
+        claims.map(({ id, token }) => ({ kind: 'ack', id, token })),
+        token(),
+      )
+      costs.push((await count()).lookups - before.lookups)
+    }
+    return Math.min(...costs)
+  }
+
+  const withNone = await cost()
+  await setLimits(range(10), { concurrency: 20 })
+  const withTen = await cost()
+  expect(withTen - withNone).toBe(20)
+  await setLimits(range(10), null)
+  expect(await cost()).toBe(withNone)
+  for (const page of range(100)) await setLimits(range(1_000, 1_000 * page), { concurrency: 20 })
+  expect(await cost()).toBe(withTen)
 })

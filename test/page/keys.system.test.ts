@@ -40,3 +40,18 @@ it('a queue lists its failing keys as text, and an operator purges one and resum
   await rowOf('ben').getByRole('button', { name: 'Resume' }).click()
   await expect.poll(() => queue.stats()).toMatchObject({ ready: 3, limited: 0 })
 })
+
+it('a queue lists the first keys with limits of their own, as text, and finds any other', async () => {
+  const { backend, watched } = onSqlite()
+  const queue = new Queue('orders', { backend, perKey: { concurrency: 2 } })
+  await queue.setKeyLimits('<b>anna</b>', { concurrency: 20, rateLimits: { '<i>api</i>': 100 } })
+  for (const n of range(12, 10)) await queue.setKeyLimits(`tenant ${n}`, { concurrency: 5 })
+  const tab = await open(await serve(watched))
+  await tab.follow('orders')
+  const rows = tab.get('region', 'Limits of single keys').last().getByRole('row')
+  await tab.lists(rows.filter({ hasText: 'anna' }), [expect.stringMatching(/^<b>anna<\/b>\s+20\s.*<i>api<\/i>: 100$/s)])
+  await tab.sees('The first 10 keys')
+  await tab.get('searchbox', 'Limits of key').fill('tenant 21')
+  await tab.get('searchbox', 'Limits of key').press('Enter')
+  await tab.lists(rows.filter({ hasText: 'tenant' }), [expect.stringMatching(/^tenant 21\s+5\s/)])
+})

@@ -10,6 +10,7 @@ import type { DriverFeatures } from 'millrace/driver'
 import { it, onTestFinished } from 'vitest'
 import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/differential/comparable.js'
+import { keyLimitSettings, keyLimitSteps } from '../support/differential/key-limit-steps.system.js'
 import { keyOutageSettings, keyOutageSteps, markSteps } from '../support/differential/outage-steps.system.js'
 import { Player } from '../support/differential/player.system.js'
 import { roundSettings, roundSteps } from '../support/differential/round-steps.system.js'
@@ -59,6 +60,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('outageMarks'), fc.tuple(settings, markSteps)],
     [having('keyOutages'), fc.tuple(keyOutageSettings, keyOutageSteps)],
     [having('keyOutages'), fc.tuple(roundSettings, roundSteps)],
+    [having('keyLimits'), fc.tuple(keyLimitSettings, keyLimitSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

@@ -12,10 +12,10 @@ import { exactOperand, milliseconds, wholeNumber } from '../values.js'
 import { workflowNamed } from './runs.js'
 
 /** Commander cannot pass `null` on. */
-const NONE = 'none'
+export const NONE = 'none'
 const OVERWRITTEN = 'A process whose options give another value overwrites it when it starts. So change your code too.'
 
-type Limit = number | typeof NONE
+export type Limit = number | typeof NONE
 
 interface ConfigureOptions extends OutputOptions {
   readonly maxDeliveries?: number
@@ -61,7 +61,7 @@ export function addConfigure(program: Command): void {
     )
 }
 
-function limit(text: string): Limit {
+export function limit(text: string): Limit {
   if (text === NONE) return NONE
   if (!/^[1-9]\d{0,14}$/.test(text)) throw new InvalidArgumentError('It must be a whole number from 1, or none.')
   return Number(text)

@@ -128,6 +128,7 @@ export class BlockedKeys {
   /** If so, the store counts the key's own ready messages as limited. */
   #isAtItsLimit(queue: AnyQueue): boolean {
     const messages = new Set([...this.#sampled].filter((held) => held.queue === queue).map(({ claim }) => claim))
-    return messages.size >= (queue.settings?.perKey?.concurrency ?? Number.POSITIVE_INFINITY)
+    const limit = [...messages].at(-1)?.keyConcurrency ?? queue.settings?.perKey?.concurrency
+    return messages.size >= (limit ?? Number.POSITIVE_INFINITY)
   }
 }

@@ -111,6 +111,8 @@ async function steer(use: Use): Promise<void> {
   expect(await use('retry', { id: 'claimed' })).toEqual({ state: 'reclaimed' })
   expect(await use('cancel', { id: 'delayed' })).toEqual({ state: 'cancelled' })
   await use('push', { payload: 'a', key: 'gone' })
+  for (const action of ['key-limits', 'workflow-key-limits'])
+    expect(await use(action, { limit: 1 })).toEqual({ items: [] })
   expect(await use('count-key', { key: 'gone', state: 'ready' })).toEqual({ count: 1 })
   expect(await use('purge-key', { key: 'gone' })).toEqual({ purged: 1 })
   expect(await use('pause-schedule', { name: 'daily' })).toEqual({ paused: true })

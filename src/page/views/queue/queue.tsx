@@ -5,6 +5,7 @@ import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
 import { Action, SearchField } from '../../parts/controls.js'
 import { AllClear, Findings, labelOf } from '../../parts/findings.js'
+import { KeyLimitsCard } from '../../parts/key-limits.js'
 import { Heading } from '../../parts/layout.js'
 import { Loaded } from '../../parts/states.js'
 import { Age, Badge, Count, DeadCount } from '../../parts/text.js'
@@ -64,6 +65,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
               <Settings settings={history.settings} trimmed={history.stats.trimmedTotal} />
             </div>
             <LargestKeys stats={history.stats} />
+            <KeyLimitsCard key={queue} path={['queues', queue, 'key-limits']} />
             <QueueMessages queue={queue} stats={history.stats} hasHistory={!!history.settings.history} query={query} />
           </>
         )}

@@ -7,6 +7,7 @@ import type { RunSummary } from '../../../workflow/index.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
 import { Action, LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
 import { Findings } from '../../parts/findings.js'
+import { KeyLimitsCard } from '../../parts/key-limits.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded, Problem } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
@@ -61,6 +62,7 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
               {findings.length > 0 && <Findings findings={findings} />}
               {!filter.idPrefix && <FailedRuns workflow={workflow} error={filter.error} isBrief={state !== 'failed'} />}
               <Runs workflow={workflow} filter={filter} />
+              <KeyLimitsCard key={workflow} path={['workflows', workflow, 'workflow-key-limits']} />
             </>
           ) : (
             <div class="card">

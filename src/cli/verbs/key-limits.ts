@@ -1,0 +1,85 @@
+/**
+ * Lists the keys that have limits of their own, and shows or changes the limits of one key.
+ */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { WORKFLOW } from '../../contract/names.js'
+import { shellWord } from '../../contract/safe-text.js'
+import { onWorkflow } from '../../diagnosis/open.js'
+import type { KeyLimits, KeyLimitsEntry, Queue } from '../../index.js'
+import { verb } from '../arguments.js'
+import { type OutputOptions, print, printListing, table } from '../output.js'
+import { onBackend, onQueue, WORKFLOW_HINT } from '../store.js'
+import { wholeNumber } from '../values.js'
+import { type Limit, limit, NONE } from './configure.js'
+import { workflowNamed } from './runs.js'
+
+const HEAD = ['KEY', 'CONCURRENCY', 'RATE', 'RATE LIMITS']
+
+/** A queue or a workflow. */
+type Target = Pick<Queue, 'setKeyLimits' | 'keyLimits' | 'listKeyLimits'>
+
+type NamedLimit = readonly [name: string, limit: Limit]
+
+interface KeyLimitsOptions extends OutputOptions {
+  readonly key?: string
+  readonly concurrency?: Limit
+  readonly rate?: Limit
+  readonly rateLimit?: readonly NamedLimit[]
+  readonly clear?: true
+  readonly limit: number
+}
+
+export function addKeyLimits(program: Command): void {
+  verb(program, 'key-limits', 'show the limits of single keys, or change them')
+    .argument('<queue>', `a queue, or ${WORKFLOW}NAME`)
+    .option('--key <key>', 'the key to show or to change')
+    .option('--concurrency <number|none>', 'replaces perKey.concurrency for this key', limit)
+    .option('--rate <number|none>', 'replaces rate.limit for this key; perMs stays', limit)
+    .option('--rate-limit <name=number|none>', 'replaces the limit of a rateLimit: api=100', namedLimit)
+    .addOption(new Option('--clear', 'delete all limits of this key').conflicts(['concurrency', 'rate', 'rateLimit']))
+    .option('--limit <number>', 'the most keys to list', wholeNumber(1), 100)
+    .action((url, name, options) =>
+      name.startsWith(WORKFLOW)
+        ? onBackend(url, async (backend) =>
+            onWorkflow(backend, await workflowNamed(backend, name), (workflow) => run(workflow, options)),
+          )
+        : onQueue(url, name, ({ queue }) => run(queue, options), WORKFLOW_HINT),
+    )
+}
+
+function namedLimit(text: string, earlier: readonly NamedLimit[] = []): NamedLimit[] {
+  const [, name, number = ''] = /^(.+)=(.*)$/s.exec(text) ?? []
+  if (!name) throw new InvalidArgumentError('Write the name of the rateLimit and its number, as in api=100.')
+  return [...earlier, [name, limit(number)]]
+}
+
+async function run(target: Target, options: KeyLimitsOptions): Promise<void> {
+  const { key, concurrency, rate, rateLimit, clear } = options
+  const isChanging = (concurrency ?? rate ?? rateLimit ?? clear) !== undefined
+  if (key === undefined) {
+    if (isChanging) throw new Error('name the key with --key. To change the limits of all keys, use configure')
+    return printListing(target.listKeyLimits(), options, { head: HEAD, rowOf, none: 'No key has limits of its own.' })
+  }
+  if (isChanging)
+    await target.setKeyLimits(key, clear ? null : withChanges((await target.keyLimits(key)) ?? {}, options))
+  const limits = (await target.keyLimits(key)) ?? null
+  print({ key, limits }, options, () =>
+    limits ? table(HEAD, [rowOf({ key, limits })]) : `Key ${shellWord(key)} has no limits of its own.`,
+  )
+}
+
+/** A limit that no flag names stays as it is. */
+function withChanges(old: KeyLimits, options: KeyLimitsOptions): KeyLimits {
+  const { concurrency = old.concurrency ?? NONE, rate = old.rate?.limit ?? NONE, rateLimit = [] } = options
+  const named = Object.entries({ ...old.rateLimits, ...Object.fromEntries(rateLimit) })
+  return {
+    ...(concurrency !== NONE && { concurrency }),
+    ...(rate !== NONE && { rate: { limit: rate } }),
+    rateLimits: Object.fromEntries(named.filter((entry): entry is [string, number] => entry[1] !== NONE)),
+  }
+}
+
+function rowOf({ key, limits: { concurrency, rate, rateLimits = {} } }: KeyLimitsEntry): (string | number)[] {
+  const named = Object.entries(rateLimits).map(([name, number]) => `${shellWord(name)}=${number}`)
+  return [shellWord(key), concurrency ?? '-', rate?.limit ?? '-', named.join(' ') || '-']
+}

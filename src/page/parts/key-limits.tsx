@@ -1,0 +1,66 @@
+/** The keys of a queue or a workflow that have limits of their own. Shows nothing if there is no such key. */
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { KeyLimits } from '../../contract/driver.js'
+import type { KeyLimitsPage } from '../../http/dashboard/answers.js'
+import { useAnswer } from '../state/use-answer.js'
+import { urlOf } from '../text/address.js'
+import { count } from '../text/format.js'
+import { SearchField } from './controls.js'
+import { Card } from './layout.js'
+import { Empty, Loaded } from './states.js'
+import { Table } from './table.js'
+import { Count, None, Snippet } from './text.js'
+
+const ROWS = 10
+const TITLE = 'Limits of single keys'
+
+export function KeyLimitsCard({ path }: { path: readonly string[] }): JSX.Element | null {
+  const [key, setKey] = useState('')
+  const { data } = useAnswer<KeyLimitsPage>(urlOf(path, { limit: String(ROWS) }), 'slow')
+  if (!data?.items.length) return null
+  return (
+    <Card
+      title={TITLE}
+      hint={data.next && !key ? `The first ${ROWS} keys` : 'They replace the limits of all keys'}
+      tools={<SearchField label="Limits of key" value={key} button="Show" onSearch={setKey} />}
+    >
+      {key ? <OneKey url={urlOf(path, { key })} /> : <Rows {...data} />}
+    </Card>
+  )
+}
+
+function OneKey({ url }: { url: string }): JSX.Element {
+  return (
+    <Loaded answer={useAnswer<KeyLimitsPage>(url, 'slow')}>
+      {(page) =>
+        page.items.length > 0 ? <Rows {...page} /> : <Empty icon="search" title="This key has no limits of its own" />
+      }
+    </Loaded>
+  )
+}
+
+function Rows({ items }: KeyLimitsPage): JSX.Element {
+  return (
+    <Table
+      label={TITLE}
+      rows={items}
+      keyOf={({ key }) => key}
+      columns={[
+        { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
+        { title: 'Concurrency', width: 'medium', look: 'number', cell: ({ limits }) => numberCell(limits.concurrency) },
+        { title: 'Rate', width: 'narrow', look: 'number', cell: ({ limits }) => numberCell(limits.rate?.limit) },
+        { title: 'Rate limits', cell: ({ limits }) => namedCell(limits) },
+      ]}
+    />
+  )
+}
+
+function numberCell(value: number | undefined): JSX.Element {
+  return value ? <Count value={value} /> : <None />
+}
+
+function namedCell({ rateLimits = {} }: KeyLimits): JSX.Element {
+  const named = Object.entries(rateLimits).map(([name, limit]) => `${name}: ${count(limit)}`)
+  return named.length > 0 ? <Snippet text={named.join(', ')} /> : <None />
+}

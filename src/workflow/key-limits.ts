@@ -1,0 +1,34 @@
+/**
+ * The limits of single keys of a workflow. They are stored with its tickets, as the limits of all keys are: see `turns.ts`.
+ */
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver.js'
+import { InvalidOptionError } from '../contract/errors.js'
+import { name } from '../contract/options.js'
+import * as ofQueue from '../queue/key-limits.js'
+import { isMarked, type Turns } from './turns.js'
+
+const NO_LIMITS =
+  'the workflow has no limit that a key could replace. First set perKey.concurrency or a rate with perKey, with configure'
+
+export async function setKeyLimits(turns: Turns, key: string, given: KeyLimits | null): Promise<void> {
+  name(key, 'key')
+  const limits = ofQueue.checkKeyLimits(given)
+  if (await openTickets(turns)) return ofQueue.setKeyLimits(turns.queue, key, limits)
+  if (limits) throw new InvalidOptionError('limits', limits, 'null', NO_LIMITS)
+}
+
+export async function keyLimits(turns: Turns, key: string): Promise<KeyLimits | undefined> {
+  name(key, 'key')
+  return (await openTickets(turns)) ? ofQueue.keyLimits(turns.queue, key) : undefined
+}
+
+export async function* listKeyLimits(turns: Turns): AsyncGenerator<KeyLimitsEntry, undefined> {
+  if (await openTickets(turns)) yield* ofQueue.listKeyLimits(turns.queue)
+}
+
+/** Fulfils with false if the runs take no turns. Asks the store, because another process may just have set the first limit. */
+async function openTickets(turns: Turns): Promise<boolean> {
+  const isOn = turns.isOn || isMarked(await turns.records.queue.call((driver) => driver.settings({})))
+  if (isOn) await turns.open()
+  return isOn
+}

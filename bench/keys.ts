@@ -10,7 +10,7 @@ import { contender, type Load } from './support/recommended/fleet.js'
 import { STORES } from './support/recommended/stores.js'
 import { runBench } from './support/runner.js'
 import type { Contender, Scenario } from './support/scenario.js'
-import { chosen, ROUNDS } from './support/trial.js'
+import { chosen } from './support/trial.js'
 
 const LANES = 10
 /** The messages that a worker with `prefetch` holds. */
@@ -34,6 +34,8 @@ function prefetchBeside(peer: string, store: Store, ratio: number): Scenario {
   return {
     title: `prefetch: ${store}, ${LANES} lanes`,
     baseline: peer,
+    // On a slow machine, the compiler is still at work in the first two or three rounds.
+    rounds: 9,
     goal: { contender: 'with prefetch', ratio },
     contenders: [
       millrace('recommended', store, LANES),
@@ -65,7 +67,7 @@ await runBench({
     'pg-boss bounds the jobs of a key, and BullMQ gets no keys. Neither gives the keys fair turns.',
     'Goal for the server CPU of ordered keys: at most 1.2 times that of perKey: {}',
   ],
-  rounds: ROUNDS,
+  rounds: 3,
   scenarios: chosen([
     prefetchBeside('BullMQ', 'redis', 1.4),
     prefetchBeside('pg-boss with groups', 'postgres', 1),

@@ -66,7 +66,7 @@ describe('the schema of 0.10.0', () => {
     await queue.enqueueAll(backlogOf('a'))
     const ops = dashboard({ backend: rig.backend(serviceUrl), authorize: () => true })
     onTestFinished(() => ops.close())
-    for (const path of ['queues', 'queues/jobs/history'])
+    for (const path of ['queues', 'queues/jobs/history', 'queues/jobs/key-limits'])
       expect((await ops.fetch(new Request(`http://localhost/${path}`))).status, path).toBe(200)
 
     const target = new Rig(onTestFinished)

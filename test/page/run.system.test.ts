@@ -1,4 +1,5 @@
 /** The timeline of a run in Chromium. */
+import { Outage, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { workOn } from '../diagnosis/shop.js'
@@ -64,4 +65,30 @@ it('shows a queued run with its key and its reason, and cancels it', async () =>
   await tab.press('Cancel run')
   await tab.confirm('Cancel run')
   expect((await order.outcome('second')).state).toBe('cancelled')
+})
+
+it('names an outage, pauses and resumes the workflow, and ends the wait of one run and of all', async () => {
+  const { backend, watched } = onSqlite()
+  let isDown = true
+  const order = workOn(new Workflow('order', { backend, onWarning() {} }), (run) => {
+    const error = run.id === 'down' ? new Outage('<b>no database') : new RetryAfter(86_400_000)
+    return run.do('save', () => (isDown ? Promise.reject(error) : null), { outlastOutages: true })
+  })
+  for (const id of ['down', 'refused']) await order.start(null, { id })
+  await expect.poll(async () => (await order.status('down'))?.outage).toBeDefined()
+  const server = await serve(watched)
+  const tab = await open(server, 'workflows/order?state=outage')
+  await tab.sees(/Step "save" of run "down" has been in an outage .*<b>no database/)
+  await tab.sees(/down In outage Outage: <b>no database/)
+  await tab.press('End all waits')
+  await tab.sees('That has ended the wait of')
+  await tab.press('Pause workflow')
+  await tab.sees('The workflow is paused.')
+  await tab.press('Resume workflow')
+  await tab.sees('Pause workflow')
+  const ofRun = await open(server, 'workflows/order/runs/refused')
+  await ofRun.sees(/has waited out a RetryAfter .* Its next call is in 24 h/)
+  isDown = false
+  await ofRun.press('Retry now')
+  expect((await order.outcome('refused')).state).toBe('done')
 })

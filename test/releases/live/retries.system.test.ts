@@ -1,4 +1,4 @@
-/** Today's options for retries and late values hold for the runs of a release, and that release can end today's runs. */
+/** Today's options for retries, outages and late values hold for the runs of a release, and that release can end today's runs. */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as sqlite from 'millrace/sqlite'
@@ -7,7 +7,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { freshPath } from '../../sources/sqlite/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { WITH_CLOSURES, WITH_TURNS } from '../versions.js'
+import { all } from '../../workflow/world.js'
+import { WITH_CLOSURES, WITH_MARKS, WITH_TURNS } from '../versions.js'
 import { codeOf } from './process.js'
 
 ignoreStalls()
@@ -25,8 +26,7 @@ async function load(release: string): Promise<Library> {
 }
 
 /** A service on one SQLite file. Each deploy stops the version before it. */
-function service() {
-  const path = freshPath()
+function service(path = freshPath()) {
   let stop = async () => {}
   onTestFinished(() => stop())
   return async function deploy(library: Library, work: Work) {
@@ -129,5 +129,44 @@ describe.each(WITH_TURNS)('with %s', (release) => {
     const second = await imports.receive()
     await second?.ack(second.cursor)
     expect(await order.outcome('r')).toEqual({ state: 'done', result: 500 })
+  })
+})
+
+describe(`a worker of version 0.10.0`, () => {
+  const [release = ''] = WITH_MARKS
+  const refused = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' })
+  const saving =
+    (isDown: boolean, options?: workflow.DoOptions): Work =>
+    (run) =>
+      run.do('save', ({ attempt }) => (isDown ? Promise.reject(refused) : attempt), options)
+
+  /** Leaves a run in an outage, behind a pause. `operator` is today's code without a worker. */
+  async function pausedInOutage() {
+    const path = freshPath()
+    const deploy = service(path)
+    const operator = new workflow.Workflow('order', { backend: sqlite.sqliteBackend(path) })
+    onTestFinished(async () => void (await operator.close()))
+    await deploy(TODAY, saving(true, { outlastOutages: true }))
+    await until('the run waits', async () => (await operator.status('r'))?.outage)
+    await operator.pause().then(() => operator.retry('r'))
+    return { deploy, operator }
+  }
+
+  it('obeys a pause, and ends a run that has waited out an outage', async () => {
+    const { deploy, operator } = await pausedInOutage()
+    const { order } = await deploy(await load(release), saving(false))
+    expect(await order.outcome('r', { timeoutMs: 1_200 })).toEqual({ state: 'pending' })
+    await operator.resume()
+    expect(await order.outcome('r')).toEqual({ state: 'done', result: 1 })
+    expect(await all(order.list())).toMatchObject([{ id: 'r' }])
+  })
+
+  it('counts an attempt in an outage, and the run then shows as an ordinary retry', async () => {
+    const { deploy, operator } = await pausedInOutage()
+    const { order } = await deploy(await load(release), saving(true, { retry: () => 3_600_000 }))
+    await operator.resume()
+    await until('the attempt has counted', async () => !(await operator.status('r'))?.outage)
+    expect((await operator.status('r'))?.steps).toMatchObject([{ attempts: 1 }])
+    expect([await all(operator.list({ outage: true })), await all(order.list())]).toMatchObject([[], [{ id: 'r' }]])
   })
 })

@@ -2,7 +2,7 @@
  * The option `limitsFrom`: keeps the limit of each key up to date. A shared limit sends its numbers with each booking, so its store
  * needs no notice of a change.
  *
- * A new key waits for its first answer, because the usual limit may be too high for it. A busy key asks in the background.
+ * A key that is new, or has paused, waits for its answer, because its last limit may be too high. A busy key asks in the background.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
 import type { KeyLimits } from '../../contract/driver.js'
@@ -72,7 +72,7 @@ export class KeyTerms implements Terms {
   #ask(clock: Clock, reporter: Reporter): void {
     const { lookup, key } = this
     const askedAt = clock.now()
-    const isNew = !this.isFresh(askedAt - FRESH_MS)
+    const isNew = !this.isFresh(askedAt - PATIENCE_MS)
     const known = deferred()
     if (isNew && !lookup.isSlow) this.untilKnown = known.promise
     this.#askedAt = askedAt

@@ -57,6 +57,16 @@ describe.each([
       expect([fleet.calls.length, peakOf(fleet.calls, 1_000)]).toEqual([3, 1])
     }))
 
+  it('uses no old limit for a key that has paused for some seconds', () =>
+    onFleet(async (fleet) => {
+      const queue = await fleet.fill(['a'])
+      start(fleet, { keyLimits: () => wait(300).then(() => (fleet.now < 1_000 ? plan(100) : null)) })
+      await wait(7_000)
+      await queue.enqueueAll(upTo(12).map((payload) => ({ payload, key: 'a' })))
+      await wait(2_000)
+      expect(peakOf(fleet.calls, 1_000)).toBe(2)
+    }))
+
   it('ends the long wait of a message when its key gets a higher limit', () =>
     onFleet(async (fleet) => {
       const queue = await fleet.fill(many(6, 'a'))

@@ -39,7 +39,7 @@ function watchRuns() {
   const addDone = async (name: string, count: number) => {
     const worker = await rig.make(`@workflow/${name}`)
     const now = rig.scheduler.now()
-    const delayMs = entryDueAtOf({ state: 'done', endedAt: now } as RunRecord) - now
+    const delayMs = entryDueAtOf({ state: 'done', endedAt: now, steps: [] } as RunRecord) - now
     const entries = Array.from({ length: count }, () => message({ id: entryId(crypto.randomUUID()), delayMs }))
     await worker.driver.enqueue(entries, worker.token())
   }

@@ -2,7 +2,7 @@
  * A queue that knows the type of its handler's result.
  */
 import type { Delivery } from '../contract/delivery.js'
-import type { FailureOf, SinkSummary } from '../contract/events.js'
+import type { Failure, FailureOf, SinkSummary } from '../contract/events.js'
 import type { MessageStatus } from '../contract/message-status.js'
 import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
@@ -34,18 +34,18 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   declare readonly output?: O
 
   /** As `queue.work`, but `storeResult` is on unless you turn it off. */
-  override async work<Resumable extends boolean = false>(
+  override async work<Resumable extends boolean = false, F extends Failure = FailureOf<I>>(
     handler: TaskHandler<I, O, Resumable>,
-    options: ConsumeOptions<FailureOf<I>> & { readonly resumable?: Resumable } = {},
+    options: ConsumeOptions<F> & { readonly resumable?: Resumable } = {},
   ): Promise<SinkSummary> {
     const checked = checkOptions<ConsumeOptions>(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }
 
   /** As `queue.runWorker`, but `storeResult` is on unless you turn it off. */
-  override async runWorker<Resumable extends boolean = false>(
+  override async runWorker<Resumable extends boolean = false, F extends Failure = FailureOf<I>>(
     handler: TaskHandler<I, O, Resumable>,
-    options: QueueWorkerOptions<FailureOf<I>> & { readonly resumable?: Resumable } = {},
+    options: QueueWorkerOptions<F> & { readonly resumable?: Resumable } = {},
   ): Promise<SinkSummary> {
     const checked = checkOptions<QueueWorkerOptions>(options, 'runWorker', queueWorkerOptions)
     return super.runWorker(handler, { ...checked, storeResult: checked.storeResult ?? true })

@@ -92,8 +92,14 @@ it('onFailure knows the type of the payload', () => {
     onFailure: ({ payload }) => expectTypeOf(payload?.kind).toEqualTypeOf<Job['kind'] | undefined>(),
   })
   void runWorker(jobs.source(), { onFailure: ({ payload }: FailureOf<Job>) => payload.kind })
-  // @ts-expect-error: a job is no text.
-  void jobs.work(ignore, { onFailure: ({ payload }: FailureOf<string>) => payload })
+})
+
+it('a type of options that a program takes from one worker fits the workers of all payloads', () => {
+  type HookOf<Options> = Options extends { onFailure?: (failure: infer F) => void } ? F : never
+  type Workers = typeof jobs.work | typeof jobs.runWorker | typeof task.work | typeof task.runWorker
+  expectTypeOf<HookOf<Parameters<Workers>[1]>>().toEqualTypeOf<Failure>()
+  const shared: Parameters<typeof jobs.work>[1] = { concurrency: 2 }
+  void ({} as Queue<string>).work(ignore, shared)
 })
 
 it('options and failures without that type still fit', () => {

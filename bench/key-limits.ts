@@ -1,4 +1,5 @@
 // Two plans across three processes, before and after a swap, and what 100,000 stored limits of keys cost a claim.
+// `npm run bench -- key-limits Redis` measures one store.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
@@ -28,7 +29,8 @@ interface Call {
 
 async function filled(backend: Backend, name: string, keys: number, each: number): Promise<Queue<number>> {
   const queue = new Queue<number>(name, { backend, perKey: { concurrency: 2 } })
-  await queue.enqueueAll(Array.from({ length: keys * each }, (_, payload) => ({ payload, key: `${payload % keys}` })))
+  const entries = Array.from({ length: keys * each }, (_, payload) => ({ payload, key: `${payload % keys}` }))
+  while (entries.length > 0) await queue.enqueueAll(entries.splice(0, 50))
   return queue
 }
 
@@ -108,6 +110,7 @@ console.log(
   }),
 )
 for (const store of Object.keys(STORES) as (keyof typeof STORES)[]) {
+  if (process.argv[2] && process.argv[2] !== store) continue
   const started = await STORES[store].start()
   const backend = { ...BACKENDS, etcd: etcdBackend }[store](started.url)
   const plans = [

@@ -1,5 +1,5 @@
 /** The limits of single keys, as a program meets them. The conformance suite has the rules of the stores. */
-import { batch, mergeMap, pipe, Queue, runWorker } from 'millrace'
+import { batch, mergeMap, pipe, Queue, rateLimit, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
@@ -149,6 +149,27 @@ describe('runWorker', () => {
       stop.abort()
       await running
     }))
+
+  it('flushes the batch of a key at its own limit, while the claims skip another key', { tags: 'slow' }, () =>
+    onFakeClock(async () => {
+      const [queue, stop, done] = [open({ perKey: { concurrency: 90 }, onWarning() {} }), new AbortController(), []]
+      await queue.setKeyLimits('a', { concurrency: 2, rateLimits: { api: 60_000 } })
+      await fill(queue, 'slow', 90)
+      const flow = pipe(
+        queue.source(),
+        rateLimit({ name: 'api', by: ({ key }) => key, limit: 1, perMs: 60_000, limitsFrom: queue }),
+        batch({ size: 9, withinMs: 60_000 }),
+        mergeMap((members) => void done.push(...members.filter(({ key }) => key === 'a')), 1),
+      )
+      const running = runWorker(flow, { signal: stop.signal, handleSignals: false })
+      await pass(3_000)
+      await fill(queue, 'a', 6)
+      await pass(3_000)
+      expect(done.length).toBeGreaterThanOrEqual(4)
+      stop.abort()
+      await running
+    }),
+  )
 
   it('has a remedy that quotes the own number of a busy key', { tags: 'slow' }, () =>
     onFakeClock(async () => {

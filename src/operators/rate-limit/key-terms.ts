@@ -6,8 +6,7 @@
  */
 import type { Clock, Timer } from '../../contract/clock.js'
 import type { KeyLimits } from '../../contract/driver.js'
-import { record } from '../../contract/options.js'
-import * as rules from '../../contract/rules.js'
+import { integer, record } from '../../contract/options.js'
 import { deferred } from '../../engine/async/deferred.js'
 import type { Reporter } from '../../engine/events/reporter.js'
 import type { Terms } from '../../engine/work/rate-window.js'
@@ -99,8 +98,11 @@ export class KeyTerms implements Terms {
     const limits = (await source.keyLimits(this.key)) ?? {}
     record(limits, 'limits')
     const rateLimits = limits.rateLimits ?? {}
-    rules.keyLimits.rateLimits(rateLimits, 'limits.rateLimits')
-    return Object.hasOwn(rateLimits, name) ? (rateLimits[name] as number) : this.usual.limit
+    record(rateLimits, 'limits.rateLimits')
+    // A database gives `null` for a tenant whose plan has ended. An error would let that tenant keep its last limit.
+    const limit = (Object.hasOwn(rateLimits, name) ? rateLimits[name] : undefined) ?? this.usual.limit
+    integer(1)(limit, `limits.rateLimits.${name}`)
+    return limit
   }
 
   #adopt(limit: number, askedAt: number, now: number): void {

@@ -113,6 +113,16 @@ describe.each([
     }),
   )
 
+  it.each([{ api: null }, { api: undefined }, { api: 2, mail: 0 }])('ends a paid plan at the answer %o', (rateLimits) =>
+    onFleet(async (fleet) => {
+      await fleet.fill(many(40, 'a'))
+      start(fleet, { keyLimits: () => (fleet.now < 4_000 ? plan(4) : { rateLimits }) })
+      await wait(9_000)
+      const lately = fleet.calls.filter(({ at }) => at > 7_000)
+      expect([peakOf(lately, 1_000), fleet.warnings]).toEqual([2, []])
+    }),
+  )
+
   it('lets no further key wait for a source that hangs', () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(40))

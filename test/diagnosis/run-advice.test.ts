@@ -109,6 +109,20 @@ it('offers a retry only where one works, and warns if a step took effect', async
   expect(retries.map(({ state }) => state)).toEqual(['retrying', 'undone', 'retrying', 'child'])
 })
 
+it.each([
+  [{ concurrency: 1 }, 'own limit with millrace key-limits'],
+  [{ rate: { limit: 1 } }, 'own limit with millrace key-limits'],
+  [{ rate: { limit: 9 } }, 'that limit with millrace configure'],
+])('names the subcommand that frees a queued run whose key has %j', async (limits, text) => {
+  const backend = memoryBackend()
+  const { order } = shop(backend)
+  await order.configure({ perKey: { concurrency: 2 }, rate: { limit: 5, perMs: 60_000, perKey: true } })
+  await order.setKeyLimits('acme', limits)
+  for (const id of ['a', 'b', 'c']) await order.start('wait', { id, key: 'acme' })
+  await pass(1)
+  expect((await adviseOnRun(backend, 'order', 'c')).advice.remedy.text).toContain(text)
+})
+
 it('says which limit or delay holds a queued run back', async () => {
   const backend = memoryBackend()
   const { order } = shop(backend)

@@ -3,6 +3,7 @@ import { batch, mergeMap, pipe, Queue, rateLimit, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { adviseOnMessage } from '../../src/diagnosis/advice.js'
 import { all, range } from '../../src/testing/conformance/wait.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 
@@ -52,10 +53,11 @@ describe('setKeyLimits', () => {
     expect(await all(queue.listKeyLimits())).toEqual([{ key: 'a', limits: { rateLimits: { api: 1 } } }])
   })
 
-  it('names a driver without the verbs, on which no key has limits', async () => {
+  // A wrapper that was written for 0.10.0 passes on all features of its backend, but only the verbs that it knows.
+  it.each([undefined, true])('names a driver without the verbs, whose feature is %s', async (keyLimits) => {
     const inner = faultyBackend(memoryBackend())
     const lacking = { setKeyLimits: undefined, keyLimits: undefined, listKeyLimits: undefined }
-    const features = { ...inner.features, keyLimits: undefined }
+    const features = { ...inner.features, keyLimits }
     const queue = open({
       backend: { ...inner, name: 'own', features, open: (...args) => ({ ...inner.open(...args), ...lacking }) },
     })
@@ -64,6 +66,17 @@ describe('setKeyLimits', () => {
     )
     expect([await queue.keyLimits('a'), await all(queue.listKeyLimits())]).toEqual([undefined, []])
   })
+})
+
+it('why names the own concurrency of a key', async () => {
+  const backend = memoryBackend()
+  await using queue = open({ backend })
+  await queue.setKeyLimits('a', { concurrency: 1 })
+  await queue.enqueueAll(['x', 'y'].map((id) => ({ id, payload: id, key: 'a' })))
+  const first = await queue.tryReceive()
+  const { advice } = await adviseOnMessage(backend, 'jobs', 'y')
+  await first.ack()
+  expect(advice.reason).toBe('is ready, but its key has as many messages under way as its own concurrency of 1 allows.')
 })
 
 describe('runWorker', () => {
@@ -168,6 +181,49 @@ describe('runWorker', () => {
       expect(done.length).toBeGreaterThanOrEqual(4)
       stop.abort()
       await running
+    }),
+  )
+
+  it('keeps the lanes of a better priority downstream of a rateLimit without look-ahead', { tags: 'slow' }, () =>
+    onFakeClock(async () => {
+      const [queue, stop, keys] = [open(), new AbortController(), []]
+      await queue.setKeyLimits('paid', { concurrency: 20, rateLimits: { api: 100 } })
+      for (const n of range(60)) await fill(queue, `free ${n}`, 3, 1)
+      await fill(queue, 'paid', 100)
+      const limitsFrom = { keyLimits: (key) => pass(30).then(() => queue.keyLimits(key)) }
+      const flow = pipe(
+        queue.source(),
+        rateLimit({ name: 'api', by: ({ key }) => key, limit: 2, perMs: 1_000, limitsFrom, lookAhead: 0 }),
+        mergeMap(({ key }) => keys.push(key) && pass(1_000), 32),
+      )
+      const running = runWorker(flow, { isolateKeys: false, signal: stop.signal, handleSignals: false })
+      await pass(2_900)
+      stop.abort()
+      await running
+      expect(keys.filter((key) => key === 'paid')).toHaveLength(60)
+    }),
+  )
+
+  it.each([
+    ['its rateLimit', 2, 10, 'of the backlog, and waits for the rateLimit "api"'],
+    ['its concurrency', 100, 1_000, 'of the backlog, and perKey.concurrency is 2'],
+  ])('has a remedy for a key whose pace is set by %s', { tags: 'slow' }, (_, api, callMs, text) =>
+    onFakeClock(async () => {
+      const [queue, stop] = [open(), new AbortController()]
+      await queue.setKeyLimits('a', { rateLimits: { api } })
+      await fill(queue, 'a', 300)
+      await fill(queue, 'b', 30)
+      const flow = pipe(
+        queue.source(),
+        rateLimit({ name: 'api', by: ({ key }) => key, limit: 1, perMs: 1_000, limitsFrom: queue }),
+        mergeMap(() => pass(callMs), 8),
+      )
+      const running = runWorker(flow, { reportEveryMs: 1_300, signal: stop.signal, handleSignals: false })
+      await pass(3_000)
+      const findings = await queue.diagnose()
+      stop.abort()
+      await running
+      expect(findings.map(({ remedy }) => remedy.text).join()).toContain(text)
     }),
   )
 

@@ -14,6 +14,8 @@ export interface JudgedCall {
   readonly step: Step
   /** The key of the run. */
   readonly key: string | undefined
+  /** When this call began, by the store's clock. */
+  readonly beganAt: number
 }
 
 export class BadInputs {
@@ -27,10 +29,12 @@ export class BadInputs {
     const known = this.#histories.get(call.id)
     // While all calls fail, none stands out. So the worker keeps nothing for the further runs of an outage.
     if (!service || (service.isDown && !known)) return false
-    const history = known ?? new FailureHistory(now, service.counts, false)
+    const history = known ?? new FailureHistory(call.beganAt, service.counts, false)
     this.#services.set(nameOf(call), service)
     this.#histories.set(call.id, history)
-    if (history.onFailure(service.counts) && symptom === 'unclear') return true
+    // A service that shuts down answers 502 to new calls, and still finishes its open ones. Only a newer call shows that it is up.
+    const hasNewerSuccess = service.provenAt >= history.since
+    if (history.onFailure(service.counts) && hasNewerSuccess && symptom === 'unclear') return true
     service.onFailure(now, !known)
     return false
   }
@@ -40,7 +44,7 @@ export class BadInputs {
     if (!service) return
     this.#histories.delete(call.id)
     service.counts[call.step.outage ? 'recoveries' : 'successes'] += 1
-    service.onSuccess(now, now)
+    service.onSuccess(call.beganAt, now)
   }
 }
 

@@ -131,6 +131,55 @@ describe('under runWorker', () => {
     }),
   )
 
+  it('a service that finishes its open calls before it goes down gets no order refunded', SLOW, () =>
+    inVirtualTime(async (world) => {
+      const refunded: number[] = []
+      const isDown = () => now() >= 750 && now() < 2 * MINUTE
+      const { flow } = serve(world, async (run, order: number) => {
+        run.undo('refund', () => refunded.push(order))
+        await run.do('save', () => (isDown() ? Promise.reject(serverError()) : wait(1_000).then(() => null)))
+      })
+      for (const order of range(12)) await flow.start(order).then(() => wait(100))
+      await wait(3 * MINUTE)
+      expect(refunded).toEqual([])
+      expect(await all(flow.list({ state: 'done' }))).toHaveLength(12)
+    }),
+  )
+
+  it('a bad order among orders that start together is undone', SLOW, () =>
+    inVirtualTime(async (world) => {
+      const { flow } = serve(world, (run, order: number) =>
+        run.do('save', () => (order === 0 ? Promise.reject(serverError()) : wait(100).then(() => null))),
+      )
+      for (const order of range(8)) await flow.start(order, { id: `order ${order}` })
+      expect(await flow.outcome('order 0', { timeoutMs: MINUTE })).toMatchObject({ state: 'failed' })
+    }),
+  )
+
+  it('a RetryAfter between the failures does not renew maxMs', () =>
+    inVirtualTime(async (world) => {
+      const service: Service = new Service(() => (service.calls % 3 ? serverError() : new RetryAfter(5_000)))
+      const { flow } = serve(world, (run) =>
+        run.do('rates', service.call, { outlastOutages: { maxMs: MINUTE } }).catch(() => 'fallback'),
+      )
+      await flow.start(null, { id: 'r' })
+      await wait(5_000)
+      expect((await flow.status('r'))?.steps).toMatchObject([{ postponed: { by: 'retryAfter' } }])
+      expect(await all(flow.list({ outage: true }))).toEqual([])
+      expect(await flow.outcome('r', { timeoutMs: 2 * MINUTE })).toEqual({ state: 'done', result: 'fallback' })
+    }))
+
+  it('the retry of a run that has failed after maxMs waits anew', () =>
+    inVirtualTime(async (world) => {
+      const service = new Service()
+      const { flow } = serve(world, (run) => run.do('save', service.call), { outlastOutages: { maxMs: MINUTE } })
+      await flow.start(null, { id: 'r' })
+      await flow.outcome('r').then(() => flow.retry('r'))
+      await wait(40_000)
+      service.isDown = false
+      expect(await flow.outcome('r')).toEqual({ state: 'done', result: 1 })
+    }))
+
   it('a tenant that answers 500 keeps its runs, and holds up no other tenant', SLOW, () =>
     inVirtualTime(async (world) => {
       const service = new Service(serverError)
@@ -165,6 +214,18 @@ describe('under work', () => {
     inVirtualTime(async ({ play }) => {
       const service = new Service()
       expect([(await play((run) => run.do('save', service.call))).state, service.calls]).toEqual(['failed', 5])
+    }))
+
+  it('the warning of a failed step names no source, because a workflow has none', () =>
+    inVirtualTime(async (world) => {
+      const warnings: string[] = []
+      const flow = world.flow(undefined, { onWarning: ({ message }) => warnings.push(message) })
+      const stopping = new AbortController()
+      const working = flow.work((run) => run.do('save', new Service().call), { signal: stopping.signal })
+      await flow.start(null).then(({ id }) => flow.outcome(id))
+      stopping.abort()
+      await working
+      expect(warnings[0]).toContain('pass onFailure to the worker.')
     }))
 
   it('a lasting 429 without a header shows in the status, and causes a warning', SLOW, () =>

@@ -145,9 +145,10 @@ function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, ...messa
 function describeFailure(failure: Failure & { readonly couldOutlast: boolean }): string {
   const { attempt, error, couldOutlast } = failure
   const place = describePlace(failure)
+  const receiver = failure.step === undefined ? 'a sink such as runWorker, or subscribe to source.events' : 'the worker'
   return (
     `${describeWork(failure)} failed on attempt ${attempt}${place && ` ${place}`}: ${describeReason(error)}. ` +
-    `${describeNext(failure)} To handle failures yourself, pass onFailure to a sink such as runWorker, or subscribe to source.events.${couldOutlast ? ` ${OUTLAST_ADVICE}` : ''}`
+    `${describeNext(failure)} To handle failures yourself, pass onFailure to ${receiver}.${couldOutlast ? ` ${OUTLAST_ADVICE}` : ''}`
   )
 }
 

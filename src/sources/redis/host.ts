@@ -17,4 +17,3 @@ export interface RedisHost extends BaseBackend {
   /** Whether one call of the script can change both queues. */
   canReach(from: string, to: string): boolean
 }
-

@@ -1,7 +1,16 @@
 /**
  * The operations about the keys of messages, and their replies.
  */
-import type { ChangedPage, FailingKeys, KeyLimits, KeyLimitsEntry, Page, Paged, Pauses, PurgeState } from '../../../contract/driver.js'
+import type {
+  ChangedPage,
+  FailingKeys,
+  KeyLimits,
+  KeyLimitsEntry,
+  Page,
+  Paged,
+  Pauses,
+  PurgeState,
+} from '../../../contract/driver.js'
 import { type KeyOutage, showFailingKeys } from '../../lifecycle/outages.js'
 import type { ScriptOperation } from './batcher.js'
 import { cursorIn } from './listings.js'

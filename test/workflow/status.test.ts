@@ -112,7 +112,7 @@ describe('list', () => {
         if (ids.size === 0) await runs.send('r119', 'go').then(() => wait(1))
         ids.add(_.id)
       }
-      expect([ids.size, calls.filter((verb) => verb !== 'read').length]).toEqual([120, 16])
+      expect([ids.size, calls.filter((verb) => verb !== 'read').length]).toEqual([120, 17])
     }),
   )
 })

@@ -66,6 +66,16 @@ export const DIFFERENCES: readonly Difference[] = [
     line: 'makes other calls to a driver',
   },
   {
+    tests: Object.fromEntries(
+      ['137cf761', 'a25fca29', '45f73e93', 'b358e522', 'd6b27d38', 'd4b738d4'].map((release) => [
+        release,
+        ['finds a run whose record moves'],
+      ]),
+    ),
+    reason: 'The test counts the calls to the driver. The runs in an outage have their own part of the index.',
+    line: 'A listing of open runs makes one more request',
+  },
+  {
     tests: { '55cebfad': ['uses five more keys for limits on claims'] },
     reason: 'The test lists the keys of a queue on Redis, and the format has grown by two.',
     line: 'has two more keys',

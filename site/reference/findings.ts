@@ -30,6 +30,7 @@ interface QueueScene {
 
 interface WorkflowScene {
   readonly runs?: number
+  readonly isPaused?: boolean
   readonly limits?: { maxRunning: number }
 }
 
@@ -48,6 +49,7 @@ const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
   'no-consumer': onWorkflow([]),
   stuck: onWorkflow([(run) => run.sleep('cool-off', 15_000), (run) => run.do('ship', () => 'shipped')]),
   failing: onWorkflow([fail]),
+  paused: onWorkflow([], { isPaused: true }),
   waiting: onWorkflow([(run) => run.waitFor('approval')]),
   limited: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 4, limits: { maxRunning: 1 } }),
 }
@@ -102,11 +104,13 @@ function onQueue({ options, messages, isPaused, everyMs, handler, afterMs = 15_0
 }
 
 /** Each version of the function is deployed 10 s after the one before. */
-function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], { runs = 1, ...options }: WorkflowScene = {}): Scene {
+function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], scene: WorkflowScene = {}): Scene {
+  const { runs = 1, isPaused, ...options } = scene
   return async () => {
     const backend = memoryBackend()
     const workflow = new Workflow<null, unknown>('checkout', { backend, ...quiet, ...options })
     for (let n = 1; n <= runs; n++) await workflow.start(null, { id: `order-${n}` })
+    if (isPaused) await workflow.pause()
     for (const version of versions) {
       const deploy = new AbortController()
       await Promise.all([workflow.work(version, { signal: deploy.signal }), pause(10_000).then(() => deploy.abort())])

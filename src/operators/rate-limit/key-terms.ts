@@ -35,7 +35,7 @@ export class KeyTerms implements Terms {
   /** Present while values must wait for the limit of this key. Never rejects. */
   untilKnown: Promise<void> | undefined
   #askedAt = Number.NEGATIVE_INFINITY
-  /** When the question was asked whose answer holds now. A late answer must not replace a newer one. */
+  /** The start of the lookup that gave the present limit. A late answer must not replace a newer one. */
   #validFrom = Number.NEGATIVE_INFINITY
 
   constructor(

@@ -1,4 +1,7 @@
-/** A message as `queue.get` shows it. A field is absent if the queue does not keep it. */
+/**
+ * A message as `queue.get` shows it. A field is absent if the queue does not keep it. Instants are epoch milliseconds
+ * by the store's clock.
+ */
 export interface MessageStatus<T, R = unknown> {
   readonly id: string
   /** A message is also `'ready'` during a pause, `'delayed'` before a retry, and `'dead'` after `deadLetter({ to })` has moved it. */
@@ -15,4 +18,17 @@ export interface MessageStatus<T, R = unknown> {
   readonly resultError?: string
   /** Why the message is dead. For a message that has not ended, why its last attempt failed. */
   readonly reason?: string
+  /** When the message was enqueued. The queue keeps this instant as long as the payload. */
+  readonly enqueuedAt?: number
+  /** When a delayed message becomes ready. */
+  readonly dueAt?: number
+  /**
+   * When the present attempt began, or the last attempt of a message in the `history`. Redis searches only 100 claims.
+   * In a queue with more claims, a message without `progress` may lack this field, but `queue.explain` gives it.
+   */
+  readonly claimedAt?: number
+  /** When the message was done, died, was cancelled or expired. */
+  readonly endedAt?: number
+  /** `queue.cancel()` was called, and the claim has not ended yet. */
+  readonly cancelRequested?: true
 }

@@ -1,7 +1,7 @@
 /**
  * Opens a driver, and fills in the optional verbs that it lacks. So the code above a driver calls each verb in one way.
  *
- * `read`, `remove`, `findHeads`, `leave`, `book` and the verbs of a copy stay optional, because their callers take another way without them.
+ * The other verbs, such as `read` and `book`, stay optional, because their callers take another way without them.
  */
 import type { Backend, BackendOwner, QueueDriver } from './driver.js'
 import { UnsupportedError } from './errors.js'

@@ -2,14 +2,13 @@ import type { StoredDeadLetter } from '../contract/driver.js'
 import { callable, name } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { withValues } from '../engine/store/stored-result.js'
 import { changeLetters, type DeadLetterVerb, scanOfAll } from './dead-scan.js'
-import { tryDecode } from './listing.js'
+import { toDeadLetter } from './listing.js'
 import { pages } from './paging.js'
 
 /**
  * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page. Dead letters do not
- * count towards the queue's `limits`.
+ * count towards the queue's `limits`. `queue.peekPage({ state: 'dead' })` reads the newest first.
  *
  * A dead letter keeps each error as a text of up to 2,000 characters, and the store keeps the top five frames of the last
  * stack. No field of an error is stored but those below, because other fields may hold credentials.
@@ -38,7 +37,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<DeadLetter<T>, undefined> {
     for await (const page of pages((page) => this.#queue.call((driver) => driver.deadLetters(page))))
-      for (const stored of page) yield await this.#letter(stored)
+      for (const stored of page) yield await toDeadLetter(this.#queue, stored)
   }
 
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
@@ -70,12 +69,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
 
   async #applyToAll(verb: DeadLetterVerb, filter: DeadLetterFilter<T> = () => true): Promise<number> {
     callable(filter, 'filter')
-    const isChosen = async (stored: StoredDeadLetter) => filter(await this.#letter(stored))
+    const isChosen = async (stored: StoredDeadLetter) => filter(await toDeadLetter(this.#queue, stored))
     return (await scanOfAll(this.#queue, { verb, isChosen, fillsFreeRoom: false })).run()
-  }
-
-  async #letter(stored: StoredDeadLetter): Promise<DeadLetter<T>> {
-    const { key, headers = {}, ...rest } = withValues(stored)
-    return { ...rest, payload: await tryDecode(this.#queue, stored.bytes), key, headers }
   }
 }

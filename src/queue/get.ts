@@ -9,8 +9,11 @@ import { decodeResult, decodeResultBy } from '../engine/store/stored-result.js'
 import { findFinished } from './history.js'
 import { tryDecode } from './listing.js'
 
+/** The fields that a status takes from the driver as they are. */
+const PLAIN_FIELDS = ['attempts', 'reason', 'enqueuedAt', 'dueAt', 'claimedAt', 'endedAt', 'cancelRequested'] as const
+
 /** A status before its values are decoded. */
-interface StoredStatus extends Pick<MessageStatus<unknown>, 'state' | 'attempts'> {
+interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
   readonly bytes?: Uint8Array | undefined
   readonly progress?: Uint8Array | undefined
   readonly result?: Uint8Array | undefined
@@ -20,39 +23,39 @@ interface StoredStatus extends Pick<MessageStatus<unknown>, 'state' | 'attempts'
 export async function getStatus<T>(queue: OpenQueue<T>, id: string): Promise<MessageStatus<T> | undefined> {
   const stored = await queue.call((driver) => readStatus(driver, id))
   if (!stored) return undefined
-  const { state, bytes, attempts, progress, result, reason } = stored
+  const { state, bytes, progress, result } = stored
+  const plain = PLAIN_FIELDS.filter((field) => stored[field] !== undefined).map((field) => [field, stored[field]])
   const payload = bytes && (await tryDecode(queue, bytes))
   return {
     id,
     state,
     ...(payload !== undefined && { payload }),
-    ...(attempts !== undefined && { attempts }),
+    ...Object.fromEntries(plain),
     ...(progress && { progress: decodeResult(progress).result }),
     ...(result && (await decodeResultBy(queue.resultCodec, result))),
-    ...(reason !== undefined && { reason }),
   }
 }
 
 async function readStatus(driver: WholeDriver, id: string): Promise<StoredStatus | undefined> {
   // `explain` counts the messages ahead of a ready one, so it comes second.
   const message = await driver.inspect(id, { isBrief: true })
-  if (message) return message.state === 'dead' ? message : statusOfLive(message)
+  if (message) return message.state === 'dead' ? { ...message, endedAt: message.deadAt } : statusOfLive(message)
 
   const explained = await driver.explain(id)
   // The message has arrived between the two reads, or the driver has no `inspect`.
   if ('attempt' in explained) return { ...statusOfLive(explained), bytes: (await driver.read?.([id]))?.[0] }
-  if (explained.state === 'dead') return { state: 'dead', reason: explained.reason }
+  if (explained.state === 'dead') return { ...explained, state: 'dead' }
 
   // The history may outlast the outcome, and the outcome may outlast the history.
   const finished = await findFinished(driver, id)
   if (explained.state === 'unknown') return finished && statusOfFinished(finished)
   const kept = finished?.state === explained.state ? statusOfFinished(finished) : undefined
-  if ('reason' in explained) return { ...kept, state: 'dead', reason: explained.reason }
+  if ('reason' in explained) return { ...kept, ...explained, state: 'dead' }
   if (kept || explained.state !== 'done') return kept ?? explained
 
   const outcome = await driver.outcome(id, false)
   // Otherwise the id has been used again or forgotten meanwhile, and "done" would lack its result.
-  return outcome.state === 'done' ? outcome : readStatus(driver, id)
+  return outcome.state === 'done' ? { ...explained, ...outcome } : readStatus(driver, id)
 }
 
 function statusOfLive(message: Extract<InspectedMessage | Explanation<Uint8Array>, { attempt: number }>): StoredStatus {

@@ -1,6 +1,6 @@
 import { isCodecOutage } from '../contract/codec-calls.js'
-import type { Explanation, StoredMessage } from '../contract/driver.js'
-import type { QueuedMessage, WaitingFilter } from '../contract/queue.js'
+import type { Explanation, StoredDeadLetter, StoredMessage } from '../contract/driver.js'
+import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { countsOf, splitsIn } from '../engine/store/stored-cursor.js'
@@ -57,7 +57,7 @@ export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Expla
   return { ...withValues(stored), ...(split && { parts: countsOf(split) }) }
 }
 
-async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): Promise<QueuedMessage<T>> {
+export async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): Promise<QueuedMessage<T>> {
   const {
     key,
     headers = {},
@@ -71,6 +71,11 @@ async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): P
   } = withValues(stored)
   const payload = await tryDecode(queue, stored.bytes)
   return { ...rest, payload, key, headers, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress }
+}
+
+export async function toDeadLetter<T>(queue: OpenQueue<T>, stored: StoredDeadLetter): Promise<DeadLetter<T>> {
+  const { key, headers = {}, ...rest } = withValues(stored)
+  return { ...rest, payload: await tryDecode(queue, stored.bytes), key, headers }
 }
 
 /** Decodes a payload for a listing. Returns `undefined` if it does not decode. */

@@ -51,9 +51,9 @@ it('queue.get() shows what a driver without inspect and finished knows', async (
   const claimed = await queue.receive()
   await queue.pause()
   expect(await Promise.all([...ids, 'unknown'].map((id) => queue.get(id)))).toEqual([
-    { id: 'done', state: 'done', result: 7 },
-    { id: 'dead', state: 'dead', reason: 'no' },
-    { id: 'claimed', state: 'claimed', payload: 'claimed', attempts: 1 },
+    { id: 'done', state: 'done', result: 7, endedAt: expect.any(Number) },
+    { id: 'dead', state: 'dead', reason: 'no', endedAt: expect.any(Number) },
+    { id: 'claimed', state: 'claimed', payload: 'claimed', attempts: 1, claimedAt: expect.any(Number) },
     { id: 'paused', state: 'ready', payload: 'paused', attempts: 0 },
     undefined,
   ])

@@ -85,5 +85,7 @@ it('a message that does not decode causes no failure, and get() shows it without
     state: 'dead',
     attempts: 1,
     reason: expect.stringContaining('cannot be decoded'),
+    enqueuedAt: expect.any(Number),
+    endedAt: expect.any(Number),
   })
 })

@@ -75,12 +75,13 @@ export class SortedList<T> {
     return undefined
   }
 
-  /** The last items, the very last one first. */
-  fromEnd(limit: number): T[] {
+  /** The last items for which `isBefore` holds, the very last one first. Such items must stand before all others. */
+  fromEnd(limit: number, isBefore: (item: T) => boolean): T[] {
     this.#compact()
     const found: T[] = []
-    for (let index = this.#chunks.length - 1; index >= 0 && found.length < limit; index -= 1)
-      found.push(...(this.#chunks[index] as T[]).toReversed())
+    const chunks = countLeading(this.#chunks, ([first]) => first !== undefined && isBefore(first))
+    for (let index = chunks - 1; index >= 0 && found.length < limit; index -= 1)
+      found.push(...(this.#chunks[index] as T[]).filter(isBefore).reverse())
     return found.slice(0, limit)
   }
 

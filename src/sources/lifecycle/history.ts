@@ -79,7 +79,7 @@ export function trimHistory(queue: Queue, limit: number): boolean {
 
 export function listFinished(queue: Queue, page: HistoryPage): PagedHistory {
   const { history } = queue
-  const from = firstNumberOf(page)
+  const from = cursorNumberOf(page)
   if (!history?.oldest) return { items: [], total: 0 }
   const total = history.lastNumber - history.oldest.number + 1
   const items: StoredFinished[] = []
@@ -95,7 +95,7 @@ export function listFinished(queue: Queue, page: HistoryPage): PagedHistory {
 }
 
 /** The number in the cursor of a page. `undefined` for the first page. */
-export function firstNumberOf({ after }: HistoryPage): number | undefined {
+export function cursorNumberOf({ after }: HistoryPage): number | undefined {
   if (after === undefined) return undefined
   if (/^\d{1,16}$/.test(after)) return Number(after)
   throw new InvalidOptionError('after', after, 'the cursor of a page of this listing')

@@ -33,8 +33,11 @@ export abstract class QueueStorage {
    * out the payloads of those that begin at `maxBytes` or later.
    */
   abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
-  /** The newest dead letters, newest first. A store may leave out their payloads. */
-  abstract lastDead(limit: number): readonly Message[]
+  /**
+   * The newest dead letters, newest first. With `before`, only those with a lower number. A store may leave out their
+   * payloads.
+   */
+  abstract lastDead(limit: number, before?: number): readonly Message[]
   /** How many ready messages come before a ready one. */
   abstract countAhead(message: Message): number
   /** The ready message that arrived first, whatever its priority. */

@@ -182,7 +182,9 @@ export class OnMillrace extends Application {
 
   async get(id: string) {
     const status = await this.jobs.get(id)
-    return status && { ...status, id: undefined, payload: undefined }
+    if (!status) return undefined
+    const { state, attempts, progress, result, reason } = status
+    return { state, attempts, progress, result, reason }
   }
 
   async promote(id: string): Promise<void> {

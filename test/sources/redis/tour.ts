@@ -25,6 +25,7 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   cancel: ({ driver }, token) => driver.cancel('new', token),
   retry: async ({ driver }, token) => driver.retry?.('new', token),
   inspect: async ({ driver }) => driver.inspect?.('new'),
+  newestDeadLetters: async ({ driver }) => driver.newestDeadLetters?.({ limit: 1, after: '9' }),
   lastDeadLetters: async ({ driver }) => driver.lastDeadLetters?.(1),
   finished: async ({ driver }) => driver.finished?.({ limit: 1 }),
   usedBytes: async ({ driver }) => driver.usedBytes?.(),

@@ -1,0 +1,71 @@
+/**
+ * Reads one page of a state and its total, for a web server that remembers nothing between two requests.
+ */
+import { requireFeature } from '../contract/checks.js'
+import type { Page, Paged } from '../contract/driver.js'
+import { InvalidOptionError, UnsupportedError } from '../contract/errors.js'
+import type { MessagePage, PageOptions, PageState } from '../contract/message-page.js'
+import { checkOptions, integer, oneOf, type Rules } from '../contract/options.js'
+import type { DeadLetter, QueuedMessage } from '../contract/queue.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { toFinishedMessage } from './history.js'
+import { toDeadLetter, toQueuedMessage } from './listing.js'
+import { PAGE_SIZE } from './paging.js'
+
+const RULES: Rules<PageOptions> = {
+  state: oneOf('ready', 'delayed', 'claimed', 'dead', 'finished'),
+  limit: integer(1, PAGE_SIZE),
+  // `decodeCursor` checks this option.
+  after: () => {},
+}
+
+export async function peekPage<T>(queue: OpenQueue<T>, options: PageOptions): Promise<MessagePage<T>> {
+  const { state, limit = PAGE_SIZE, after } = checkOptions(options, 'peekPage', RULES, { required: ['state'] })
+  const list = `${state} ${queue.name}`
+  const page = { limit, ...(after !== undefined && { after: decodeCursor(list, after) }) }
+  const { items, total, next } = await readPage(queue, state, page)
+  return { items, total, ...(next !== undefined && { next: encodeCursor(list, next) }) }
+}
+
+async function readPage<T>(queue: OpenQueue<T>, state: PageState, page: Page): Promise<MessagePage<T>> {
+  if (state === 'finished') {
+    requireFeature(queue.backend, 'history')
+    const found = await queue.call((driver) => driver.finished(page))
+    return { ...found, items: await Promise.all(found.items.map((stored) => toFinishedMessage(queue, stored))) }
+  }
+  const [found, stats] = await Promise.all([
+    state === 'dead' ? readDead(queue, page) : readQueued(queue, state, page),
+    queue.call((driver) => driver.stats()),
+  ])
+  return { ...found, items: [...found.items], total: stats[state] }
+}
+
+async function readDead<T>(queue: OpenQueue<T>, page: Page): Promise<Paged<DeadLetter<T>>> {
+  const found = await queue.call(async (driver) => driver.newestDeadLetters?.(page))
+  if (!found) throw new UnsupportedError(queue.backend.name, 'newestDeadLetters')
+  return { ...found, items: await Promise.all(found.items.map((stored) => toDeadLetter(queue, stored))) }
+}
+
+async function readQueued<T>(
+  queue: OpenQueue<T>,
+  state: QueuedMessage<T>['state'],
+  page: Page,
+): Promise<Paged<QueuedMessage<T>>> {
+  const found = await queue.call((driver) => driver.list(state, page))
+  return { ...found, items: await Promise.all(found.items.map((stored) => toQueuedMessage(queue, stored))) }
+}
+
+/** Wraps a driver's position for a URL. The cursor names its list, because another list would misread the position. */
+function encodeCursor(list: string, position: string): string {
+  return Buffer.from(JSON.stringify({ list, position })).toString('base64url')
+}
+
+function decodeCursor(list: string, cursor: string): string {
+  try {
+    const position = String(JSON.parse(Buffer.from(cursor, 'base64url').toString()).position)
+    if (encodeCursor(list, position) === cursor) return position
+  } catch {
+    // The error below says more than that of the parser.
+  }
+  throw new InvalidOptionError('peekPage.after', cursor, 'the `next` of a page of this queue and state')
+}

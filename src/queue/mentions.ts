@@ -8,14 +8,14 @@ import type { LogLine } from '../contract/driver.js'
 const JSON_ESCAPES = /(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g
 
 /** A stored message in any state. */
-interface Searchable {
+export interface Searchable {
   readonly id: string
   readonly bytes: Uint8Array
-  readonly key?: string
+  readonly key?: string | undefined
   readonly headers?: Readonly<Record<string, string>>
   readonly errors?: readonly string[]
   readonly reason?: string
-  readonly lastError?: string
+  readonly lastError?: string | undefined
   readonly result?: Uint8Array
   readonly log?: readonly LogLine[]
 }
@@ -27,7 +27,16 @@ export function mentions(message: Searchable, text: string, hidePayloads = false
   if (hidePayloads) return false
   const values = (result ? [bytes, result] : [bytes]).map((value) => asBuffer(value).toString())
   const parts = [...values, ...Object.entries(headers).flat(), ...log.map((line) => line.text)]
-  return parts.some((part) => contains(part, text))
+  return parts.some((part) => contains(part, text)) || values.some((value) => containsJson(value, text))
+}
+
+/** Compares a piece of JSON in any layout, so `"customer": "c31"` is a part of `{"customer":"c31"}`. */
+function containsJson(whole: string, part: string): boolean {
+  return /["{}[\]]/.test(part) && contains(withoutLayout(whole), withoutLayout(part.trim()))
+}
+
+function withoutLayout(json: string): string {
+  return json.replace(/\s+/g, ' ').replace(/ (?=[{}[\],:])|(?<=[{}[\],:]) /g, '')
 }
 
 /** Ignores case. JSON may hold any character as an escape, so `Müller` is also a part of `"M\u00fcller"`. */

@@ -17,7 +17,6 @@ it('the command turns the history on, lists and searches it, runs a message agai
     /RESULT\n +3 +a +done.*"invoice"\n +1 +a +done +2 .*"r-1"}\n$/,
   )
   expect(JSON.parse((await run('peek', '--search', 'RELAY', '--json')).out)).toMatchObject([{ payload: 'welcome' }])
-  expect(await run('peek', '--search', 'x', '--state', 'dead')).toMatchObject(refusal('only finished'))
   expect((await run('retry', 'a')).out).toContain('rerun')
   expect((await run('rerun', 'a', '--number', '1')).out).toMatch(/^A copy of a is enqueued as /)
   expect(await messagesOf(queue)).toMatchObject([{ payload: 'welcome', key: 'ada' }])

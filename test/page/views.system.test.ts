@@ -130,12 +130,15 @@ describe('one queue', () => {
     await tab.sees('This message is unknown')
   })
 
-  it('says how far a search of a deep queue has read', async () => {
+  it('says how far a search of a deep queue has read, and goes on until it finds a message', async () => {
     const { backend, watched } = onSqlite()
     const queue = new Queue('orders', { backend })
-    for (const prefix of ['a', 'b']) await queue.enqueueAll(numbered(6_000, prefix).map((payload) => ({ payload })))
-    const tab = await open(await serve(watched), 'queues/orders?search=b5999')
-    await tab.sees(/Searched [\d,]+ of 12,000 messages, and found none/)
+    for (const prefix of ['w', 'x', 'y', 'z'])
+      await queue.enqueueAll(numbered(6_000, prefix).map((payload) => ({ payload })))
+    const tab = await open(await serve(watched), 'queues/orders?search=z5999')
+    await tab.sees(/Searched [\d,]+ of 24,000 messages, and found none/)
+    await tab.press('Search further')
+    await tab.sees('Searched all 24,000 messages, and found 1.')
   })
 
   it('names a handler that hangs, and frees its message with one press', async () => {

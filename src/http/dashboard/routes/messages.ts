@@ -1,5 +1,5 @@
 /**
- * Shows the messages of a queue: a page of them, those that a search finds, the dead ones by their error, and one by its id.
+ * Shows the messages of a queue: a page of them, the dead ones by their error, and one by its id.
  */
 import type { QueueStats } from '../../../contract/driver.js'
 import { describeValue } from '../../../contract/errors.js'
@@ -8,23 +8,14 @@ import { adviseOnMessage } from '../../../diagnosis/advice.js'
 import { LetterGroups } from '../../../diagnosis/dead/groups.js'
 import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { mentions } from '../../../queue/mentions.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
-import type {
-  DeadGroups,
-  KeyCount,
-  Message,
-  MessageDetail,
-  MessagePage,
-  MessageState,
-  SearchResult,
-} from '../answers.js'
+import type { DeadGroups, KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
-import { lastErrorOf, showListed, showWhole, type View } from './show.js'
+import { showListed, showWhole, type View } from './show.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
 export const DEFAULT_ROWS = 50
@@ -41,7 +32,7 @@ interface MessageQuery {
   readonly number?: number
 }
 
-interface PageQuery extends Listing {
+export interface PageQuery extends Listing {
   readonly after?: string
   readonly limit?: number
 }
@@ -77,44 +68,7 @@ export function countKey(context: RouteContext, { key, state = 'ready', after }:
   })
 }
 
-/** Reads the smallest state first. Otherwise a long backlog would use up the scan before the few dead letters. */
-export async function search(context: RouteContext, query: ErrorFilter & Listing): Promise<SearchResult> {
-  const { state, text } = query
-  const key = keyOf(query)
-  // An empty field of a form filters nothing.
-  const error = query.error || undefined
-  return shareScan(context, ['search', state, key, text, error], async (scan, view) => {
-    const stats = await countsOf(scan)
-    const states = state ? [state] : STATES.toSorted((one, other) => stats[one] - stats[other])
-    const total = states.reduce((sum, each) => sum + stats[each], 0)
-    const messages: Message[] = []
-    let searched = 0
-    for await (const stored of messagesIn(scan, states, stats, key)) {
-      searched += 1
-      const fits = fitsError(lastErrorOf(stored), { error }) && (!text || mentions(stored, text, view.hidePayloads))
-      if (fits && messages.push(showListed(stored, view)) === MAX_ROWS) break
-    }
-    // No store counts the messages of one key.
-    const hasReadKey = key !== undefined && messages.length < MAX_ROWS && !scan.isSpent
-    return { messages, searched, total: hasReadKey ? searched : Math.max(total, searched) }
-  })
-}
-
-async function* messagesIn(scan: Scan, states: readonly MessageState[], stats: Counts, key?: string) {
-  for (const state of states) yield* scan.messagesIn(state, stats[state], key)
-}
-
-type Counts = Readonly<Record<MessageState, number>>
-
-async function countsOf(scan: Scan): Promise<Counts> {
-  const [stats, { total }] = await Promise.all([
-    statsOf(scan),
-    scan.open.request((driver) => driver.finished({ limit: 1 })),
-  ])
-  return { ...stats, finished: total }
-}
-
-function keyOf({ state, key }: Listing): string | undefined {
+export function keyOf({ state, key }: Listing): string | undefined {
   if (key === undefined || state === 'finished') return key
   throw new Refusal('INVALID_OPTION', 'key needs state=finished, because only the history has an index of keys')
 }
@@ -156,7 +110,7 @@ export async function rerun(context: RouteContext, { id, number }: MessageQuery)
   return copy
 }
 
-async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {
+export async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {
   const open = insideOf(await context.queue())
   const view = viewOf(open, context)
   return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal, view.hidePayloads), view))
@@ -166,6 +120,6 @@ function viewOf({ codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): 
   return { isJson: codec?.name === 'json', hidePayloads }
 }
 
-function statsOf({ open }: Scan): Promise<QueueStats> {
+export function statsOf({ open }: Scan): Promise<QueueStats> {
   return open.request((driver) => driver.stats())
 }

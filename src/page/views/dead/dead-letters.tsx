@@ -8,7 +8,7 @@ import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
-import { Found } from '../messages/messages.js'
+import { Found } from '../messages/found.js'
 import { BulkButtons, Group } from './group.js'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {

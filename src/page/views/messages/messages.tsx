@@ -1,7 +1,7 @@
 /** The messages of a queue: by state and page, or as a search has found them. */
 import type { QueueStats } from '../../../contract/driver.js'
-import type { MessagePage, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
-import { LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
+import type { MessagePage, MessageState } from '../../../http/dashboard/answers.js'
+import { LinkButton, SearchField, Tabs } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { useAbout } from '../../state/about.js'
@@ -10,7 +10,8 @@ import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { count } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
-import { describeSearch, MessageTable } from './table.js'
+import { Found } from './found.js'
+import { MessageTable } from './table.js'
 
 const PAGE_SIZE = 20
 const NO_MESSAGES: Record<MessageState, string> = {
@@ -106,35 +107,5 @@ function Page({ queue, state, after, ofKey: key }: PageProps) {
         </div>
       )}
     </>
-  )
-}
-
-interface FoundProps {
-  queue: string
-  state: MessageState | undefined
-  text?: string
-  ofKey?: string | undefined
-  /** The text of a group of dead letters. */
-  error?: string
-}
-
-export function Found({ queue, state, text, error, ofKey: key }: FoundProps) {
-  const answer = useAnswer<SearchResult>(urlOf(['queues', queue, 'search'], { state, key, text, error }), 'once')
-  return (
-    <Loaded answer={answer} isPart>
-      {(result) => (
-        <>
-          <div class="card-note row apart">
-            <span role="status">{describeSearch(result)}</span>
-            <Refresh at={answer.at} />
-          </div>
-          {result.messages.length > 0 ? (
-            <MessageTable queue={queue} messages={result.messages} state={state} />
-          ) : (
-            <Empty icon="search" title="No message matches" />
-          )}
-        </>
-      )}
-    </Loaded>
   )
 }

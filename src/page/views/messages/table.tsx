@@ -1,11 +1,10 @@
 /** A list of messages. */
 import { useRef } from 'preact/hooks'
-import type { Message, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
+import type { Message, MessageState } from '../../../http/dashboard/answers.js'
 import { Table } from '../../parts/table.js'
 import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { links } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
 
 const INSTANTS = {
@@ -34,7 +33,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
     <Table
       label="Messages"
       rows={messages}
-      keyOf={({ id, state, number }) => `${number ?? state} ${id}`}
+      keyOf={rowKeyOf}
       columns={[
         { title: 'Id', width: 'wide', cell: ({ id, number }) => <MessageLink queue={queue} id={id} number={number} /> },
         (!state || state === 'finished') && {
@@ -59,6 +58,10 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
   )
 }
 
+export function rowKeyOf({ id, state, number }: Message): string {
+  return `${number ?? state} ${id}`
+}
+
 /** Stays true once it was. Otherwise a column would come and go with the messages of each refresh. */
 function useEver(isTrue: boolean): boolean {
   const was = useRef(false)
@@ -73,11 +76,4 @@ export function Parts({ text }: { text: string | undefined }) {
 
 export function MessageLink({ queue, id, number }: { queue: string; id: string; number?: number | undefined }) {
   return <NameLink href={links.message(queue, id, number)} name={id} isId />
-}
-
-/** A search is bounded, so it says how far it has read. */
-export function describeSearch({ messages, searched, total }: SearchResult): string {
-  const read =
-    searched < total ? `${count(searched)} of ${counted(total, 'message')}` : `all ${counted(total, 'message')}`
-  return `Searched ${read}, and found ${messages.length === 0 ? 'none' : count(messages.length)}.`
 }

@@ -1,0 +1,70 @@
+/** The messages that a search has found. One request reads a bounded number, and a button lets the search go on. */
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { MessageState, SearchResult } from '../../../http/dashboard/answers.js'
+import { Button, Refresh } from '../../parts/controls.js'
+import { Empty, Loaded } from '../../parts/states.js'
+import { changes } from '../../state/live.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { urlOf } from '../../text/address.js'
+import { count, counted } from '../../text/format.js'
+import { MessageTable, rowKeyOf } from './table.js'
+
+interface FoundProps {
+  queue: string
+  state: MessageState | undefined
+  text?: string
+  ofKey?: string | undefined
+  /** The text of a group of dead letters. */
+  error?: string
+}
+
+export function Found({ queue, state, text, error, ofKey: key }: FoundProps) {
+  const urlAfter = (after?: string) => urlOf(['queues', queue, 'search'], { state, key, text, error, after })
+  // Another query, or a change of the store, begins the search anew.
+  const search = `${changes.value} ${urlAfter()}`
+  const [steps, setSteps] = useState<{ search: string; sum: SearchResult }>()
+  const earlier = steps?.search === search ? steps.sum : undefined
+  const answer = useAnswer<SearchResult>(urlAfter(earlier?.next), 'once')
+  const sum = answer.data ? joinSteps(earlier, answer.data) : earlier
+  const goOn = () => sum && setSteps({ search, sum })
+  // One press searches until the next match.
+  const isSearching = sum?.next !== undefined && sum.messages.length === earlier?.messages.length
+  useLayoutEffect(() => {
+    if (isSearching && answer.data) goOn()
+  }, [answer.data])
+  return (
+    <Loaded answer={sum && !answer.error ? { ...answer, data: sum, steady: sum } : answer} isPart>
+      {(result) => (
+        <>
+          <div class="card-note row apart">
+            <span role="status">{describeSearch(result)}</span>
+            <Refresh at={answer.at} />
+          </div>
+          {result.messages.length > 0 ? (
+            <MessageTable queue={queue} messages={result.messages} state={state} />
+          ) : (
+            <Empty icon="search" title={result.next ? 'No message matches so far' : 'No message matches'} />
+          )}
+          {result.next && (
+            <div class="card-foot">
+              <Button icon="search" onClick={goOn}>
+                {isSearching ? 'Searching…' : 'Search further'}
+              </Button>
+            </div>
+          )}
+        </>
+      )}
+    </Loaded>
+  )
+}
+
+function joinSteps(earlier: SearchResult | undefined, step: SearchResult): SearchResult {
+  const all = [...(earlier?.messages ?? []), ...step.messages]
+  return { ...step, messages: [...new Map(all.map((message) => [rowKeyOf(message), message])).values()] }
+}
+
+function describeSearch({ messages, searched, total }: SearchResult): string {
+  const read =
+    searched < total ? `${count(searched)} of ${counted(total, 'message')}` : `all ${counted(total, 'message')}`
+  return `Searched ${read}, and found ${messages.length === 0 ? 'none' : count(messages.length)}.`
+}

@@ -5,7 +5,7 @@
  *
  * Find the shop's five troubles on the dashboard or with the command, and fix them. Each run begins with a new store.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sqliteBackend } from 'millrace/sqlite'
@@ -19,6 +19,11 @@ const stop = new AbortController()
 for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stop.abort())
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-'))
+// Warnings go to a file, so that the address stays on the screen. The workers inherit the variable.
+const warnings = join(folder, 'warnings.log')
+process.env['NODE_REDIRECT_WARNINGS'] = warnings
+process.removeAllListeners('warning').on('warning', (warning) => appendFileSync(warnings, `${warning}\n`))
+
 const url = `sqlite:${join(folder, 'shop.db')}`
 const backend = sqliteBackend(url, { durability: 'normal' })
 const shop = new Shop(backend)
@@ -31,7 +36,7 @@ Two things to know of this shop:
 - It has deployed the fix for its last bug already.
 
 Beside the shop, three workers have the bad day of examples/bad-day, on the queues "files" and "bad-rows".
-Open "files" to watch their pipeline.
+Open "files" to watch their pipeline. Their warnings are in ${warnings}
 
 Ctrl-C ends the demo, and counts the messages. In another terminal, in this folder:
 

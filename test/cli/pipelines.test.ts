@@ -14,6 +14,8 @@ it('status draws the pipeline of all workers, and has no row for their reports',
     .toMatchObject([{ queue: 'q', pipelines: [{ workers: 2 }] }])
   const text = await status()
   for (const hidden of ['flow-reports', '\x1b']) expect(text).not.toContain(hidden)
+  await queue.pause()
+  await expect.poll(status).toMatch(/^QUEUE.*\nq .*\n\n\[note] q: .*paused.*\n.*\n\nPipeline of q/)
   stop.abort()
   await Promise.all(workers)
 })

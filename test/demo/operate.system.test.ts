@@ -1,7 +1,7 @@
 /** Runs the demo of the dashboard, and mends its troubles by the remedies that it shows. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
 
@@ -14,7 +14,7 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''
   child.stdout.on('data', (text) => (output += text))
-  child.stderr.pipe(process.stderr)
+  child.stderr.on('data', (text) => (output += text)).pipe(process.stderr)
   await expect.poll(() => output, WAITING).toContain('#key=')
   const [, base, key] = /^(http:.*)#key=(.*)$/m.exec(output)
   const call = async (path, body) => {
@@ -55,6 +55,9 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
   expect(await call('queues/payouts/explain?id=payout-1001')).toMatchObject({ state: 'done' })
   const steps = async () => (await call('queues/files/history')).pipelines?.[0]?.steps.map(({ name }) => name)
   await expect.poll(steps, WAITING).toEqual(expect.arrayContaining(['split', 'embed', 'save']))
+  const [, warnings] = /warnings are in (.*)/.exec(output)
+  await expect.poll(() => readFileSync(warnings, 'utf8'), WAITING).toContain('MILLRACE_')
+  expect(output).toMatch(/#key=.*\n$/)
 
   child.kill('SIGINT')
   expect(await once(child, 'close')).toEqual([0, null])

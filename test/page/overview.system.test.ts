@@ -4,7 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
-import { Schedules } from 'millrace/workflow'
+import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { claim, onSqlite, workOnOrders } from './stores.js'
 import { NARROW, serve, useBrowser } from './tab.system.js'
@@ -77,4 +77,16 @@ it('shows the queues to a user who may not see the schedules', async () => {
 
   await tab.sees('1 queue, and nothing is wrong.')
   expect(await tab.text()).not.toMatch(/secret|may not/)
+})
+
+it('shows the open runs of a paused workflow as paused', async () => {
+  const { backend, watched } = onSqlite()
+  const workflow = new Workflow('order', { backend })
+  await workflow.pause()
+  for (const id of ['a', 'b']) await workflow.start(0, { id })
+  const tab = await open(await serve(watched))
+  await tab.follow('2 paused', tab.get('table', 'Workflows'))
+  await tab.sees('a Paused', tab.row('a'))
+  await tab.press('Resume workflow')
+  await tab.sees('a Running', tab.row('a'))
 })

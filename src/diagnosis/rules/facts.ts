@@ -66,6 +66,12 @@ export function nameOf({ id, key }: { readonly id: string; readonly key?: string
   return `Message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
 }
 
+/** `"a", "b", "c" and 4 more` */
+export function listOf(names: readonly string[], total: number, limit = FEW): string {
+  const shown = names.slice(0, limit).map((name) => describeName(name))
+  return shown.join(', ') + (total > limit ? ` and ${amount(total - limit)} more` : '')
+}
+
 /** A sentence to append, if the message is split. */
 export function partsOf(claim: SeenClaim): string {
   const parts = describeParts(claim)

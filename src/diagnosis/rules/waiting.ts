@@ -5,8 +5,8 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { describeCause, describeOutage, describePlace, leadingWait, MEND_SERVICE, outageRemedy } from '../outage.js'
-import { age, amount, count, MINUTE_MS } from '../words.js'
-import { type Facts, FEW, nameOf } from './facts.js'
+import { age, count, MINUTE_MS } from '../words.js'
+import { type Facts, listOf, nameOf } from './facts.js'
 import { findMassFailure } from './mass-failure.js'
 import { findOutage, isStalledByOutage, presentWaits } from './outage.js'
 
@@ -89,14 +89,5 @@ function failingMessage(facts: Facts): Words | undefined {
         action: { verb: 'why', queue: facts.queue, id: wait.id },
       },
     }
-  )
-}
-
-function listOf(names: readonly string[], total: number): string {
-  return (
-    names
-      .slice(0, FEW)
-      .map((name) => describeName(name))
-      .join(', ') + (total > FEW ? ` and ${amount(total - FEW)} more` : '')
   )
 }

@@ -44,7 +44,8 @@ export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {
   cancelled: ['Cancelled', 'note'],
 }
 
-export function labelOfRun({ state, queued, outage }: RunSummary): Label {
+export function labelOfRun({ state, queued, outage }: RunSummary, isWorkflowPaused = false): Label {
   if (outage && state === 'running') return RUN_STATES.outage
+  if (isWorkflowPaused && state === 'running' && !queued) return MESSAGE_STATES.paused
   return RUN_STATES[queued ? 'queued' : state]
 }

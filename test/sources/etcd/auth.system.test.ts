@@ -4,8 +4,9 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
-import type { Delivery } from 'millrace'
+import { type Delivery, mergeMap, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
+import { readPipelines } from '../../../src/diagnosis/pipelines.js'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
@@ -196,7 +197,7 @@ describe.concurrent('a wrong or missing password', () => {
 })
 
 describe('a user with the keys of one queue', () => {
-  it('can use that queue, and learns which keys a list of queues needs', async ({ onTestFinished }) => {
+  it('can use that queue, and needs more keys to list queues and to publish reports', async ({ onTestFinished }) => {
     const { rig, server } = await ground(onTestFinished, 60)
     const grant = (permType: string, from: string, to: string) =>
       server.gateway.call('auth/role/grant', { name: 'app', perm: { permType, key: btoa(from), range_end: btoa(to) } })
@@ -205,9 +206,18 @@ describe('a user with the keys of one queue', () => {
     await server.gateway.call('auth/user/grant', { user: 'app', role: 'app' })
     await grant('READWRITE', 'millrace/q/', 'millrace/q0')
     const backend = rig.backend(server.url, { auth: { username: 'app', password: 'x' } })
-    await rig.queue(backend, {}, 'q').enqueue('a')
+    const queue = rig.queue(backend, {}, 'q')
+    await queue.enqueue('a')
     await expect(backend.queues()).rejects.toThrow(/permission denied.*"millrace\/"/)
     await grant('READ', 'millrace/', 'millrace0')
     expect(await backend.queues()).toEqual(['q'])
+
+    await grant('READWRITE', 'millrace/%40flow-reports%2Fq/', 'millrace/%40flow-reports%2Fq0')
+    const stop = new AbortController()
+    const options = { signal: stop.signal, handleSignals: false, reportEveryMs: 50 }
+    const working = runWorker(queue.source().pipe(mergeMap(() => {}, 1)), options)
+    await until('the report is stored', async () => (await readPipelines(backend, 'q')).length === 1)
+    stop.abort()
+    await working
   })
 })

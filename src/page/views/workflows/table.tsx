@@ -55,6 +55,7 @@ export function WorkflowTable({ rows, newest, isBrief }: TableProps) {
         {rows.map(({ name, findings }) => {
           const [word, tone] = findings[0] ? labelOf(findings[0]) : (['Healthy', 'good'] as const)
           const runs = tallies.get(name)
+          const isPaused = findings.some(({ code }) => code === 'paused')
           const shown = isBrief ? [] : findings
           return (
             <tr key={name} class={`${tone} ${shown.length > 0 ? 'troubled' : ''}`}>
@@ -65,7 +66,7 @@ export function WorkflowTable({ rows, newest, isBrief }: TableProps) {
               </th>
               {COLUMNS.map((column) => (
                 <td key={column} class="number" data-title={TITLES[column]}>
-                  {runs ? <Runs workflow={name} column={column} tally={runs} /> : <None />}
+                  {runs ? <Runs workflow={name} column={column} tally={runs} isPaused={isPaused} /> : <None />}
                 </td>
               ))}
               <td class="traffic last-run">
@@ -82,7 +83,14 @@ export function WorkflowTable({ rows, newest, isBrief }: TableProps) {
   )
 }
 
-function Runs({ workflow, column, tally }: { workflow: string; column: Column; tally: RunTally }) {
+interface RunsProps {
+  workflow: string
+  column: Column
+  tally: RunTally
+  isPaused: boolean
+}
+
+function Runs({ workflow, column, tally, isPaused }: RunsProps) {
   const value = tally.counts[column]
   const isCut = tally.atLeast.includes(column)
   if (value === 0 && !isCut) return <Count value={0} />
@@ -90,6 +98,7 @@ function Runs({ workflow, column, tally }: { workflow: string; column: Column; t
     <a class={column === 'failed' ? undefined : 'plain'} href={links.workflow(workflow, { state: column })}>
       {count(value)}
       {isCut && '+'}
+      {isPaused && column === 'running' && ' paused'}
     </a>
   )
 }

@@ -32,6 +32,7 @@ type Filter = { state: (typeof STATES)[number] | undefined; idPrefix: string | u
 export function WorkflowView({ workflow, query }: { workflow: string; query: Query }) {
   const answer = useWorkflows()
   const summary = answer.data?.workflows.find(({ name }) => name === workflow)
+  const isPaused = summary?.findings.some(({ code }) => code === 'paused') === true
   const state = STATES.find((each) => each === query['state'])
   const filter = { state, idPrefix: query['idPrefix'] || undefined, error: query['error'] || undefined }
   return (
@@ -43,7 +44,7 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
           button="Find"
           onSearch={(text) => goTo(links.workflow(workflow, { idPrefix: text || undefined }))}
         />
-        {summary?.findings.every(({ code }) => code !== 'paused') && (
+        {summary && !isPaused && (
           <Action icon="pause" onClick={() => pauseWorkflow(workflow)}>
             Pause workflow
           </Action>
@@ -61,7 +62,7 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
             <>
               {findings.length > 0 && <Findings findings={findings} />}
               {!filter.idPrefix && <FailedRuns workflow={workflow} error={filter.error} isBrief={state !== 'failed'} />}
-              <Runs workflow={workflow} filter={filter} />
+              <Runs workflow={workflow} filter={filter} isPaused={isPaused} />
               <KeyLimitsCard key={workflow} path={['workflows', workflow, 'workflow-key-limits']} />
             </>
           ) : (
@@ -75,7 +76,7 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
   )
 }
 
-function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
+function Runs({ workflow, filter, isPaused }: { workflow: string; filter: Filter; isPaused: boolean }) {
   const { state, idPrefix, error } = filter
   const flag = (state === 'queued' || state === 'outage') && { state: undefined, [state]: 'true' }
   const none = state === 'outage' ? 'No runs in an outage' : `No ${state ?? ''} runs`
@@ -99,7 +100,7 @@ function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
         {({ runs, hasMore, searched = runs.length }) => (
           <>
             {runs.length > 0 ? (
-              <RunTable workflow={workflow} runs={runs} />
+              <RunTable workflow={workflow} runs={runs} isPaused={isPaused} />
             ) : (
               <Empty icon="workflow" title={`${none}${hasMore || idPrefix || error ? ' found' : ''}`} />
             )}
@@ -120,7 +121,7 @@ function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
   )
 }
 
-function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSummary[] }) {
+function RunTable({ workflow, runs, isPaused }: { workflow: string; runs: readonly RunSummary[]; isPaused: boolean }) {
   return (
     <Table
       label="Runs"
@@ -128,7 +129,7 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
       keyOf={({ id }) => id}
       columns={[
         { title: 'Run', cell: ({ id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
-        { title: 'State', width: 'medium', cell: (run) => <State {...run} /> },
+        { title: 'State', width: 'medium', cell: (run) => <State run={run} isPaused={isPaused} /> },
         runs.some(({ key }) => key) && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
@@ -138,11 +139,11 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
   )
 }
 
-function State(run: RunSummary): JSX.Element {
+function State({ run, isPaused }: { run: RunSummary; isPaused: boolean }): JSX.Element {
   const { isRetryable, isUndone } = run
   return (
     <>
-      <Badge label={labelOfRun(run)} />
+      <Badge label={labelOfRun(run, isPaused)} />
       {(isRetryable || isUndone) && <span class="hint block">{isUndone ? 'undone' : 'retryable'}</span>}
     </>
   )

@@ -26,6 +26,19 @@ it('three clients create the schema and share a queue, and leave nothing in the 
   for (const _ of [1, 2]) expect((await session.query(stateOf)).rows).toEqual([{ state: [] }])
 })
 
+it('clients that share the sessions of the pooler each get their own large payloads', async () => {
+  const rig = new Rig(onTestFinished)
+  const { url } = await rig.use(startPgBouncer(server))
+  const roundTrip = async (name: string): Promise<void> => {
+    const queue = rig.queue(rig.backend(url, { listenUrl: server.url }), {}, name)
+    for (const length of [50_000, 1, 5_000]) {
+      await queue.enqueue(name.repeat(length))
+      expect(await queue.take()).toBe(name.repeat(length))
+    }
+  }
+  await Promise.all(['a', 'b', 'c'].map(roundTrip))
+})
+
 it('with listenUrl, a waiting worker needs no poll for the message of a transaction', async () => {
   const rig = new Rig(onTestFinished)
   const { url } = await rig.use(startPgBouncer(server))

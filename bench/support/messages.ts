@@ -7,6 +7,22 @@ export interface Payload {
 /** 200 bytes of JSON. */
 export const PAYLOAD: Payload = { text: 'x'.repeat(189) }
 
+/**
+ * Makes a payload of so many bytes of JSON. Its text draws from 2,000 words, and prefers some as prose does. So a store can
+ * compress it to about half, whereas a repeated letter would shrink to nothing.
+ */
+export function documentOf(bytes: number): Payload {
+  let seed = 1
+  const random = (): number => {
+    seed = (seed * 48_271) % 2_147_483_647
+    return seed / 2_147_483_647
+  }
+  const letter = (): string => String.fromCharCode(97 + 26 * random())
+  const words = Array.from({ length: 2_000 }, () => Array.from({ length: 2 + 8 * random() }, letter).join(''))
+  const text = Array.from({ length: bytes / 3 }, () => words[Math.floor(words.length ** random())]).join(' ')
+  return { text: text.slice(0, bytes - '{"text":""}'.length) }
+}
+
 export type Handler<T> = (work: T) => Promise<void>
 
 /**

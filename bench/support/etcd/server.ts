@@ -25,7 +25,16 @@ export class Server {
     const { gateway } = this.#server
     await gateway.deletePrefix()
     for (const lease of await gateway.leases()) await gateway.revoke(lease)
-    await gateway.compact()
+    await this.compact()
+  }
+
+  async compact(): Promise<void> {
+    await this.#server.gateway.compact()
+  }
+
+  /** The processor time of the server so far. */
+  async cpuUs(): Promise<number> {
+    return 1e6 * (await this.#server.gateway.metric('process_cpu_seconds_total'))
   }
 
   /** Counts the requests of all clients so far. */

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { Backend } from 'millrace'
 import { ROOT } from '../../../test/releases/live/build-release.js'
-import { PAYLOAD, type Payload } from '../messages.js'
+import { recipe } from '../etcd/recipe.js'
+import type { Payload } from '../messages.js'
 import { importPeer } from '../peers.js'
 import { graphileUtils, graphileWorker, pgBossLoop, startBoss } from '../postgres/peers.js'
 import type { Stop } from '../postgres/product.js'
@@ -31,7 +32,7 @@ type Handler = (payload?: Payload, signal?: AbortSignal) => Promise<void>
 
 export interface Client {
   /** Enqueues one message for each item. */
-  add(keys: readonly string[]): Promise<unknown>
+  add(keys: readonly string[], payload: Payload): Promise<unknown>
   /** Works until the signal aborts. */
   consume(lanes: number, handler: Handler, signal: AbortSignal): Promise<unknown>
 }
@@ -46,6 +47,7 @@ const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
     'graphile-worker': (url) => openGraphile(url, false),
     'graphile-worker with batches': (url) => openGraphile(url, true),
   },
+  etcd: { 'a bare loop': async (url, queue) => withoutKeys(await (await recipe.connect(url)).open(queue)) },
 }
 
 export function entrantsOn(store: StoreName, earlier: readonly { commit: string; root: string }[]): Entrant[] {
@@ -69,7 +71,7 @@ export async function openClient({ name, store, millrace }: Entrant, target: str
   const jobs = new Queue<Payload>(queue, isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey })
   const options = { timeoutMs: 10_000, ...(prefetch && { prefetch }) }
   return {
-    add: (keys) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload: PAYLOAD } : { payload: PAYLOAD, key }))),
+    add: (keys, payload) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload } : { payload, key }))),
     consume: (concurrency, handler, signal) =>
       isPlain
         ? jobs.work(({ payload }) => handler(payload), { concurrency, signal })
@@ -87,7 +89,7 @@ async function stopAtAbort(stop: Stop, signal: AbortSignal): Promise<void> {
 }
 
 function withoutKeys({ enqueueAll, consume }: Pick<Store, 'enqueueAll' | 'consume'>): Client {
-  return { add: (keys) => enqueueAll(keys.map(() => PAYLOAD)), consume }
+  return { add: (keys, payload) => enqueueAll(keys.map(() => payload)), consume }
 }
 
 function onRedis(load: () => Promise<Product | undefined>): Open {
@@ -108,10 +110,10 @@ async function openGroupmq(url: string, namespace: string): Promise<Client> {
   const { Redis } = await import('ioredis')
   const queue = new Queue({ redis: new Redis(url, { maxRetriesPerRequest: null }), namespace })
   return {
-    async add([first, ...others]) {
+    async add([first, ...others], payload) {
       // The first call loads the script.
-      await queue.add({ groupId: first, data: PAYLOAD })
-      await Promise.all(others.map((groupId) => queue.add({ groupId, data: PAYLOAD })))
+      await queue.add({ groupId: first, data: payload })
+      await Promise.all(others.map((groupId) => queue.add({ groupId, data: payload })))
     },
     consume(concurrency, handler, signal) {
       const worker = new Worker({ queue, concurrency, handler: ({ data }: { data: Payload }) => handler(data) })
@@ -125,9 +127,12 @@ async function openGroupmq(url: string, namespace: string): Promise<Client> {
 async function openPgBoss(url: string): Promise<Client> {
   const boss = await startBoss(url)
   await boss.createQueue('jobs')
-  const jobOf = (id: string): object => ({ data: PAYLOAD, group: { id } })
   return {
-    add: (keys) => boss.insert('jobs', keys.map(jobOf)),
+    add: (keys, payload) =>
+      boss.insert(
+        'jobs',
+        keys.map((id) => ({ data: payload, group: { id } })),
+      ),
     consume: (batchSize, handler, signal) =>
       stopAtAbort(pgBossLoop(boss, { batchSize, groupConcurrency: 1_000 }, handler), signal),
   }
@@ -137,7 +142,7 @@ async function openGraphile(url: string, hasBatches: boolean): Promise<Client> {
   const utils = await graphileUtils(url)
   await utils.migrate()
   return {
-    add: (keys) => utils.addJobs(keys.map(() => ({ identifier: 'job', payload: PAYLOAD }))),
+    add: (keys, payload) => utils.addJobs(keys.map(() => ({ identifier: 'job', payload }))),
     consume: async (lanes, handler, signal) =>
       stopAtAbort(await graphileWorker({ hasBatches }).work(url, lanes, handler), signal),
   }

@@ -12,6 +12,8 @@ import type { Verbs } from './worker-process.js'
 export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>>
 
 const WINDOW_MS = scaled(1_500)
+/** The most bytes of a round with large payloads. */
+const BACKLOG_BYTES = 20_000_000
 /** While a process awaits its turn, V8 would discard its optimised code. A busy worker keeps that code. */
 const STAY_WARM = ['--retain-maps-for-n-gc=1000', '--no-memory-reducer', '--no-flush-bytecode']
 
@@ -33,18 +35,28 @@ async function ask<V extends keyof Verbs>(
   return (await once(child, 'message'))[0].result
 }
 
-export function contender(entrant: Entrant, store: Store, { keys, lanes, ms, workers }: Load): Contender {
+/** With `bytes`, each payload is a document of that size. */
+export function contender(entrant: Entrant, store: Store, { keys, lanes, ms, workers }: Load, bytes = 0): Contender {
+  const backlog = scaled(Math.min(store.backlog, BACKLOG_BYTES / bytes))
   const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
-  const most = Math.ceil(Math.min(scaled(store.backlog) / workers, (lanes * WINDOW_MS) / ms))
+  const most = Math.ceil(Math.min(backlog / workers, (lanes * WINDOW_MS) / ms))
   let children: ChildProcess[] = []
   let place: Place | undefined
   // Each key keeps a message to the end, and no lane runs dry while a worker stops.
   let missing = keys + workers * (most + 3 * skipped)
 
+  async function fill(): Promise<Record<string, number>> {
+    const serverUs = (await store.serverCpuUs?.()) ?? 0
+    const { first, last } = await ask(children[0] as ChildProcess, 'fill', missing, keys, bytes)
+    return {
+      'enqueued/s': (1_000 * missing) / (last.at - first.at),
+      'CPU µs per enqueue': (last.cpuUs - first.cpuUs) / missing,
+      ...(store.serverCpuUs && { 'server CPU µs per enqueue': ((await store.serverCpuUs()) - serverUs) / missing }),
+    }
+  }
+
   async function run(): Promise<Sample> {
-    const fillBeganAt = performance.now()
-    await ask(children[0] as ChildProcess, 'fill', missing, keys)
-    const amounts: Record<string, number> = { 'enqueued/s': (1_000 * missing) / (performance.now() - fillBeganAt) }
+    const amounts = await fill()
     await place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
     const round = { lanes, ms, skipped, most, windowMs: WINDOW_MS }

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
-import { startEtcd } from '../../../test/support/servers/etcd-server.js'
 import { startPostgres } from '../../../test/support/servers/postgres/server.js'
 import { cpuUsOf } from '../../../test/support/servers/redis-info.js'
+import { Server as EtcdServer } from '../etcd/server.js'
 import { cpuUsOfPostgres } from '../postgres/cpu.js'
 import { Server } from '../redis/server.js'
 
@@ -49,8 +49,9 @@ async function redis(): Promise<Store> {
   }
 }
 
-async function postgres(): Promise<Store> {
-  const settings = { fsync: 'on', full_page_writes: 'on', max_connections: 250, autovacuum: 'off' }
+/** `more` are further settings of the server. */
+async function postgres(more?: Readonly<Record<string, string>>): Promise<Store> {
+  const settings = { fsync: 'on', full_page_writes: 'on', max_connections: 250, autovacuum: 'off', ...more }
   const server = await startPostgres({ settings })
   return {
     backlog: 10_000,
@@ -66,8 +67,12 @@ async function postgres(): Promise<Store> {
 }
 
 async function etcd(): Promise<Store> {
-  const { url } = await startEtcd()
-  return { backlog: 5_000, newPlace: async () => ({ target: url }) }
+  const server = await EtcdServer.start()
+  return {
+    backlog: 5_000,
+    newPlace: async () => ({ target: server.url, tidy: () => server.compact() }),
+    serverCpuUs: () => server.cpuUs(),
+  }
 }
 
 export const STORES = { memory, sqlite, redis, postgres, etcd }

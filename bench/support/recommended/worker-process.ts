@@ -1,8 +1,9 @@
 /** One worker of a contender. It measures inside the handler, because a busy library may starve timers and messages. */
+import { documentOf, PAYLOAD } from '../messages.js'
 import { type Client, type Entrant, openClient } from './entrants.js'
 
 /** etcd takes no more in one call. */
-const BATCH = 500
+const [BATCH, BATCH_BYTES] = [500, 1_000_000]
 
 /** The measurement begins after `skipped` messages, and ends after `most` more, or after `windowMs`. */
 type Round = Readonly<Record<'lanes' | 'ms' | 'skipped' | 'most' | 'windowMs', number>>
@@ -21,9 +22,15 @@ const verbs = {
     client = await openClient(entrant, target, queue)
   },
 
-  async fill(count: number, keys: number): Promise<void> {
-    for (let left = count; left > 0; left -= BATCH)
-      await client.add(Array.from({ length: Math.min(left, BATCH) }, () => `tenant-${added++ % keys}`))
+  /** With 0 `bytes`, the payload is the small one of all benches. */
+  async fill(count: number, keys: number, bytes: number): Promise<{ first: Reading; last: Reading }> {
+    const payload = bytes > 0 ? documentOf(bytes) : PAYLOAD
+    const batch = Math.min(BATCH, Math.ceil(BATCH_BYTES / bytes))
+    const nextKey = (): string => `tenant-${added++ % keys}`
+    const first = readingOf(0)
+    for (let left = count; left > 0; left -= batch)
+      await client.add(Array.from({ length: Math.min(left, batch) }, nextKey), payload)
+    return { first, last: readingOf(count) }
   },
 
   async work({

@@ -134,17 +134,15 @@ describe('a stream that is left', () => {
 })
 
 describe('an error downstream', () => {
-  it('releases the unsettled message', () =>
+  it('fails the attempt of the unsettled message', () =>
     marbles(async ({ testQueue, expectObservable }) => {
       const results = ' #'
-      const released = '---a'
 
-      const queue = testQueue('a')
+      const queue = testQueue('a', undefined, { onWarning() {} })
 
       expectObservable(queue.source({ graceMs: 3 }).pipe(map(fail))).toBe(results, undefined, new Error('no'))
-      expectObservable(queue.released).toBe(released)
-      await frames(4)
-      expect(await takeRest(queue)).toEqual(['a 1 2'])
+      await frames(1_000)
+      expect(await takeRest(queue)).toEqual(['a 2 2'])
     }))
 
   it('behind a handler finds the message acked', () =>

@@ -21,6 +21,20 @@ export const REPEATS = {
       `${released(id)} A stop has aborted its delivery number ${count} after ${Math.round(ms / 1_000)} s, and its work will begin anew. ` +
       'If the job lasts longer than the time between two deploys, store its progress with delivery.advance(), or raise drainMs.',
   },
+  /** A subscriber has left with a delivery, as `firstValueFrom` does, and has not settled it within the grace. */
+  'left-unsettled': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `${released(id)} Its subscription ended with that delivery, which aborts it. ` +
+      'To get one message, call queue.receive() instead of firstValueFrom or take.',
+  },
+  /** An error has ended a subscription, and Millrace cannot tell which message has caused that error. */
+  'uncounted-error': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `${released(id)} An error in RxJS has ended its subscription, so a bad message would come for ever. ` +
+      'Wrap your handler: handle(work). Do async work upstream of the handler in mapPayload.',
+  },
   /** A `RetryAfter` has released a message that had passed a stage. */
   'lost-stages': {
     code: 'MILLRACE_STALLED',

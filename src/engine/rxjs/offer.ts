@@ -1,0 +1,23 @@
+/**
+ * An *offer* is a delivery or a batch that an RxJS operator has got. This file finds the offer of a delivery.
+ */
+import type { Subscriber } from 'rxjs'
+import type { Deliveries } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+
+export interface Offer {
+  readonly claims: readonly HeldClaim[]
+  /** The `Offers` that has made this offer. */
+  readonly offers: {
+    onBegan(offer: Offer): void
+    onHandlerBegan(offer: Offer, subscriber: Subscriber<unknown>): void
+    onHandlerEnded(isCancelled: boolean): void
+    onThrown(offer: Offer, deliveries: Deliveries, error: unknown): Promise<void>
+  }
+}
+
+export const offerOf = new WeakMap<HeldClaim, Offer>()
+
+export function offersIn(deliveries: Deliveries): Offer[] {
+  return deliveries.map(({ held }) => offerOf.get(held)).filter((offer) => offer !== undefined)
+}

@@ -1,0 +1,32 @@
+/**
+ * Warns of a delivery that goes back to its queue because its subscription has ended, although no handler has got it.
+ * An ordinary unsubscribe causes no warning, and neither does a delivery that user code settles within the grace.
+ */
+import type { HeldClaim } from '../claims/held-claim.js'
+import { hasReturnedOften } from '../claims/repeats.js'
+import type { Tail } from '../consumer/tail.js'
+import { OperatorTail } from './operator-tail.js'
+import { hasFailed, hasReachedEnd } from './wiring.js'
+
+interface Departure {
+  readonly tail: Tail | undefined
+  /** The subscriber has left during the emission of a delivery. */
+  readonly isEmitting: boolean
+  /** A lane, a loop or `handle` takes the deliveries. */
+  readonly hasReaders: boolean
+}
+
+/** Call it during the unsubscribe. */
+export function warnIfLeftBehind(held: HeldClaim, { tail, isEmitting, hasReaders }: Departure): void {
+  const chain = tail instanceof OperatorTail ? tail.chain : []
+  // In front of a handler, a good message may just have waited while another error came.
+  const isSuspect = !hasReaders || (hasReturnedOften(held) && !held.claim.outage)
+  if (chain.some(hasFailed)) {
+    if (isSuspect) void warnAtRelease(held, 'uncounted-error')
+  } else if (isEmitting && !hasReaders && hasReachedEnd(chain)) void warnAtRelease(held, 'left-unsettled')
+}
+
+async function warnAtRelease(held: HeldClaim, cause: 'uncounted-error' | 'left-unsettled'): Promise<void> {
+  await held.whenOver()
+  if (held.endedAs === 'released' && !held.handlers.ownEnd) held.reporter.warn(cause, held.claim)
+}

@@ -69,6 +69,18 @@ describe('the settings of a role', () => {
 })
 
 describe('the pool of a caller', () => {
+  it('is named at the first lost lease, if handlers hold all its connections', async () => {
+    const [rig, warnings] = [new Rig(onTestFinished), [] as string[]]
+    const pool = rig.pool({ connectionString: server.url, max: 1 })
+    const queue = rig.client(pool, { leaseMs: 1_000, onWarning: ({ message }) => warnings.push(message) })
+    await queue.enqueue('a')
+    const { signal } = await queue.receive()
+    const client = await pool.connect()
+    if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve))
+    client.release()
+    expect(warnings).toContainEqual(expect.stringMatching(/not renewed in time.*pool/))
+  })
+
   it.each([
     [
       'its own type parsers',

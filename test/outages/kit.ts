@@ -41,6 +41,14 @@ export function service(
 export const downUntil = (ms: number, how?) => service(() => now() < ms, how)
 export const lastOf = ({ doneAt }) => Math.max(...doneAt.values())
 
+export const badGateway = () => Promise.reject(errorWith('Bad Gateway', { status: 502 }))
+
+/** A service that accepts so many calls and finishes them, but answers 502 to all further calls until `upAt`. */
+export function restartingAfter(calls: number, upAt = 8 * SECOND, callMs = () => 300) {
+  let left = calls
+  return () => (left-- > 0 || now() > upAt ? wait(callMs()) : wait(20).then(badGateway))
+}
+
 /** A stage that costs money. */
 export function paidStage(concurrency = 4) {
   const pay = (payload) => wait(5).then(() => ++stage.calls && payload)

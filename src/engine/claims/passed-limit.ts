@@ -2,6 +2,8 @@
 export interface PassedLimit {
   readonly key: string | undefined
   readonly isShared: boolean
+  /** How long the limit takes to save up its `burst`. */
+  readonly burstMs: number
   /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
   readonly payer: object | undefined
   /** The end of its cooldown. It may have passed. */

@@ -30,6 +30,8 @@ export type CallNumber = number | 'group'
 /** `undefined`: no call has made a result. A sync function that need not wait costs no promise. */
 export type Called<R> = R | undefined | Promise<R | undefined>
 
+let lastCallOrder = 0
+
 /** The calls of one step for one value. */
 export abstract class Calls<R> {
   protected isBatch = false
@@ -133,6 +135,7 @@ export abstract class Calls<R> {
     if (now === undefined) return
     for (const { held, root } of members) {
       held.handlers.callBeganAt = now
+      held.handlers.callOrder = ++lastCallOrder
       if (root.claim.ttlLeftMs !== undefined) root.watchTimeToLive()?.beginWork(held)
     }
   }

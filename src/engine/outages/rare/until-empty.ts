@@ -11,7 +11,7 @@
  */
 import type { StoreClaim } from '../../claims/store-claim.js'
 import type { Service } from '../service.js'
-import { FIRST_WAIT_MS, GONE_AFTER_MS, MAX_PROBE_WAIT_MS, SEARCH_STEP_MS } from '../waits.js'
+import { FIRST_WAIT_MS, GONE_AFTER_MS, MAX_PROBE_WAIT_MS, slowSearchMs } from '../waits.js'
 
 const LARGE_BACKLOG = 500
 
@@ -28,6 +28,11 @@ export class UntilEmpty {
    * once, and opens after five minutes. The store keeps the age of the outage, so the next run of a cron job does not wait again.
    */
   readonly closesKey = (failingMs: number): boolean => failingMs <= GONE_AFTER_MS || this.#backlog.size >= LARGE_BACKLOG
+
+  /** Whether only ready messages keep the source alive. With slow claims, some would always be ready. */
+  wantsToEnd({ queue, workload }: StoreClaim): boolean {
+    return queue.clock.now() >= workload.expectsReturnsUntil
+  }
 
   /** `isForAll`: the messages have no key, so they probably all need this service. */
   onWait(root: StoreClaim, service: Service, delayMs: number, isForAll: boolean): void {
@@ -60,6 +65,6 @@ export class UntilEmpty {
  */
 export function patienceMs(messages: number, lanes: number): number {
   const longestMs = Math.max(FIRST_WAIT_MS, MAX_PROBE_WAIT_MS / lanes)
-  const msPerMessage = Math.min(longestMs, SEARCH_STEP_MS * (messages / lanes) ** 2)
+  const msPerMessage = Math.min(longestMs, slowSearchMs(messages, lanes))
   return messages * msPerMessage
 }

@@ -7,7 +7,15 @@
  *
  * Messages without a key share one service. For the worker, each of them counts as a key.
  */
-import { FIRST_WAIT_MS, MAX_WAIT_MS, messageWaitMs, probeWaitMs, SEARCH_STEP_MS, spread } from '../waits.js'
+import {
+  FIRST_WAIT_MS,
+  MAX_WAIT_MS,
+  messageWaitMs,
+  probeWaitMs,
+  SEARCH_STEP_MS,
+  slowSearchMs,
+  spread,
+} from '../waits.js'
 
 /** A key whose calls may have effects waits for this share of its outage, so that a day has a few hundred probes. */
 const SHARE_OF_OUTAGE = 0.01
@@ -27,6 +35,8 @@ export interface FailureFacts {
   readonly lanes: number
   /** The message has a key, or a name from the option `by`. */
   readonly hasKey: boolean
+  /** A search of the backlog would cost too much. See `../rare/costly-claims.ts`. */
+  readonly savesClaims: boolean
   /** The step has had a success since the message or its service began to fail, and is not recovering from an outage for all. */
   readonly othersSucceed: boolean
   /** How many other keys and messages wait for a probe. */
@@ -134,9 +144,12 @@ function serviceWaitMs(facts: FailureFacts): number {
 /**
  * Ten messages of a tenant get a 500, and the eleventh may be good. So the next probe comes after 0.2 s, and a little later with each
  * failure. If a message fails for the second time, the search has found nothing, and slows down faster: to 2 s for those ten.
+ * So does a search with costly claims, if all keys fail.
  */
-function searchWaitMs({ callMs, othersSucceed, message, service: { failures, failingMs } }: FailureFacts): number {
-  const searchMs = SEARCH_STEP_MS * failures ** (message.isNew ? 1 : 2)
+function searchWaitMs({ callMs, othersSucceed, savesClaims, message, service, worker }: FailureFacts): number {
+  const { failures, failingMs } = service
+  const isWorthwhile = message.isNew && !(savesClaims && worker.isDown)
+  const searchMs = SEARCH_STEP_MS * failures ** (isWorthwhile ? 1 : 2)
   // If calls hang until their timeout, a shorter wait would start the next probe before the last one has failed.
   const shortestMs = 2 * callMs
   const longestMs = Math.max(probeWaitMs(failingMs), othersSucceed ? SHARE_OF_OUTAGE * failingMs : 0)
@@ -151,7 +164,15 @@ function searchWaitMs({ callMs, othersSucceed, message, service: { failures, fai
  */
 function claimGapMsOf(facts: FailureFacts): number {
   const maySearch = !facts.message.repeatsStages || facts.symptom !== 'down' || facts.service.otherKeySucceeded
-  return maySearch ? SEARCH_STEP_MS : probeGapMs(facts, 1)
+  if (!maySearch) return probeGapMs(facts, 1)
+  return Math.max(SEARCH_STEP_MS, facts.savesClaims ? savingGapMs(facts) : 0)
+}
+
+/** Costly claims come at the pace of the probes. Only a short run of failing messages still passes quickly. */
+function savingGapMs(facts: FailureFacts): number {
+  const { message, worker, lanes } = facts
+  const gapMs = probeGapMs(facts, lanes)
+  return message.isNew ? Math.min(gapMs, slowSearchMs(worker.failures, lanes)) : gapMs
 }
 
 /** The network is down, and a hundred keys fail together. They share their probes, so that the calls do not grow with the keys. */

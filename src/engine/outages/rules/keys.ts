@@ -23,7 +23,7 @@ export interface KeyFacts {
   readonly recordMs: number | undefined
 }
 
-/** `closes` says at which age a record closes its key. Only `../rare/until-empty.ts` has another rule. */
+/** `closes` says at which age a record closes its key. Only the cases in `../rare` have other rules. */
 export function keyStateOf({ isTracked, recordMs }: KeyFacts, closes = isGone): KeyState {
   if (!isTracked) return 'untracked'
   if (recordMs === undefined) return 'healthy'

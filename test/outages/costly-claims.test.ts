@@ -1,0 +1,66 @@
+/** A short outage spends no daily quota, and does not make `'dropOldest'` refuse messages. */
+import { mergeMap, pipe, rateLimit, runWorker } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
+import { downUntil, FAILURES, HOUR, inHours, MINUTE, now, orders, SECOND, service } from './kit.js'
+
+const DAILY = { limit: 400, perMs: 24 * HOUR }
+const BURST = { ...DAILY, burst: 400 }
+
+const work = (ms: number, source, call, ...limits) =>
+  runWorker(pipe(source, ...limits, mergeMap(call, 8)), { signal: stopAt(ms), handleSignals: false, ...quiet })
+
+describe.each(['refuses connections', 'answers 500'])('while the service %s', { tags: 'slow' }, (how) => {
+  it.each([
+    ['rate', { rate: DAILY }, undefined, () => []],
+    ['rate of eight tenants', { rate: DAILY, perKey: {} }, (n) => `tenant ${n % 8}`, () => []],
+    ['burst of a rateLimit', {}, undefined, () => [rateLimit(BURST)]],
+    [
+      'burst of a rateLimit for each key',
+      { perKey: {} },
+      () => 'anna',
+      () => [rateLimit({ ...BURST, by: (d) => d.key })],
+    ],
+  ])('the daily %s is not spent', (_, options, keyOf, limitsOf) =>
+    inHours(async (helpers) => {
+      const [{ queue }, call] = [await orders(helpers, 200, options, keyOf), downUntil(30 * SECOND, FAILURES[how])]
+      expect(await work(MINUTE, queue.source(), call, ...limitsOf())).toMatchObject({ acked: 200 })
+    }),
+  )
+
+  it('dropOldest accepts each new message, and the newest ones survive', () =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 0, { limits: { maxLength: 50, whenFull: 'dropOldest' } })
+      const call = downUntil(MINUTE, FAILURES[how])
+      const working = work(2 * MINUTE, queue.source(), call)
+      for (const n of upTo(120)) await send(n).then(() => wait(500))
+      await working
+      expect([...call.doneAt.keys()]).toEqual(expect.arrayContaining(upTo(120).slice(-10)))
+    }))
+
+  it.each([
+    ['20 failing jobs under a daily rate', 20, { rate: DAILY }, []],
+    ['100 failing jobs under a rate for each minute', 100, { rate: { limit: 1_000, perMs: MINUTE } }, []],
+    ['100 failing jobs under a small burst', 100, {}, [rateLimit({ limit: 360_000, perMs: HOUR, burst: 50 })]],
+  ])('a healthy job behind %s starts within 3 s', (_, failing, options, limits) =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, failing + 1, options)
+      const call = service(({ payload }) => payload < failing, FAILURES[how])
+      expect(await work(3 * SECOND, queue.source(), call, ...limits)).toMatchObject({ acked: 1 })
+    }),
+  )
+
+  it('a cron job under a daily rate leaves 40 messages to its next run', () =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 40, { rate: DAILY })
+      await work(5 * MINUTE, queue.source({ until: 'empty' }), downUntil(HOUR, FAILURES[how]))
+      expect(now()).toBeLessThan(25 * SECOND)
+    }))
+})
+
+it('a backfill under a daily rate finishes after refused connections', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const { queue } = await orders(helpers, 200, { rate: DAILY })
+    expect(await work(MINUTE, queue.source({ until: 'empty' }), downUntil(30 * SECOND))).toMatchObject({ acked: 200 })
+  }),
+)

@@ -27,6 +27,19 @@ const ACCEPTED: readonly Kind[] = [
     fits: ({ outage, lanes }: OutageScenario) => outage?.answer === 'hangs' && lanes <= 2,
   },
   {
+    // A wait grows with the calls that may have had an effect. Each new worker first takes the failure of a row for a
+    // blip, and `retryInPlace` triples those quick calls. The file is only late, and no wait exceeds an hour.
+    name: 'deploys and retries in place lengthen the backoff of a file that gets 500s',
+    families: ['outages'],
+    rules: ['everything ends after the outage'],
+    fits: ({ shape, retryInPlace, deploys, outage }: OutageScenario, { violations }) =>
+      shape === 'split' &&
+      Boolean(retryInPlace) &&
+      deploys.length > 0 &&
+      outage?.answer === '500' &&
+      violations.every(({ detail }) => Number(/has ended (\d+) s after/.exec(detail)?.[1]) <= 3_600),
+  },
+  {
     // While one group of a failed batch waits, its other members lose their leases and an attempt. By default that needs a single wait
     // of an hour, and the worker warns.
     name: 'one wait of a batch for its rateLimit outlasts maxLeaseMs',

@@ -9,6 +9,7 @@ import {
   SAME_FORMAT,
   WITH_CLOSURES,
   WITH_GENERATIONS,
+  WITH_KEY_LIMITS,
   WITH_MARKS,
   WITH_OUTAGES,
   WITH_SPLITS,
@@ -90,6 +91,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_MARKS.map((release) => [`${release}-marks`, (store) => write(release, store, ['fillMarks'])]),
   ),
+  ...Object.fromEntries(
+    WITH_KEY_LIMITS.map((release) => [`${release}-plans`, (store) => write(release, store, ['fillPlans'])]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -106,11 +110,14 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
 }
 
 const NAMES = Object.keys(WRITERS)
-/** 57a0385 refused an old SQLite file, no release has workflows or cursors on etcd, and PostgreSQL came with 55cebfad. */
+/** 57a0385 refused an old SQLite file, etcd has no workflows and got cursors with 9bc5c828, and PostgreSQL came with 55cebfad. */
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
-  etcd: NAMES.filter((name) => !/-(runs|turns|again|imports|outages)$/.test(name)),
+  etcd: [
+    ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages)$/.test(name)),
+    ...WITH_KEY_LIMITS.map((release) => `${release}-imports`),
+  ],
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 

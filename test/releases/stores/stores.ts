@@ -171,8 +171,9 @@ function etcdStore(hosts: string, prefix: string): Store {
     backend: () => closedAfterTest(etcdBackend({ hosts, prefix })),
     async dump() {
       const { kvs } = await keys.getAll().exec()
-      // A key with a lease ends with its process.
-      return toLines(kvs.filter(({ lease }) => lease === '0').map(({ key, value }) => [key, value]))
+      // A key with a lease ends with its process, unless it is the record of a shared limit.
+      const lasting = kvs.filter(({ key, lease }) => lease === '0' || key.includes(encodeURIComponent('@limit/')))
+      return toLines(lasting.map(({ key, value }) => [key, value]))
     },
     async load(text) {
       await Promise.all(fromLines(text).map(([key, value]) => keys.put(key).value(value).exec()))

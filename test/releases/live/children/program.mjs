@@ -11,6 +11,7 @@ import { fillBank } from './fill-bank.js'
 import { fillImports } from './fill-imports.js'
 import { fillMarks } from './fill-marks.js'
 import { fillOutages } from './fill-outages.js'
+import { fillPlans, fillRunOutages } from './fill-plans.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
 import { importFile } from './imports.js'
@@ -198,6 +199,11 @@ const tasks = {
   fillOutages: () => fillOutages(millrace, backend),
 
   fillMarks: () => fillMarks(millrace, backend),
+
+  async fillPlans() {
+    await fillPlans(millrace, backend)
+    if (kind !== 'etcd') await fillRunOutages(await load('workflow/index.js'), backend)
+  },
 
   importFile: (name, options) => importFile(millrace, backend, name, options),
 

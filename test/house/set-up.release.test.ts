@@ -4,12 +4,24 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { unpackServers } from '../../scripts/debian.js'
-import { ETCD, isThere, POSTGRES, REDIS } from '../../scripts/programs.js'
+import { ETCD, HAS_NODE_SQLITE, isThere, POSTGRES, REDIS } from '../../scripts/programs.js'
 import { ROOT, run } from '../package/run.js'
 
-it('the demo runs in a fresh clone, and installs no tool of the tests', async () => {
+function freshClone(): string {
   const clone = mkdtempSync(join(tmpdir(), 'millrace-clone-'))
   cpSync(ROOT, clone, { recursive: true, filter: (path) => !/^(node_modules|\.cache|\.git)$/.test(basename(path)) })
+  return clone
+}
+
+it.skipIf(HAS_NODE_SQLITE)('without a compiler, the demo runs in memory, and says once what is missing', async () => {
+  const noCompiler = ['env', 'CC=false', 'CXX=false', 'npm_config_build_from_source=true']
+  const output = await run(freshClone(), [...noCompiler, 'sh', '-c', 'npm run demo -- demo 2>&1'])
+  expect(output).toMatch(/^[1-9]\d* done, 1 dead, 0 left/m)
+  expect(output.match(/.*(compiler|gyp).*/g)).toEqual([expect.stringContaining('SQLite is missing')])
+})
+
+it('the demo runs in a fresh clone, and installs no tool of the tests', async () => {
+  const clone = freshClone()
   expect(await run(clone, ['npm', 'run', 'demo', '--', 'demo'])).toMatch(/^[1-9]\d* done, 1 dead, 0 left/m)
   expect(existsSync(join(clone, 'node_modules/vitest'))).toBe(false)
 })

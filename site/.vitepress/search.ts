@@ -44,7 +44,7 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
     boostDocument: (id: string, term: string): number => {
       // A member with a plain name, such as `retry`, is a subject of the manual too, so it gets no lead.
       const isName = term.startsWith('=') ? !/\.[a-z]+$/.test(id) : /^\.|_/.test(term)
-      if (/decisions|CHANGELOG|CONTRIBUTING|http-types|api\/driver/.test(id)) return isName ? 1 : 0.2
+      if (/decisions|CHANGELOG|CONTRIBUTING|contributing|http-types|api\/driver/.test(id)) return isName ? 1 : 0.2
       if (id.includes('/reference/')) return (isName ? 4 : 0.3) * (/api\/(queues|pipelines)/.test(id) ? 1.2 : 1)
       // These pages touch every subject, and teach none.
       if (/manual\/(operators|upgrading|performance|how-it-is-tested)|glossary|#words/.test(id)) return 0.6

@@ -1,8 +1,8 @@
-/** Reads who may import whom from the tables in `docs/architecture.md`. So the page cannot differ from the check. */
+/** Reads who may import whom from the tables in `docs/contributing/layers.md`. So the page cannot differ from the check. */
 import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 
-const PAGE = readFileSync(new URL('../../docs/architecture.md', import.meta.url), 'utf8')
+const PAGE = readFileSync(new URL('../../docs/contributing/layers.md', import.meta.url), 'utf8')
 
 /** Returns the rows below a table's head. A cell is the list of its names in backticks. */
 function rowsBelow(head: string): string[][][] {

@@ -39,7 +39,7 @@ export function newCounters(): Counters {
 
 /** Adds a message to the counters of its state, or takes it out. */
 export function countMessage(counters: Counters, { state, size }: Message, by: 1 | -1): void {
-  // `numbers[state]` would be shorter, but V8 looks a changing name up each time.
+  // `counters[state]` would be shorter, but V8 looks a changing name up each time.
   if (state === 'ready') counters.ready += by
   else if (state === 'claimed') counters.claimed += by
   else if (state === 'delayed') counters.delayed += by

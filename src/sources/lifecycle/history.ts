@@ -24,7 +24,10 @@ export interface HistoryStore {
   readonly oldest: Stamp | undefined
   /** Stores a message under the next number. */
   add(message: Omit<StoredFinished, 'number'>): void
-  /** The messages that fit the filter, from the newest or from the one with a number. The caller stops when its page is full. */
+  /**
+   * The messages that fit the filter, from the newest or from the one with a number. The caller reads at most one
+   * message more than `limit`.
+   */
   list(filter: HistoryFilter, from?: number): Iterable<StoredFinished>
   deleteOldest(): void
   /** Counts or deletes about `limit` messages at most, to bring the history within `maxBytes`. Returns whether more work is left. */
@@ -32,7 +35,7 @@ export interface HistoryStore {
 }
 
 export type Stamp = Pick<StoredFinished, 'number' | 'endedAt'>
-export type HistoryFilter = Pick<HistoryPage, 'id' | 'key'>
+export type HistoryFilter = Pick<HistoryPage, 'id' | 'key' | 'limit'>
 
 /** The part of a `QueueStore` that these rules need. */
 interface Queue {

@@ -17,7 +17,7 @@ interface Reader {
 }
 
 const OLDEST: ListName = { list: 'oldestFinished' }
-/** One more than the usual page has. */
+/** How many of the oldest instants a snapshot reads at first. */
 const FIRST_READ = 101
 
 /** The history of a queue, as far as a snapshot has it, with the messages that the operations have added. */
@@ -54,12 +54,12 @@ export class LoadedHistory implements HistoryStore {
     this.#added.push({ number: this.lastNumber + 1, ...message })
   }
 
-  *list({ id, key }: HistoryFilter, from?: number): Generator<StoredFinished> {
+  *list({ id, key, limit }: HistoryFilter, from?: number): Generator<StoredFinished> {
     const fits = (each: StoredFinished): boolean =>
       each.number <= (from ?? each.number) && (id === undefined ? each.key === (key ?? each.key) : each.id === id)
     yield* this.#added.filter(fits).reverse()
     const name: ListName = { list: 'finished', id, key, from }
-    const loaded = this.reader.loadedList<FinishedRow>(name, FIRST_READ)
+    const loaded = this.reader.loadedList<FinishedRow>(name, limit + 1)
     if (!loaded) return
     for (const row of loaded.items) yield parseFinished(row)
     if (!loaded.isComplete) this.reader.miss().addList(name, GROWTH * loaded.items.length)

@@ -34,7 +34,7 @@ function settingsOf(random: Random): Partial<SharedSettings> {
   return {
     codec: nameOf(random),
     maxDeliveries: random.pick([2, 5]),
-    ...random.pick([{}, { perKey }, { ageing }, { ageing }]),
+    ...random.pick([{}, { perKey }, { ageing }, { ageing, perKey }]),
     ...(random.chance(0.3) && { retention: { ...DEFAULT_SETTINGS.retention, maxDead: 1_000, deadMs: DAY_MS } }),
   }
 }

@@ -31,6 +31,7 @@ import {
   topicSteps,
   turnSettings,
   turnSteps,
+  withAgeing,
 } from '../support/differential/steps.system.js'
 import { STORES, type StoreName } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
@@ -61,6 +62,8 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('keyOutages'), fc.tuple(keyOutageSettings, keyOutageSteps)],
     [having('keyOutages'), fc.tuple(roundSettings, roundSteps)],
     [having('keyLimits'), fc.tuple(keyLimitSettings, keyLimitSteps)],
+    [having('keyAgeing'), withAgeing(turnSettings, turnSteps)],
+    [having('keyAgeing'), withAgeing(roomSettings, queueRoomSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

@@ -1,6 +1,7 @@
 /**
  * The names of a queue's keys, and the form of their values.
  */
+import { hasClaimLimits, hasKeyAgeing } from '../../contract/checks.js'
 import { BackendError, describeValue, StoreVersionError } from '../../contract/errors.js'
 import { TOPIC } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
@@ -13,6 +14,8 @@ import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.
 export const VERSION = 4
 /** A queue has this format while it has `perKey`, `rate` or `maxClaimed`. An earlier release would claim past these limits. */
 export const LIMITED_VERSION = 5
+/** A queue has this format while it has `ageing` and key queues. An earlier release could not keep their order. */
+export const KEY_AGEING_VERSION = 6
 /** The format of an older release. A head has this version during an upgrade. */
 export const OLD_VERSION = 1
 
@@ -252,12 +255,18 @@ export function encodeHead(head: Head, changes: HeadChanges): Buffer {
   return encode(head, Buffer.from(JSON.stringify(changes)))
 }
 
+/** The oldest format that can hold a queue with these settings. */
+export function versionFor(settings: SharedSettings): number {
+  if (hasKeyAgeing(settings)) return KEY_AGEING_VERSION
+  return hasClaimLimits(settings) ? LIMITED_VERSION : VERSION
+}
+
 export function isCurrentVersion(version: number): boolean {
-  return version === VERSION || version === LIMITED_VERSION
+  return version >= VERSION && version <= KEY_AGEING_VERSION
 }
 
 export function versionError({ root, queue }: Keys, version: number): StoreVersionError {
-  if (version !== OLD_VERSION) return new StoreVersionError(root, version, LIMITED_VERSION)
+  if (version !== OLD_VERSION) return new StoreVersionError(root, version, KEY_AGEING_VERSION)
   return oldFormatError(`queue ${describeValue(queue)} on etcd`, version, VERSION)
 }
 

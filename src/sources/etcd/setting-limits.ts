@@ -2,7 +2,7 @@
  * Refuses the settings that etcd cannot store in one transaction. The head has all counts, so a refusal needs no further read.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { hasKeyQueues } from '../../contract/checks.js'
+import { DRAIN_FIRST, hasKeyQueues } from '../../contract/checks.js'
 import { UnsupportedError } from '../../contract/errors.js'
 import type { Rate, SharedSettings } from '../../contract/settings.js'
 import { changesKeyRules } from '../lifecycle/key-queues.js'
@@ -17,15 +17,12 @@ const MAX_MOVED = 500
 /** The `limit` of the `rate` of a queue or key. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
 const MAX_RATE_LIMIT = 1_000
 
-const WAY_OUT =
-  'Keep the present settings until the workers have drained the queue, or give the new ones to a new queue'
-
 /** `keys` is the number of key queues. */
 export function checkNewSettings({ settings, counters, length }: QueueStore, keys: number, next: SharedSettings): void {
   const refuseAbove = (count: number, setting: string, what: string): void => {
     if (count <= MAX_MOVED) return
     const rule = `etcd changes the ${setting} of a queue only while at most ${MAX_MOVED} ${what}`
-    throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${WAY_OUT}`)
+    throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${DRAIN_FIRST}`)
   }
   const keySetting = isDeepStrictEqual(settings.perKey, next.perKey) ? 'rate' : 'perKey'
   if (!isDeepStrictEqual(settings.ageing, next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')

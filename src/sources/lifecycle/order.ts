@@ -52,7 +52,7 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
 }
 
 /** Sorts messages by their arrival, whatever their priorities. */
-export function byArrival(a: Message, b: Message): number {
+export function byArrival<M extends Pick<Message, 'arrivedAt' | 'arrival'>>(a: M, b: M): number {
   return a.arrivedAt - b.arrivedAt || a.arrival - b.arrival
 }
 

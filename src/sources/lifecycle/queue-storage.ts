@@ -24,7 +24,7 @@ export abstract class QueueStorage {
   /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
   readonly gate: QueueGate = newGate()
 
-  /** Replaces these settings. If the ageing changes, the ready messages get new sort keys. */
+  /** Replaces these settings. If the ageing changes, the ready messages and their key queues get new sort keys. */
   abstract configure(changes: Partial<SharedSettings>): void
   /** The message or the outcome that is stored under an id. */
   abstract read(id: string): Message | undefined

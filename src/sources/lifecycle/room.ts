@@ -132,9 +132,12 @@ function sharesOf(queue: QueueStore, { coming, replaced }: Exchange): Map<string
 /** The ready messages of a key, the oldest first. The pages grow, because each may cost a read of the store. */
 function* droppableOf(queue: QueueStore, key: string, replacedIds: ReadonlySet<string>): Generator<Message, undefined> {
   if (queue.settings.limits.whenFull === 'reject') return
-  for (let seen = 0, limit = 1; ; seen = limit, limit *= 16) {
+  // With ageing, a longer page may have another order.
+  const seen = new Set<string>()
+  for (let limit = 1; ; limit *= 16) {
     const page = queue.keyQueues?.oldestOf(key, limit) ?? []
-    yield* page.slice(seen).filter(({ id }) => !replacedIds.has(id))
+    yield* page.filter(({ id }) => !seen.has(id) && !replacedIds.has(id))
+    for (const { id } of page) seen.add(id)
     if (page.length < limit) return
   }
 }

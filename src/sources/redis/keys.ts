@@ -7,6 +7,8 @@ import { topicOf } from '../../contract/names.js'
 
 /** The format of a queue. */
 export const VERSION = 5
+/** A queue has this format while it has `ageing` and key queues. An earlier release would misread their entries. */
+export const KEY_AGEING_VERSION = 6
 /** The format of an older release. It has other keys, and the one with this suffix holds the settings. */
 export const OLD_VERSION = 1
 export const OLD_SUFFIX = 'q'

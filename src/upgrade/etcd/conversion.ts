@@ -97,7 +97,7 @@ export class Conversion {
       const present = this.#headIn(head)
       const hasBegun = meta !== undefined && isFrozen(meta.value)
       if (hasBegun && isCurrentVersion(present.v)) return false
-      if (present.v === LIMITED_VERSION) throw new UnsupportedError('etcd', 'upgrade', `${keys.root} ${HAS_LIMITS}`)
+      if (present.v >= LIMITED_VERSION) throw new UnsupportedError('etcd', 'upgrade', `${keys.root} ${HAS_LIMITS}`)
       const value = frozen(meta?.value)
       const locked = { ...(hasBegun ? present : withOldSettings(present, parse<Meta>(value))), v: OLD_VERSION }
       this.#revision = head?.revision ?? 0

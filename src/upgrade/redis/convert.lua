@@ -172,7 +172,7 @@ local function move()
   call('HSET', head, 'latest', format('%.17g', latest))
   if moved == 0 then
     delete_old_keys()
-    queue[VERSION] = FORMAT
+    Format.update(queue)
   end
   return moved
 end

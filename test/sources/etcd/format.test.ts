@@ -1,6 +1,6 @@
 import { type Queue, StoreVersionError } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { encode, LIMITED_VERSION } from '../../../src/sources/etcd/records.js'
+import { encode, KEY_AGEING_VERSION } from '../../../src/sources/etcd/records.js'
 import { eventsOf } from '../../support/events.js'
 import { until } from '../../support/wait.js'
 import { startRig } from './rig.js'
@@ -50,7 +50,7 @@ describe('a queue that a newer version has written', () => {
     await expect(CALLS[name]?.(newcomer)).rejects.toMatchObject({
       code: 'ERR_MILLRACE_STORE_VERSION',
       version: 9,
-      supported: LIMITED_VERSION,
+      supported: KEY_AGEING_VERSION,
     })
     await newcomer.close()
     expect(await stored()).toEqual(before)

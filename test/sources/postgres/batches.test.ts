@@ -48,6 +48,7 @@ const settings = fc
       { ageing: { stepMs: HOUR_MS, cap: 101 } },
       { perKey: { concurrency: 1, whenFailed: 'wait' } },
       { perKey: { concurrency: null, whenFailed: 'pass' } },
+      { perKey: { concurrency: 3, whenFailed: 'wait' }, ageing: { stepMs: HOUR_MS, cap: 101 } },
       { rate: { limit: 200, perMs: HOUR_MS, perKey: false } },
       { rate: { limit: 12, perMs: HOUR_MS, perKey: true } },
     ),

@@ -41,7 +41,7 @@ describe('a queue that another version has written', () => {
     const before = await dumped(redis)
     const error = await failureOf(() => VERBS[verb]?.(queue, queue.token()))
     expect(error).toBeInstanceOf(StoreVersionError)
-    expect(error).toMatchObject({ code: 'ERR_MILLRACE_STORE_VERSION', version: 99, supported: 5 })
+    expect(error).toMatchObject({ code: 'ERR_MILLRACE_STORE_VERSION', version: 99, supported: 6 })
     expect(await dumped(redis)).toEqual(before)
   })
 

@@ -203,12 +203,17 @@ const changes: fc.Arbitrary<Partial<SharedSettings>> = fc.oneof(
 )
 const configure = step('configure', changes, (player, chosen, by) => player.driver(by).configure(chosen))
 
+const ageings = [
+  { stepMs: HOUR_MS, cap: 65_535 },
+  { stepMs: HOUR_MS, cap: 1 },
+] as const
+
 /** The settings with which a sequence begins. A backend may refuse another ageing later. */
 export const settings: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
   maxDeliveries,
   limits,
   retention,
-  ageing: fc.constantFrom(null, { stepMs: HOUR_MS, cap: 65_535 }, { stepMs: HOUR_MS, cap: 1 }),
+  ageing: fc.constantFrom(null, ...ageings),
 })
 
 export const ofSteps = (...choices: fc.WeightedArbitrary<Step>[]): fc.Arbitrary<Step[]> =>
@@ -265,9 +270,7 @@ const rest = fc.record({
 })
 
 /** The settings and the steps for backends with limits on claims. */
-export const limitedSettings = fc
-  .tuple(settings, claimLimits)
-  .map(([others, chosen]) => ({ ...others, ...chosen, ageing: null }))
+export const limitedSettings = fc.tuple(settings, claimLimits).map(([others, chosen]) => ({ ...others, ...chosen }))
 
 export const limitedSteps = ofSteps(
   ...COMMON,
@@ -364,6 +367,20 @@ export const queueRoomSteps = ofSteps(
   { weight: 10, arbitrary: enqueue },
   { weight: 1, arbitrary: changeRoom },
 )
+
+const changeAgeing = step(
+  'configure',
+  fc.record({ ageing: fc.constantFrom(null, ...ageings, { stepMs: 2 * HOUR_MS, cap: 2 }) }),
+  (player, chosen, by) => player.driver(by).configure(chosen),
+)
+
+/** Sequences whose keys take turns under an ageing, which changes after two thirds of the steps. */
+export function withAgeing(keySettings: fc.Arbitrary<Partial<SharedSettings>>, keySteps: fc.Arbitrary<Step[]>) {
+  return fc.tuple(
+    fc.tuple(keySettings, fc.constantFrom(...ageings)).map(([chosen, ageing]) => ({ ...chosen, ageing })),
+    fc.tuple(keySteps, changeAgeing).map(([all, change]) => all.toSpliced((2 * all.length) / 3, 0, change)),
+  )
+}
 
 export const ephemeralSettings = settings.map((others) => ({ ...others, ephemeral: { idleMs: HOUR_MS } }))
 

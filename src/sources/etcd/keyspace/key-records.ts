@@ -9,7 +9,7 @@
 import { bookKeyOf } from '../../../contract/bookings.js'
 import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.js'
 import type { Message } from '../../lifecycle/message.js'
-import { positionIn } from '../../lifecycle/order.js'
+import { AGEING_RANK, positionIn } from '../../lifecycle/order.js'
 import { awaitsFirstTry } from '../../lifecycle/room.js'
 import type { KeyValue } from '../client/client.js'
 import type { Plan, Whereabouts } from '../plan.js'
@@ -117,16 +117,17 @@ export class KeyRecords {
     const { first } = this.read(key)
     if (!first) return []
     const spread = spreadOf(this.read(key))
-    const rowsAbove = (rank: number): readonly KeyValue[] =>
-      rank < 0
-        ? this.firstRows(spread, first, limit)
-        : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), limit)
-    const oldest = oldestAmong((rank) => this.messages.recordsOf(rowsAbove(rank)), limit)
+    const rowsAbove = (rank: number, count: number): readonly KeyValue[] =>
+      rank < AGEING_RANK
+        ? this.firstRows(spread, first, count)
+        : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), count)
+    const oldest = oldestAmong((rank, count) => this.messages.recordsOf(rowsAbove(rank, count)), limit)
     if (this.plan.isComplete) return oldest
     // This plan is never stored. Without stand-ins, a batch would fail at its first full key, and each key would cost round trips.
     const { readyBytes, ready } = this.messages.stored
-    const standIn = Object.assign(blankMessage(), { size: readyBytes / (ready || 1) })
-    return Array.from({ length: Math.min(limit, spread.ready) }, (_, index) => oldest[index] ?? standIn)
+    const standIn = (index: number): Message =>
+      Object.assign(blankMessage(), { id: `@${index}`, size: readyBytes / (ready || 1) })
+    return Array.from({ length: Math.min(limit, spread.ready) }, (_, index) => oldest[index] ?? standIn(index))
   }
 
   /** How many ready messages of the same key come before a ready one. */

@@ -1,7 +1,7 @@
 /**
  * Turns the refusals of the script into errors.
  */
-import { ageingWithKeyQueues, keyWithoutKeyQueue } from '../../../contract/checks.js'
+import { DRAIN_FIRST, keyWithoutKeyQueue } from '../../../contract/checks.js'
 import {
   BackendError,
   BackendUnavailableError,
@@ -15,7 +15,7 @@ import {
 } from '../../../contract/errors.js'
 import { oldFormatError } from '../../backend/old-format.js'
 import { asBackendError } from '../errors.js'
-import { OLD_VERSION, VERSION } from '../keys.js'
+import { KEY_AGEING_VERSION, OLD_VERSION, VERSION } from '../keys.js'
 import { type Fields, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
 
 const REFUSAL = Buffer.from('refusal')
@@ -51,13 +51,15 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
     case 'format':
       return number('version') === OLD_VERSION
         ? oldFormatError(`queue ${describeValue(queueOf(text('key')))} on the Redis server`, OLD_VERSION, VERSION)
-        : new StoreVersionError('the Redis server', number('version'), VERSION)
+        : new StoreVersionError('the Redis server', number('version'), KEY_AGEING_VERSION)
     case 'order': {
       const why = `${number('count')} messages or keys wait: the redis backend arranges at most ${number('max')}`
-      return new UnsupportedError('redis', text('setting'), `${text('setting')} cannot change while ${why}`)
+      return new UnsupportedError(
+        'redis',
+        text('setting'),
+        `${text('setting')} cannot change while ${why}. ${DRAIN_FIRST}`,
+      )
     }
-    case 'exclusive':
-      return ageingWithKeyQueues(JSON.parse(text('ageing')))
     case 'key':
       return keyWithoutKeyQueue(text('key'))
     case 'expired':

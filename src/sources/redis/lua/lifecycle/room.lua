@@ -55,25 +55,44 @@ end
 
 function Room.length_of_key(queue, args) return { length = length_of(queue, args.key, 0) } end
 
--- Returns a function that returns the ready messages of a key one by one, the oldest first. It merges the priorities.
-local function oldest_first(queue, key)
-  local start, to, prefixSize = range_of(key)
-  local function first(from, before)
-    return call('ZRANGEBYLEX', QueueStore.key_for(queue, 'keyed'), from, before, 'LIMIT', 0, 1)[1]
+local function is_newer(one, other) return one.arrivedAt > other.arrivedAt end
+
+-- Reads the next entries of one rank of a key into `rank.page`, the oldest last.
+local function read_page(index, rank, prefixSize)
+  for i, entry in ipairs(call('ZRANGEBYLEX', index.keyed, rank.from, rank.to, 'LIMIT', 0, rank.pageSize)) do
+    local member = sub(entry, prefixSize + 3 + index.placeSize)
+    rank.page[i], rank.from = { member = member, arrivedAt = Message.arrived_at(member) }, '(' .. entry
   end
-  local function end_of_priority(entry) return '(' .. sub(entry, 1, prefixSize + 2) .. '\255' end
-  local function member_in(entry) return sub(entry, prefixSize + 3) end
-  local heads, entry = {}, first(start, to)
-  while entry do heads[#heads + 1], entry = entry, first(end_of_priority(entry), to) end
+  table.sort(rank.page, is_newer)
+end
+
+-- Each rank among the ready messages of a key, with its range in `:keyed`.
+local function ranks_of(index, key)
+  local ranks, from, to, prefixSize = {}, range_of(key)
+  while true do
+    local entry = call('ZRANGEBYLEX', index.keyed, from, to, 'LIMIT', 0, 1)[1]
+    if not entry then return ranks, prefixSize end
+    local ages = index.placeSize > 0 and unpack_struct('>H', entry, prefixSize + 1) == 0
+    from = '(' .. sub(entry, 1, prefixSize + 2) .. '\255'
+    ranks[#ranks + 1] = { from = '[' .. entry, to = from, pageSize = ages and MAX_COMPARED_AGES or 1, page = {} }
+  end
+end
+
+-- Returns a function that returns the ready messages of a key one by one, the oldest first. The twin is `oldestAmong`.
+local function oldest_first(queue, key)
+  local index = KeyIndex.of(queue)
+  local ranks, prefixSize = ranks_of(index, key)
   return function()
-    while heads[1] do
-      local at = 1
-      for i = 2, #heads do
-        if Message.arrived_at(member_in(heads[i])) < Message.arrived_at(member_in(heads[at])) then at = i end
+    while true do
+      local oldest
+      for _, rank in ipairs(ranks) do
+        local page = rank.page
+        if not (page[1] or rank.isEmpty) then read_page(index, rank, prefixSize) end
+        rank.isEmpty = not page[1]
+        if page[1] and (not oldest or is_newer(oldest[#oldest], page[#page])) then oldest = page end
       end
-      local oldest = table.remove(heads, at)
-      heads[#heads + 1] = first('(' .. oldest, end_of_priority(oldest))
-      local message = QueueStore.message_of(queue, READY_KEY, member_in(oldest))
+      if not oldest then return nil end
+      local message = QueueStore.message_of(queue, READY_KEY, table.remove(oldest).member)
       if message then return message end
     end
   end

@@ -10,7 +10,7 @@ function Skips.of(skipKeys)
     local keys, score = {}, nil
     for i = 1, #scored, 2 do
       if #keys == max or score and scored[i + 1] ~= score then break end
-      local key = sub(scored[i], ARRIVAL_SIZE + 1)
+      local key = sub(scored[i], queue.keyIndex.placeSize + ARRIVAL_SIZE + 1)
       if not isSkipped[key] then keys[#keys + 1], score = key, scored[i + 1]
       elseif not score then passed = passed + 1 end
     end

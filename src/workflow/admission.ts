@@ -33,7 +33,7 @@ const MAX_CHECK_MS = 3_600_000
 /** A record may have a megabyte. */
 const PLACES_PER_PAGE = 25
 
-export class Admission implements Member {
+export class RunAdmission implements Member {
   readonly #stopping = new AbortController()
   /** Ends the storing and the withdrawal of an offer. Both go on during a stop, because the place would otherwise stay taken for a lease. */
   readonly #calls = new AbortController()

@@ -8,16 +8,20 @@ import type { Scope } from '../consumer/scope.js'
 import type { Caller } from './callers.js'
 
 /**
- * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled have failed.
- * A stream reads ahead, so only one delivery fails: the one that `blame` has named, or else the oldest, and none at an abort. The others are released.
+ * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled
+ * have failed. A stream reads ahead, so only one delivery fails: the one that `blame` has named, or else the oldest,
+ * and none at an abort. The others are released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** The deliveries that the loop has received and not settled. */
-  readonly #given = new YoungSet<DeliveryHandle<unknown>>()
+  readonly #inFlight = new YoungSet<DeliveryHandle<unknown>>()
   #reader: Reader<T> | undefined
   #isLeft = false
   #isDone = false
-  /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
+  /**
+   * Where the loop settles its deliveries. `'body'` means that each pass has settled only its own, so an unsettled
+   * delivery was probably skipped.
+   */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
   #blamed: { readonly deliveries: Deliveries; readonly error: unknown } | undefined
 
@@ -30,7 +34,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
     this.#forgetSettled()
-    this.scope.demand.loop?.onNext(this.#given.size)
+    this.scope.demand.loop?.onNext(this.#inFlight.size)
     this.#reader ??= this.read(this.scope)
     for (;;) {
       let result: Result<T>
@@ -43,36 +47,42 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       if (this.#isLeft) return this.#release(result.value)
       const delivered = tryDeliverAll(result.value)
       if (!delivered) continue
-      for (const delivery of delivered.deliveries) this.#give(delivery)
+      for (const delivery of delivered.deliveries) this.#deliver(delivery)
       return { done: false, value: delivered.value }
     }
   }
 
-  /** A Web Stream passes the reason of its cancel. */
+  /**
+   * Leaves the loop or the stream, gives its unsettled deliveries back, and stops the consumers. A Web Stream passes
+   * the reason of its cancel.
+   */
   async return(reason?: unknown): Promise<Result<T>> {
     if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
     this.#leave()
     // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
-    await Promise.all([...this.#given].map((delivery) => delivery[Symbol.asyncDispose]()))
+    await Promise.all([...this.#inFlight].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
     await this.scope.closed()
     return DONE
   }
 
-  /** `Readable.from` calls this when its stream is destroyed with an error. */
+  /**
+   * Gives the unsettled deliveries back, and rethrows the error. `Readable.from` calls this when its stream is
+   * destroyed with an error.
+   */
   async throw(error: unknown): Promise<Result<T>> {
-    await this.#giveBack(isAbortError(error) ? undefined : () => error)
+    await this.#releaseInFlight(isAbortError(error) ? undefined : () => error)
     throw error
   }
 
-  /** A reader of the stream has failed at these deliveries, and the end of the stream will follow. */
+  /** Records the deliveries at which a reader of the stream has failed. One of them fails when the stream ends. */
   blame(deliveries: Deliveries, error: unknown): void {
     this.#blamed ??= { deliveries, error }
   }
 
-  #give(delivery: DeliveryHandle<unknown>): void {
+  #deliver(delivery: DeliveryHandle<unknown>): void {
     delivery.held.setInLoop(true)
-    this.#given.add(delivery)
+    this.#inFlight.add(delivery)
     if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
     if (this.caller !== 'pipeline') return
     delivery.held.reporter.warn('bare-pipeline')
@@ -82,15 +92,15 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async #endStream(reason: unknown): Promise<Result<T>> {
     // After the last value, the writer still works on its buffer. The stop of the consumer bounds that work.
     if (reason === undefined && this.#isDone) await this.scope.closed()
-    else if (reason === undefined) await this.#giveBack((id) => new UnsettledError(id))
+    else if (reason === undefined) await this.#releaseInFlight((id) => new UnsettledError(id))
     // Only a signal has a reason such as 'SIGTERM'.
-    else await this.#giveBack(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
+    else await this.#releaseInFlight(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
     return DONE
   }
 
   /** Releases the unsettled deliveries. With `errorOf` or after `blame`, one fails instead. */
-  async #giveBack(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
-    const unsettled = [...this.#given].filter(({ settled }) => !settled)
+  async #releaseInFlight(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
+    const unsettled = [...this.#inFlight].filter(({ settled }) => !settled)
     const blamed = this.#blamed
     const culprit = blamed ? unsettled.find((each) => blamed.deliveries.includes(each)) : errorOf && unsettled[0]
     const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
@@ -102,9 +112,12 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     await this.scope.closed()
   }
 
-  /** The other deliveries move up in the buffers of the stream. So their sources have not stalled. */
+  /**
+   * Restarts the stall timers after a stream has settled a delivery, because the other deliveries move up in its
+   * buffers.
+   */
   #onWritten(): void {
-    for (const { held } of this.#given) held.reporter.onMoved()
+    for (const { held } of this.#inFlight) held.reporter.onMoved()
   }
 
   #leave(): void {
@@ -112,7 +125,10 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.scope.demand.loop?.close()
   }
 
-  /** A loop that ends by itself calls no `return()`. But behind `take`, say, the consumer waits for that. */
+  /**
+   * Closes the reader when the flow has ended. Such a loop calls no `return()`, but upstream of `take`, say, the
+   * consumer waits for that call.
+   */
   #onDone(): Result<T> {
     this.#isDone = true
     void this.#reader?.return()
@@ -120,11 +136,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * The signal of one source ends the loop, while the other sources of a `merge` still give messages back. The error waits for
-   * them, unless the loop holds deliveries that its `catch` may settle.
+   * Rethrows the error of the flow. After an abort, first waits until the other sources of a `merge` have released
+   * their messages, unless the loop holds deliveries that its `catch` may settle.
    */
   async #onError(error: unknown): Promise<never> {
-    if (isAbortError(error) && [...this.#given].every(({ settled }) => settled)) {
+    if (isAbortError(error) && [...this.#inFlight].every(({ settled }) => settled)) {
       await this.#reader?.return()
       await this.scope.closed()
     }
@@ -138,7 +154,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   #forgetSettled(): void {
-    for (const delivery of this.#given) {
+    for (const delivery of this.#inFlight) {
       // The body of a loop is done with this delivery. After a stop, the loop would never settle the delivery.
       if (delivery.held.isStopping && this.caller === 'loop') delivery.held.release()
       delivery.root.ackWatch?.finishLater()
@@ -148,13 +164,13 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
         if (this.caller === 'loop') this.scope.expectSettlement()
       }
     }
-    const [oldest] = this.#given
+    const [oldest] = this.#inFlight
     if (oldest && this.caller === 'loop' && this.#settlesIn === 'body' && !this.#reader?.hasCredit)
       this.scope.expectSettlement(oldest.held)
   }
 
   #forget(delivery: DeliveryHandle<unknown>): void {
-    this.#given.delete(delivery)
+    this.#inFlight.delete(delivery)
     if (this.#settlesIn === 'background') return
     this.#settlesIn = delivery.held.isInLoop ? 'body' : 'background'
   }

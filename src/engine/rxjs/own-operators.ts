@@ -3,9 +3,10 @@
  *
  *     new Observable((output) => source.subscribe({ next, error, complete }))      the observer becomes the *input*
  *
- * RxJS does not chain that input to the output, and an independent pipeline subscribes in the same way. If `pipe` has handed the flow
- * to the operator, there is no doubt. After a direct call, the subscription is a *candidate*, which starts when the enclosing subscribe
- * has returned. It is the input if the Observable then has a teardown, and no other flow feeds that Observable.
+ * RxJS does not chain that input to the output, and an independent pipeline subscribes in the same way. If `pipe` has
+ * handed the flow to the operator, there is no doubt. After a direct call, the subscription is a *candidate*, which
+ * starts when the enclosing subscribe has returned. It is the input if the Observable then has a teardown, and no other
+ * flow feeds that Observable.
  */
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
 import { captureContext } from '../../contract/background.js'
@@ -19,7 +20,7 @@ interface Candidate {
   readonly input: Link
   readonly output: Link
   readonly within: ForeignSubscription
-  /** The flows that wait for the decision, because they need their scope. */
+  /** The functions that start the waiting flows. A flow needs its scope, so it waits until the candidate is judged. */
   readonly starts: (() => void)[]
 }
 
@@ -30,7 +31,10 @@ let undecided: Candidate | undefined
 /** The operators that may subscribe to their source later, after a delay or an error. */
 const lateOperators = new WeakMap<AnyFlow, Set<ForeignSubscription>>()
 
-/** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
+/**
+ * One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that
+ * Observable.
+ */
 export class ForeignSubscription<T = unknown> {
   /** The flows that user code has built during the subscribe. */
   readonly built = new WeakSet<AnyFlow>()
@@ -73,7 +77,7 @@ export class ForeignSubscription<T = unknown> {
     return !isOpen(this.#latest?.input)
   }
 
-  /** RxJS builds its own operators with `lift`. */
+  /** Whether the Observable is one of RxJS's own operators, which RxJS builds with `lift`. */
   get isLifted(): boolean {
     return this.observable.operator !== undefined
   }
@@ -123,7 +127,7 @@ export function onFlowBuilt(flow: AnyFlow): void {
   current?.built.add(flow)
 }
 
-/** An RxJS operator subscribes to a flow. */
+/** Records that a flow feeds the Observable that is subscribing now, through an RxJS operator. */
 export function onChainedSubscriber(): void {
   current?.onFed()
 }

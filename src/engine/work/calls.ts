@@ -5,8 +5,8 @@
  *        ▲                                        │ a cooldown, a rateLimit         │ a retry, a RetryAfter, an outage
  *        └────────────────────────────────────────┴─────────────────────────────────┘
  *
- * Anything may change during a wait, so the call asks all questions again after each. A subclass says how to call its function, and how
- * its members end. `inputs.ts` records and prepares the payloads, and `call-end.ts` judges.
+ * Anything may change during a wait, so the call asks all questions again after each. A subclass says how to call its
+ * function, and how its members end. `inputs.ts` records and prepares the payloads, and `call-end.ts` judges.
  */
 import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
@@ -27,7 +27,9 @@ export type Settle = (delivery: AnyDelivery) => Promise<unknown>
 /** The number of a call under one claim, from 1. Or a call that searches a failed batch for the member at fault. */
 export type CallNumber = number | 'group'
 
-/** `undefined`: no call has made a result. A sync function that need not wait costs no promise. */
+/**
+ * The result of a call, or `undefined` if no call has made one. A sync function that need not wait costs no promise.
+ */
 export type Called<R> = R | undefined | Promise<R | undefined>
 
 let lastCallOrder = 0
@@ -37,7 +39,7 @@ export abstract class Calls<R> {
   protected isBatch = false
   protected readonly inputs: Inputs
   readonly #guard: Guard | undefined
-  /** Absent until a call of this consumer has failed. */
+  /** Keeps members in this lane during an outage. Absent until a call of this consumer has failed. */
   #laneGuard: LaneGuard | undefined
   /** The callbacks for the end of the running call. */
   #listeners: ((end: CallEnd) => void)[] | undefined
@@ -65,7 +67,7 @@ export abstract class Calls<R> {
   /** Calls the function with these members of the value, as soon as all rules allow that. */
   attempt(members: Deliveries, callNumber: CallNumber, repeat: Repeat = 'needed', isPaid = false): Called<R> {
     const prepared = this.#calls > 0 ? members.filter((member) => this.inputs.tryPrepare(member, repeat)) : members
-    if (prepared.length < members.length) return this.#goOnWith(prepared, members, callNumber, repeat, isPaid)
+    if (prepared.length < members.length) return this.#attemptRemaining(prepared, members, callNumber, repeat, isPaid)
     const guard = this.#guard && members.some(isTroubledMember) ? this.#guard : undefined
     const admitted = guard ? this.#guardLane(guard).admit(members) : members
     if (guard && admitted.length === 0) return undefined
@@ -82,11 +84,15 @@ export abstract class Calls<R> {
     return this.callNow(admitted, callNumber)
   }
 
-  /** Returns a reason to repeat, if the members wait out a `RetryAfter` in their lane. `isAsked`: the user has asked for the repeat. */
+  /**
+   * Tries to let the members wait out a `RetryAfter` in their lane. Returns the kind of the repeat, or `undefined` if
+   * they cannot stay. `isAsked` says that the user has asked for the repeat.
+   */
   tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
-    // Programs note their progress in a part. Without that note, a part that is larger than its quota would never end.
-    const isKnown = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
-    const repeat = isKnown ? 'asked' : 'needed'
+    // The repeat of a part gets the changed payload, because programs note their progress there. Without that note, a
+    // part that is larger than its quota would never end.
+    const keepsChangedPayload = !this.isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
+    const repeat = keepsChangedPayload ? 'asked' : 'needed'
     const mayRepeat = (): boolean => members.every((member) => this.inputs.tryPrepare(member, repeat))
     return this.step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
   }
@@ -99,7 +105,10 @@ export abstract class Calls<R> {
     return this.settle([member], () => fail(member, error, decision), error)
   }
 
-  /** Call it when the first `attempt` has ended. Returns a promise if members may wait out an outage in this lane. */
+  /**
+   * Repeats the call for the members that wait out an outage in this lane. Call it after the first `attempt`. Returns a
+   * promise only if members may be waiting.
+   */
   protected outlast(onRound?: () => void): Promise<R | undefined> | undefined {
     return this.#laneGuard && this.#callUntilNoneStays(this.#laneGuard, onRound)
   }
@@ -112,18 +121,19 @@ export abstract class Calls<R> {
     for (const observer of step.callObservers) this.#listeners.push(observer.onCall(members))
   }
 
-  /** Only the first end of a call counts. */
+  /** Tells the guard and the observers how the call has ended. Only the first end of a call counts. */
   protected endCall(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
     if (limit?.isGraceOver) this.inputs.areInUse = true
     if (thrown) for (const { root } of members) root.onSurvived()
     if (limit?.error) for (const { root } of members) root.timeToLive?.onTimeout()
-    if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks)) this.#tell(endOfCall(members, thrown))
+    if (this.#isInCall && (this.#listeners || this.#guard || this.step.streaks))
+      this.#reportEnd(endOfCall(members, thrown))
     this.#isInCall = false
   }
 
-  /** The engine waits no longer for the running call, which may never end. */
+  /** Reports the running call as cancelled. The engine no longer waits for that call, which may never end. */
   protected leaveCall(): void {
-    if (this.#isInCall) this.#tell(CANCELLED)
+    if (this.#isInCall) this.#reportEnd(CANCELLED)
   }
 
   #beginCall(members: Deliveries): void {
@@ -140,7 +150,7 @@ export abstract class Calls<R> {
     }
   }
 
-  #tell(end: CallEnd): void {
+  #reportEnd(end: CallEnd): void {
     const listeners = this.#listeners ?? []
     this.#listeners = undefined
     this.#isInCall = false
@@ -168,7 +178,7 @@ export abstract class Calls<R> {
     return this.#laneGuard
   }
 
-  /** Fulfils when the wait is over, and the call has a lane again. */
+  /** Lends the lane to other keys during a wait. Fulfils when the wait is over, and the call has a lane again. */
   #lendLane(members: Deliveries, waiting: Promise<unknown>): Promise<unknown> {
     return this.step.callObservers.find(({ onWait }) => onWait)?.onWait?.(members, waiting) ?? waiting
   }
@@ -177,11 +187,11 @@ export abstract class Calls<R> {
     this.timer?.enter('limited')
     await waiting
     const left = members.filter((member) => this.tryResume(member))
-    return await this.#goOnWith(left, members, ...call)
+    return await this.#attemptRemaining(left, members, ...call)
   }
 
-  /** Releases the other members. */
-  #goOnWith(left: Deliveries, all: Deliveries, ...call: NextCall): Called<R> {
+  /** Attempts the call with the members that are `left`, and releases the others. */
+  #attemptRemaining(left: Deliveries, all: Deliveries, ...call: NextCall): Called<R> {
     if (left.length === all.length) return this.attempt(left, ...call)
     const releasing = this.settle(without(all, left), release)
     const called = left.length > 0 ? this.attempt(left, ...call) : undefined

@@ -42,8 +42,8 @@ export interface StreamTaker<R> {
 }
 
 /**
- * Emits every value of a stream. Fulfils with true at its end. Rejects with the error of the stream. When the signal aborts
- * before, it unsubscribes, or awaits `return()` of the iterator, and fulfils with false.
+ * Emits every value of a stream. Fulfils with true at its end. Rejects with the error of the stream. When the signal
+ * aborts before, it unsubscribes, or awaits `return()` of the iterator, and fulfils with false.
  */
 export function takeValues<R>(stream: Stream<R>, taker: StreamTaker<R>): Promise<boolean> {
   if (isObservable(stream)) return observe(stream as Observable<R>, taker)
@@ -61,7 +61,10 @@ function observe<R>(observable: Observable<R>, { signal, emit }: StreamTaker<R>)
   })
 }
 
-/** A generator can be closed only at a `yield`, so this awaits each `next()`, also after the abort. */
+/**
+ * Emits the values of a generator. A generator can be closed only at a `yield`, so this awaits each `next()`, also
+ * after the abort.
+ */
 async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }: StreamTaker<R>): Promise<boolean> {
   let yields = 0
   const isCut = (): boolean => signal.aborted && !mayGoOn(yields)
@@ -75,7 +78,10 @@ async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }:
   return false
 }
 
-/** The `next()` of another iterator, such as that of `events.on`, may wait until `return()` is called. */
+/**
+ * Emits the values of an iterator that is not a generator. An abort does not await the pending `next()`, because that
+ * of `events.on`, say, waits until `return()` is called.
+ */
 async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTaker<R>): Promise<boolean> {
   let isAborted = false
   let stopWaiting = () => {}
@@ -95,7 +101,7 @@ async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTake
   return false
 }
 
-/** Waits one tick, so that the handler's own listeners run first. */
+/** Runs `work` one microtask after the signal aborts, so that the handler's own listeners run first. */
 function whenAborted(signal: AbortSignal, work: () => void): void {
   if (signal.aborted) queueMicrotask(work)
   else signal.addEventListener('abort', () => queueMicrotask(work), { once: true })

@@ -14,7 +14,10 @@ import { InputOrder } from '../keys/input-order.js'
 import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
 import { type Apply, type Compute, LoneStep } from './lone-call.js'
 
-/** The values that failure policies accept. The results of a handler are none of these, and the compiler says so by this name. */
+/**
+ * The values that failure policies accept. The results of a handler are none of these, and the compiler says so by this
+ * name.
+ */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]
 
 /** Changes a value, or drops it by returning `undefined`. If it throws, the flow fails. It must not reject. */
@@ -27,8 +30,8 @@ export function transform<T, R>(source: Observable<T>, change: Change<T, R>): Ba
 }
 
 /**
- * Changes deliveries by a function of the user, which may be async. If it throws or rejects, the delivery has failed, and the
- * stream goes on.
+ * Changes deliveries by a function of the user, which may be async. If it throws or rejects, the delivery has failed,
+ * and the stream goes on.
  */
 export function changeDeliveries<T, R, A>(
   name: 'filter' | 'mapPayload',

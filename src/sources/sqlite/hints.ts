@@ -6,7 +6,8 @@
  * (https://sqlite.org/pragma.html#pragma_data_version). To read it takes about a microsecond and no lock. When it has
  * changed, this file compares the counters in the rows of the queues with those that it saw before.
  *
- * The poll also notices when the host has slept or its clock was set. Timers miss that time, so they would fire too late.
+ * The poll also notices when the host has slept or its clock was set. Timers miss that time, so they would fire too
+ * late.
  */
 import { performance } from 'node:perf_hooks'
 import { clearInterval, setInterval } from 'node:timers'
@@ -26,10 +27,10 @@ const POLL_MS = 20
 
 /** How many watched messages one poll reads. The next poll reads the others. */
 const MAX_CHECKED = 500
-/** So many watched messages are cheap enough to read after each commit. */
+/** The number of watched messages up to which all are read after each commit. */
 const FEW_WATCHED = 10
 
-/** The claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
+/** Selects the claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
   WHERE queue = ? AND state = 2 AND dueAt IS NOT NULL AND isCancelRequested = 1
   UNION ALL SELECT id FROM millrace_reclaims WHERE queue = ? AND cancels > ?`
@@ -105,14 +106,17 @@ export class SqliteHints {
       this.#isDown = false
     } catch (error) {
       const reason = asBackendError(error, this.connection.target.path)
-      // A file that has never worked is a mistake in the setup, and no outage.
+      // A file that has never worked is a mistake in the setup, and not an outage.
       const hasWorked = this.#clockOffset !== undefined
       if (!this.#isDown) this.#publishToAll({ kind: 'down', error: hasWorked ? asClaimError(reason) : reason })
       this.#isDown = true
     }
   }
 
-  /** Returns whether another connection has committed. Leaves errors to the next poll. */
+  /**
+   * Looks for changes before the next poll, and returns whether another connection has committed. Leaves errors to that
+   * poll.
+   */
   #lookEarly(): boolean {
     try {
       const statements = this.#last?.statements
@@ -122,7 +126,7 @@ export class SqliteHints {
     return true
   }
 
-  /** Returns whether the file has changed. */
+  /** Publishes the hints for the commits of other connections. Returns whether the file has changed. */
   #readChanges(statements: Statements): boolean {
     const version = dataVersionOf(statements)
     // The owner of a shared database writes on this connection, which does not change the version.

@@ -4,7 +4,7 @@ import { millrace, openStore } from './in-process.js'
 
 const SETTINGS = { perKey: { concurrency: 2 }, rate: { limit: 2, perMs: 1_000, perKey: true } }
 
-it.each(['q', '@workflow/w'])(
+it.each(['q', 'w', '@workflow/w'])(
   'key-limits changes only the named limits of a key of %s',
   { tags: 'slow' },
   async (name) => {
@@ -34,6 +34,7 @@ it.each([
   ['q --key a --concurrency 0', 'whole number from 1'],
   ['q --key a --concurrency 5', 'replaces perKey.concurrency'],
   ['q --key a --rate-limit 5', 'api=100'],
+  ['q --key a --rate-limit api=100,mail=5', '--rate-limit api=100 --rate-limit mail=5'],
   ['q --key a --rate 5 --clear', 'cannot be used with'],
   ['missing --key a', 'missing'],
 ])('key-limits refuses %s', async (words, text) => {

@@ -157,7 +157,7 @@ it('limits a workflow, lists and explains a queued run, and lifts the limit', as
   const { order } = shop(backend())
   const configure = (...flags: string[]) => millrace('configure', url, '@workflow/order', ...flags)
   await order.start('first').then(({ id }) => order.outcome(id))
-  expect((await millrace('configure', url, 'order')).err).toContain('For a workflow, write @workflow/NAME')
+  expect((await millrace('configure', url, 'order')).out).toContain('limits.maxRunning')
   expect((await configure('--max-length', '1')).err).toContain('limits.maxLength')
   expect((await configure('--per-key', '1', '--max-running', '9')).out).toMatch(/limits.maxRunning +9 +was none/)
   for (const id of ['slow', 'quick']) await order.start(id, { id, key: 'acme' })

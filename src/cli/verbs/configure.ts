@@ -2,14 +2,13 @@
  * Shows the shared settings of a queue, or the limits of a workflow, and changes them for all its processes.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { TURNS, WORKFLOW } from '../../contract/names.js'
+import { TURNS } from '../../contract/names.js'
 import { onDriver, onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, SettingChanges } from '../../index.js'
 import { verb } from '../arguments.js'
 import { type OutputOptions, print, table } from '../output.js'
-import { type OpenedQueue, onBackend, onQueue, WORKFLOW_HINT } from '../store.js'
+import { type OpenedQueue, onMessageOrRun } from '../store.js'
 import { exactOperand, milliseconds, wholeNumber } from '../values.js'
-import { workflowNamed } from './runs.js'
 
 /** Commander cannot pass `null` on. */
 export const NONE = 'none'
@@ -36,7 +35,7 @@ interface ConfigureOptions extends OutputOptions {
 
 export function addConfigure(program: Command): void {
   verb(program, 'configure', 'show the settings of a queue, or change them')
-    .argument('<queue>', `a queue, or ${WORKFLOW}NAME`)
+    .argument('<queue>', 'a queue or a workflow')
     .argument('[json]', `any changes that queue.configure() takes: '{"retention":{"outcomesMs":60000}}'`)
     .option('--max-deliveries <number>', 'the attempts before a message is dead', wholeNumber(1))
     .option('--max-length <number|none>', 'the most messages that it holds', limit)
@@ -55,9 +54,13 @@ export function addConfigure(program: Command): void {
       text === '0' ? 0 : limit(text),
     )
     .action((url, name, json, options) =>
-      name.startsWith(WORKFLOW)
-        ? onBackend(url, async (backend) => configure(await limitsOf(backend, name), json, options))
-        : onQueue(url, name, (opened) => configure(settingsOf(opened), json, options), WORKFLOW_HINT),
+      onMessageOrRun(
+        url,
+        name,
+        undefined,
+        (opened) => configure(settingsOf(opened), json, options),
+        (backend, workflow) => configure(limitsOf(backend, workflow), json, options),
+      ),
     )
 }
 
@@ -93,8 +96,7 @@ function settingsOf({ backend, queue }: OpenedQueue): Target {
   }
 }
 
-async function limitsOf(backend: Backend, given: string): Promise<Target> {
-  const workflow = await workflowNamed(backend, given)
+function limitsOf(backend: Backend, workflow: string): Target {
   return {
     name: { workflow },
     async read() {

@@ -2,16 +2,14 @@
  * Lists the keys that have limits of their own, and shows or changes the limits of one key.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { WORKFLOW } from '../../contract/names.js'
 import { shellWord } from '../../contract/safe-text.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { KeyLimits, KeyLimitsEntry, Queue } from '../../index.js'
 import { verb } from '../arguments.js'
 import { type OutputOptions, print, printListing, table } from '../output.js'
-import { onBackend, onQueue, WORKFLOW_HINT } from '../store.js'
+import { onMessageOrRun } from '../store.js'
 import { wholeNumber } from '../values.js'
 import { type Limit, limit, NONE } from './configure.js'
-import { workflowNamed } from './runs.js'
 
 const HEAD = ['KEY', 'CONCURRENCY', 'RATE', 'RATE LIMITS']
 
@@ -31,7 +29,7 @@ interface KeyLimitsOptions extends OutputOptions {
 
 export function addKeyLimits(program: Command): void {
   verb(program, 'key-limits', 'show the limits of single keys, or change them')
-    .argument('<queue>', `a queue, or ${WORKFLOW}NAME`)
+    .argument('<queue>', 'a queue or a workflow')
     .option('--key <key>', 'the key to show or to change')
     .option('--concurrency <number|none>', 'replaces perKey.concurrency for this key', limit)
     .option('--rate <number|none>', 'replaces rate.limit for this key; perMs stays', limit)
@@ -39,17 +37,21 @@ export function addKeyLimits(program: Command): void {
     .addOption(new Option('--clear', 'delete all limits of this key').conflicts(['concurrency', 'rate', 'rateLimit']))
     .option('--limit <number>', 'the most keys to list', wholeNumber(1), 100)
     .action((url, name, options) =>
-      name.startsWith(WORKFLOW)
-        ? onBackend(url, async (backend) =>
-            onWorkflow(backend, await workflowNamed(backend, name), (workflow) => run(workflow, options)),
-          )
-        : onQueue(url, name, ({ queue }) => run(queue, options), WORKFLOW_HINT),
+      onMessageOrRun(
+        url,
+        name,
+        undefined,
+        ({ queue }) => run(queue, options),
+        (backend, workflow) => onWorkflow(backend, workflow, (opened) => run(opened, options)),
+      ),
     )
 }
 
 function namedLimit(text: string, earlier: readonly NamedLimit[] = []): NamedLimit[] {
   const [, name, number = ''] = /^(.+)=(.*)$/s.exec(text) ?? []
   if (!name) throw new InvalidArgumentError('Write the name of the rateLimit and its number, as in api=100.')
+  if (/=(\d+|none)[,;\s]/.test(name))
+    throw new InvalidArgumentError('Repeat the flag for each limit: --rate-limit api=100 --rate-limit mail=5.')
   return [...earlier, [name, limit(number)]]
 }
 

@@ -72,7 +72,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   async publish(payload: Input<T, In>, options?: EnqueueOptions): Promise<Enqueued> {
     const entry = { ...checkOptions(options, 'publish', rules.enqueueOptions), payload }
     const [enqueued] = await enqueue(this.#queue, [entry], {
-      signal: options?.signal,
+      signal: entry.signal,
       after: this.#waitForGroups(),
     })
     return enqueued as Enqueued

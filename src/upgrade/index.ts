@@ -85,8 +85,8 @@ export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> 
  * await upgrade(backend, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
  */
 export async function upgrade(backend: Backend, options: UpgradeOptions = {}): Promise<Upgraded | undefined> {
-  checkOptions(options, 'upgrade', { signal: abortSignal, onProgress: callable })
-  const { signal = new AbortController().signal, onProgress } = options
+  const checked = checkOptions(options, 'upgrade', { signal: abortSignal, onProgress: callable })
+  const { signal = new AbortController().signal, onProgress } = checked
   let first: UpgradePlan | undefined
   let renamed = 0
   const convert = async (store: OldStore): Promise<void> => {

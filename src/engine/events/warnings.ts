@@ -4,9 +4,10 @@
 
 import type { Clock } from '../../contract/clock.js'
 import type { MillraceWarning, OwnEvent } from '../../contract/events.js'
-import { describeName, warningText } from '../../contract/safe-text.js'
+import { describeName, printable, warningText } from '../../contract/safe-text.js'
 import type { WarningCode } from '../../contract/warning-codes.js'
 import type { Cause } from './causes/cause.js'
+import { topOfStack } from './causes/describe.js'
 import { CAUSES, type Problem } from './causes/index.js'
 import { problemIn } from './event-problems.js'
 import { callObserver, emitWarning } from './events.js'
@@ -62,7 +63,20 @@ export class Warnings {
   #send({ code, message }: WarningEvent, kind: string, event: OwnEvent): void {
     const { queue, onWarning } = this
     const error = new Error(`queue ${describeName(queue)}: ${warningText(message)}`)
+    const detail = 'error' in event && framesOfBug(event.error)
+    if (detail) Object.assign(error, { detail })
     callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, kind, queue, event })))
+  }
+}
+
+/** Returns the top frames of an error that JavaScript itself throws, because its text names no place. */
+function framesOfBug(error: unknown): string {
+  try {
+    if (!/^(Type|Reference|Range|Syntax)Error$/.test((error as Error).name)) return ''
+    return topOfStack(error).replace(/[^\n]+/g, (frame) => `    ${printable(frame)}`)
+  } catch {
+    // User code may throw anything, also `null`.
+    return ''
   }
 }
 

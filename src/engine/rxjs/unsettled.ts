@@ -3,7 +3,7 @@
  * An ordinary unsubscribe causes no warning, and neither does a delivery that user code settles within the grace.
  */
 import type { HeldClaim } from '../claims/held-claim.js'
-import { hasReturnedOften } from '../claims/repeats.js'
+import { hasReturnedOften, warnAtRelease } from '../claims/repeats.js'
 import type { Tail } from '../consumer/tail.js'
 import { OperatorTail } from './operator-tail.js'
 import { hasFailed, hasReachedEnd } from './wiring.js'
@@ -22,11 +22,6 @@ export function warnIfLeftBehind(held: HeldClaim, { tail, isEmitting, hasReaders
   // In front of a handler, a good message may just have waited while another error came.
   const isSuspect = !hasReaders || (hasReturnedOften(held) && !held.claim.outage)
   if (chain.some(hasFailed)) {
-    if (isSuspect) void warnAtRelease(held, 'uncounted-error')
-  } else if (isEmitting && !hasReaders && hasReachedEnd(chain)) void warnAtRelease(held, 'left-unsettled')
-}
-
-async function warnAtRelease(held: HeldClaim, cause: 'uncounted-error' | 'left-unsettled'): Promise<void> {
-  await held.whenOver()
-  if (held.endedAs === 'released' && !held.handlers.ownEnd) held.reporter.warn(cause, held.claim)
+    if (isSuspect) warnAtRelease(held, 'uncounted-error')
+  } else if (isEmitting && !hasReaders && hasReachedEnd(chain)) warnAtRelease(held, 'left-unsettled')
 }

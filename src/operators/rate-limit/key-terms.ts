@@ -88,15 +88,16 @@ export class KeyTerms implements Terms {
       endWait(true)
     }
     const timer = clock.after(PATIENCE_MS, onOverdue, { unref: true })
-    void this.#read()
+    void this.#read(warn)
       .then((limit) => this.#adopt(limit, askedAt, clock.now()), warn)
       .finally(() => endWait(clock.now() >= askedAt + PATIENCE_MS))
   }
 
-  async #read(): Promise<number> {
+  async #read(warn: (problem: string) => void): Promise<number> {
     const { source, name } = this.lookup
     const limits = (await source.keyLimits(this.key)) ?? {}
     record(limits, 'limits')
+    if (isMisplaced(limits, name)) warn(`its answer must have the form { rateLimits: { ${name}: 50 } }`)
     const rateLimits = limits.rateLimits ?? {}
     record(rateLimits, 'limits.rateLimits')
     // A database gives `null` for a tenant whose plan has ended. An error would let that tenant keep its last limit.
@@ -112,4 +113,10 @@ export class KeyTerms implements Terms {
     this.limit = limit
     if (isRaised) this.onRaised(now)
   }
+}
+
+/** Whether an answer has the number of this limit outside `rateLimits`. Other fields may be columns of a table. */
+function isMisplaced(limits: KeyLimits, name: string): boolean {
+  if ('rateLimits' in limits || name === 'concurrency') return false
+  return [limits, Reflect.get(limits, 'rateLimit')].some((place) => typeof place?.[name] === 'number')
 }

@@ -113,6 +113,19 @@ describe.each([
     }),
   )
 
+  it.each([
+    [{ api: 50 }, 1],
+    [{ rateLimit: { api: 50 } }, 1],
+    [{ concurrency: 5, plan: 'free' }, 0],
+  ])('answers %o with %i warnings that show the right form', (answer, count) =>
+    onFleet(async (fleet) => {
+      await fleet.fill(many(2, 'a', 'b'))
+      start(fleet, { keyLimits: () => answer })
+      await wait(2_000)
+      expect(fleet.warnings).toEqual(Array(count).fill(expect.stringContaining('{ rateLimits: { api: 50 } }')))
+    }),
+  )
+
   it.each([{ api: null }, { api: undefined }, { api: 2, mail: 0 }])('ends a paid plan at the answer %o', (rateLimits) =>
     onFleet(async (fleet) => {
       await fleet.fill(many(40, 'a'))

@@ -1,5 +1,6 @@
 /** The warnings of how a pipeline is built, read and stopped. */
 import type { PrefetchObstacle } from '../../../contract/events.js'
+import { USE_MARBLES } from '../../../contract/test-scheduler.js'
 import type { Causes, OfError } from './cause.js'
 import { describeReason } from './describe.js'
 
@@ -93,7 +94,6 @@ export const PIPELINES = {
   },
   'test-scheduler': {
     code: 'MILLRACE_TEST_SCHEDULER',
-    text: () =>
-      'a source emits nothing in TestScheduler.run(), because promises do not settle there. Use marbles() of millrace/testing',
+    text: () => USE_MARBLES,
   },
 } satisfies Causes

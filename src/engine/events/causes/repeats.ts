@@ -32,7 +32,7 @@ export const REPEATS = {
   'uncounted-error': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} An error in RxJS has ended its subscription, so a bad message would come for ever. ` +
+      `${released(id)} An error in RxJS has ended its subscription, and has counted no attempt. ` +
       'Wrap your handler: handle(work). Do async work upstream of the handler in mapPayload.',
   },
   /** A `RetryAfter` has released a message that had passed a stage. */

@@ -1,0 +1,38 @@
+/** The warnings that belong to no queue. A process gets each of them once. */
+import { mergeMap, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { TestScheduler } from 'rxjs/testing'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { programOf } from '../../examples/recipes/excerpt.js'
+
+function recordWarnings(): () => string[] {
+  const { mock } = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  return () => mock.calls.map(([text, { code }]) => `${code}: ${text}`)
+}
+
+it('an operator in the TestScheduler of RxJS names marbles', async () => {
+  const warnings = recordWarnings()
+  const subscribe = (source) => void source.pipe(rx.map(String), mergeMap(String, 2)).subscribe()
+  await marbles(() => subscribe(rx.timer(1)))
+  subscribe(rx.of(1))
+  expect(warnings()).toEqual([])
+  for (const marble of ['a|', 'b|']) new TestScheduler(() => {}).run(({ cold }) => subscribe(cold(marble)))
+  expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_TEST_SCHEDULER: .*marbles\(\)/)])
+})
+
+it('a call that takes no signal says so, and does its work', async () => {
+  const warnings = recordWarnings()
+  await using queue = new Queue('q', { backend: memoryBackend() })
+  await queue.enqueue('a')
+  expect([await queue.purge(AbortSignal.abort()), await queue.purge(AbortSignal.abort())]).toEqual([1, 0])
+  expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_ERROR: purge .*abortable/)])
+})
+
+it('the fake timers of the manual skip a delay, and cause no warning', async () => {
+  const warnings = recordWarnings()
+  onTestFinished(() => void vi.useRealTimers())
+  await programOf({ page: 'manual/testing', from: 'vi.useFakeTimers' })({ vi, expect, memoryBackend })
+  expect(warnings()).toEqual([])
+})

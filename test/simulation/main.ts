@@ -6,6 +6,7 @@ import { wholeNumber } from '../workload/flags.js'
 import { printVerdicts } from './adaptive/judge.js'
 import { KIND_COUNT } from './adaptive/scenario.js'
 import { judge, printDraws } from './baseline/judge.js'
+import { judgePairs, printPairs } from './pairs/judge.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
 import { printProgram, printSearch } from './releases/print.js'
@@ -31,7 +32,7 @@ const FAMILIES = {
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
-const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300 }
+const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300, pairs: 4 }
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
@@ -86,6 +87,14 @@ command.addOption(
 )
 command.addOption(
   new Option(
+    '--pairs [commit]',
+    'play each stored setting of a queue with each consumer and each trouble (default: the working tree)',
+  )
+    .preset(TODAY)
+    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'record']),
+)
+command.addOption(
+  new Option(
     '--record',
     'print a digest of the calls and their instants for each seed of the working tree, or all calls of one --seed',
   ).conflicts(['compare', 'adaptive', 'scale', 'incidents']),
@@ -105,6 +114,7 @@ else if (flags.scale === true) end(await printLoads(drawn.map((each) => [`--seed
 else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
 else if (flags.incidents) end(await printIncidents(drawn))
 else if (flags.baseline) end(printDraws(await judge(drawn, flags.baseline)))
+else if (flags.pairs) end(printPairs(await judgePairs({ seeds: drawn }, flags.pairs)))
 else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)

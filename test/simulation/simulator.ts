@@ -19,6 +19,7 @@
  *   adaptive/          judges an adaptive concurrency against the best fixed one
  *   scale/             plays a large service for hours or days, with tenants that stay down
  *   baseline/          plays ordinary services under `runWorker` and under plain retries, and compares their waits
+ *   pairs/             plays each stored setting of a queue with each consumer and each trouble
  *   releases/          plays the same programs on two releases, and compares what their users would see
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time

@@ -252,4 +252,9 @@ export const DIFFERENCES: readonly Difference[] = [
       'The first test expects a refusal. The release skipped the second on etcd, where a queue without limits still has no cooldown.',
     line: 'etcd accepts the settings and calls for keys',
   },
+  {
+    tests: { '9bc5c828': ['still finishes its older calls, a 502 counts'] },
+    reason: 'The test expects that good messages die in an outage that the release did not recognise.',
+    line: 'The success of an older call no longer blames a message',
+  },
 ]

@@ -6,11 +6,8 @@
  *   play.ts     sends the messages to the workers of worker.ts, which call targets.ts
  *   ledger.ts   records what happens
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { TODAY } from '../../releases/versions.js'
-import { rootOf, runOn } from '../releases/compare.js'
+import { runOnRelease } from '../releases/compare.js'
 import { tableOf } from '../scale/judge.js'
 import type { Figures } from './ledger.js'
 import type { Service } from './service.js'
@@ -39,13 +36,8 @@ const WAITS: readonly Measure[] = ['mean', 'p99', 'healthy', 'catchUp', 'unfinis
 const VERDICTS = ['better', 'same', 'mixed', 'worse'] as const
 
 /** `release` is a commit, or `TODAY` for the working tree. */
-export async function judge(seeds: readonly number[], release = TODAY): Promise<Draw[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-baseline-'))
-  try {
-    return await runOn(rootOf(release, folder), 'baseline/program.ts', seeds)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+export function judge(seeds: readonly number[], release = TODAY): Promise<Draw[]> {
+  return runOnRelease(release, 'baseline/program.ts', seeds)
 }
 
 /** How `runWorker` compares with plain retries. */

@@ -77,8 +77,18 @@ export async function compare(
   }
 }
 
+/** Runs a program of the simulator with the library of a commit, or of the working tree. */
+export async function runOnRelease<Result>(release: string, program: string, order: object): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-release-'))
+  try {
+    return await runOn(rootOf(release, folder), program, order)
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
 /** Returns the root of the working tree, or of a commit that it checks out below `folder`. */
-export function rootOf(release: string, folder: string): string {
+function rootOf(release: string, folder: string): string {
   if (release === TODAY) return ROOT
   const root = mkdtempSync(join(folder, 'release-'))
   checkOutRelease(release, root)
@@ -86,7 +96,7 @@ export function rootOf(release: string, folder: string): string {
 }
 
 /** Runs a program of the simulator with the library that lies below `root`. */
-export function runOn<Result>(root: string, program: string, order: object, planted?: PlantedFault): Promise<Result> {
+function runOn<Result>(root: string, program: string, order: object, planted?: PlantedFault): Promise<Result> {
   const alias = {
     millrace: join(root, 'src/index.ts'),
     'millrace/memory': join(root, 'src/sources/memory/index.ts'),

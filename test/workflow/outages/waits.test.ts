@@ -146,6 +146,17 @@ describe('under runWorker', () => {
     }),
   )
 
+  it('a service that goes down amid orders that start together fails no run', SLOW, () =>
+    inVirtualTime(async (world) => {
+      let calls = 0
+      const save = () => (++calls > 5 && now() < MINUTE ? Promise.reject(serverError()) : wait(100).then(() => null))
+      const { flow } = serve(world, (run) => run.do('save', save))
+      for (const order of range(8)) await flow.start(order)
+      await wait(2 * MINUTE)
+      expect(await all(flow.list({ state: 'done' }))).toHaveLength(8)
+    }),
+  )
+
   it('a bad order among orders that start together is undone', SLOW, () =>
     inVirtualTime(async (world) => {
       const { flow } = serve(world, (run, order: number) =>

@@ -1,0 +1,161 @@
+/**
+ * Plays one pair with a producer and two workers. A backlog arrives, and the trouble begins among its first calls.
+ * Further messages trickle in until the work should be back to normal.
+ */
+import { type Backend, type Delivery, Queue, type QueueStats } from 'millrace'
+import { sleep } from '../../workload/actor.js'
+import type { Violation } from '../../workload/checker/check.js'
+import { Random } from '../../workload/random.js'
+import { Link, type Network, simulatedStore } from '../network.js'
+import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
+import { Process, world } from '../world.js'
+import { CONSUMERS, type Consumer } from './consumers.js'
+import { type Call, type Facts, type Grant, type Message, SECOND, type Trouble } from './facts.js'
+import { PROMPT_MS, RECOVERY_MS, RULES } from './rules.js'
+import type { Row } from './settings.js'
+
+/** As long as a lease, so an outage of the store ends the open claims. */
+const TROUBLE_MS = 30 * SECOND
+const TRICKLE_MS = 2 * SECOND
+const BAD_MESSAGES = [3, 10, 17, 42]
+const STATUS: Partial<Record<Trouble, number>> = { '503s': 503, '502s': 502 }
+const TEXT = 'x'.repeat(998)
+
+export class Play implements Facts {
+  readonly messages: Message[] = []
+  readonly grants = new Map<number, Grant>()
+  readonly samples: QueueStats[] = []
+  readonly crashes: string[] = []
+  readonly queue: Queue<unknown>
+  troubleEndsAt = 0
+  readonly #store = this.#watch(simulatedStore())
+  readonly #random: Random
+  readonly #network: Network
+  readonly #links: Link[] = []
+  #workers: Worker[] = []
+
+  constructor(
+    readonly row: Row,
+    readonly consumer: Consumer,
+    readonly trouble: Trouble,
+    seed: number,
+  ) {
+    world.reset()
+    this.#random = new Random(seed)
+    this.#network = { ...NETWORK, isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
+    this.queue = this.#connect(world.outside).queue
+  }
+
+  /** The last workers never stop: the next play drops their timers. */
+  async run(): Promise<Violation[]> {
+    let violations: Violation[] | undefined
+    world.after(0, world.outside, async () => {
+      await this.#direct()
+      violations = await this.#check()
+    })
+    await world.play(() => violations !== undefined)
+    if (!violations) throw new Error('the play has run out of events')
+    return violations
+  }
+
+  send(count: number): void {
+    for (let left = count; left > 0; left--) {
+      const n = this.messages.length
+      const { payload = TEXT, ...options } = { id: `${n}`, ...this.row.entryOf?.(n) }
+      const isBad = this.trouble === 'bad messages' && BAD_MESSAGES.includes(n)
+      const message: Message = { ...options, payload, isBad, sentAt: world.now, calls: [] }
+      this.messages.push(message)
+      this.queue.enqueue(payload, options).catch(({ name }) => (message.refusal = name))
+    }
+  }
+
+  stopWorkers(): void {
+    for (const worker of this.#workers) worker.stop()
+  }
+
+  async #direct(): Promise<void> {
+    this.#startWorkers()
+    await sleep(SECOND)
+    this.send(this.row.backlog ?? 40)
+    await this.queue.stats()
+    await sleep(this.#random.below(200))
+    this.#beginTrouble()
+    while (world.now < this.troubleEndsAt + RECOVERY_MS + 5 * TRICKLE_MS) {
+      await sleep(TRICKLE_MS)
+      this.send(1)
+    }
+    await sleep(PROMPT_MS)
+  }
+
+  #beginTrouble(): void {
+    this.troubleEndsAt = world.now + TROUBLE_MS
+    if (this.trouble === 'an outage of the store') for (const link of this.#links) link.strike('cut', TROUBLE_MS)
+    if (this.trouble !== 'a stop') return
+    this.stopWorkers()
+    setTimeout(() => this.#startWorkers(), TROUBLE_MS)
+  }
+
+  async #check(): Promise<Violation[]> {
+    const violations: Violation[] = []
+    for (const [rule, check] of Object.entries(RULES))
+      await check(this, this.row).catch(({ message }) => violations.push({ rule, detail: message }))
+    return violations
+  }
+
+  #startWorkers(): void {
+    this.#workers = [0, 1].map((index) => {
+      const process = new Process(workerName(index), this.#random.below(2 ** 30))
+      return startWorker(process, (signal) => {
+        const { link, queue } = this.#connect(process)
+        const job = { queue, signal, call: this.#call, expectsOutage: this.trouble in STATUS }
+        const onError = (error: Error) =>
+          (signal.aborted && error.name === 'AbortError') || this.crashes.push(String(error))
+        const ended = CONSUMERS[this.consumer](job)
+          .catch(onError)
+          .then(() => queue.close())
+        return { link, ended }
+      })
+    })
+  }
+
+  /** The service. When its outage begins, it still finishes its open calls. */
+  readonly #call = async ({ id, fence, payload, signal }: Delivery<unknown>): Promise<void> => {
+    const { calls, isBad } = this.messages[Number(id)]
+    const status = world.now < this.troubleEndsAt && STATUS[this.trouble]
+    const ms = status ? 20 : 50 + this.#random.below(100)
+    const times = { beganAt: world.now, endedAt: world.now + ms }
+    const call: Call = { ...(this.grants.get(fence) as Grant), ...times, payload, hasSucceeded: false }
+    calls.push(call)
+    await sleep(ms)
+    signal.throwIfAborted()
+    if (status) throw Object.assign(new Error('the service is down'), { status })
+    if (isBad) throw new TypeError('the message has no user')
+    call.hasSucceeded = true
+  }
+
+  #connect(process: Process) {
+    const link = new Link(process, this.#store, this.#network, this.#random.split())
+    this.#links.push(link)
+    return { link, queue: new Queue('jobs', { ...this.row.options, backend: link, onWarning() {} }) }
+  }
+
+  /** Records the claims and the counts at the store itself, where no latency blurs them. */
+  #watch(store: Backend): Backend {
+    const open = store.open.bind(store)
+    store.open = (name, owner) => {
+      const driver = open(name, owner)
+      const { claim, enqueue } = driver
+      const sample = async () => void this.samples.push(await driver.stats())
+      driver.enqueue = (...args) => enqueue.apply(driver, args).finally(sample)
+      driver.claim = async (request) => {
+        const reply = await claim.call(driver, request)
+        for (const { fence, id, priority, enqueuedAt } of reply.claims)
+          if (!this.grants.has(fence)) this.grants.set(fence, { id, priority, enqueuedAt, claimedAt: world.now })
+        if (reply.claims.length > 0) await sample()
+        return reply
+      }
+      return driver
+    }
+    return store
+  }
+}

@@ -24,6 +24,24 @@ const samplesOf = (page: string) => blocksOf(readFileSync(join(ROOT, page), 'utf
 const [worker, cancel, loop, retries, steps, marbleTest, hooks, ...untested] = samplesOf('README.md')
 const asLastLine = (sample: string) => worker.replace(/.*\n$/, () => sample)
 
+const IMPORTS = /^import \{ (.*) \} from '(.*)'.*\n/gm
+const ENQUEUE_ORDERS = worker.match(/^for .*enqueue.*\n/m)[0]
+
+/**
+ * All samples in one program, each in a block of its own. They share the queue `orders`, so that queue gets the settings
+ * of all samples. The worker for production comes last, because it runs until SIGTERM.
+ */
+function combined(): string {
+  const inOrders = hooks.replace(/^const backend.*\n/m, '').replace("('hooks',", "('orders',")
+  const recommended = hooks.match(/^await hooks\.configure.*\n/m)[0].replace('hooks', 'orders')
+  const samples = [recommended, cancel, loop, ENQUEUE_ORDERS + retries, ENQUEUE_ORDERS + steps, inOrders]
+  const code = asLastLine(samples.map((sample) => `{\n${sample}}\n`).join(''))
+  const imports = [...code.matchAll(IMPORTS)]
+    .filter(([, , from]) => from !== 'millrace/redis')
+    .flatMap(([, names, from]) => names.split(', ').map((name) => `import { ${name} } from '${from}'\n`))
+  return [...new Set(imports), code.replace(IMPORTS, '')].join('')
+}
+
 const PROGRAMS = {
   worker,
   cancel: asLastLine(`${cancel}for await (const { attempt } of orders.peek()) console.log(attempt)`),
@@ -31,6 +49,7 @@ const PROGRAMS = {
   retries: asLastLine(retries),
   steps: asLastLine(steps),
   hooks,
+  combined: combined(),
   // The guide's programs run as one, because a backend in memory ends with its process.
   import: samplesOf('docs/guide/5-production.md')
     .join('')
@@ -132,6 +151,20 @@ describe.concurrent.each(KINDS)('on %s', (kind) => {
     const running = start(test, 'hooks', { hookUrl: `http://127.0.0.1:${server.address().port}` })
     await running
     expect(bodies).toEqual(['paid', 'paid', 'paid'])
+  })
+
+  it('all samples run as one program, on one queue', async (test) => {
+    let body = ''
+    await using server = createServer(async (request, response) => {
+      body = await text(request)
+      response.end()
+      running.child.kill('SIGTERM')
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const running = start(test, 'combined', { hookUrl: `http://127.0.0.1:${server.address().port}` })
+    const wordsOf = (output: string) => output.match(/\w+/g).sort()
+    const expected = [outputOf(cancel), SHIPPED, SHIPPED, outputOf(retries), 'TEA RICE SALT OIL']
+    expect([wordsOf((await running).stdout), body]).toEqual([wordsOf(expected.join()), 'paid'])
   })
 
   it("the guide's import saves each row, and ends at SIGTERM", async (test) => {

@@ -4,7 +4,7 @@
  * Each process has a seed of its own. So the other processes keep their choices when shrinking leaves one out.
  */
 import fc from 'fast-check'
-import { ACTS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
+import { ACTS, AGEINGS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
 import type { FaultKind } from './network.js'
 
 /** `start`, `life` and `at` are percentages of the storm. */
@@ -129,13 +129,19 @@ const PAUSES = {
   aims: aims('cancel'),
 }
 
-export const SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
+const KINDS: fc.Arbitrary<Scenario> = fc.oneof(
   { arbitrary: fc.record(CALM), weight: 1 },
   { arbitrary: fc.record(PAUSES), weight: 1 },
   { arbitrary: fc.record(OUTAGES), weight: 2 },
   { arbitrary: fc.record(STORM), weight: 5 },
   { arbitrary: fc.record(CANCELS), weight: 1 },
 )
+
+/** Three in five of the queues whose keys take turns also have ageing. */
+export const SCENARIOS: fc.Arbitrary<Scenario> = fc.tuple(KINDS, AGEINGS).map(([scenario, ageing]) => {
+  const { plan } = scenario
+  return ageing && (plan.perKey || plan.rate?.perKey) ? { ...scenario, plan: { ...plan, ageing } } : scenario
+})
 
 /** Workers that overlap, and short leases. So a run often changes hands while its former holder still acts. */
 const RUNS = {

@@ -33,7 +33,7 @@ export class Actor {
 
   /** Makes new objects of all queues. Each connects at its first use. */
   open() {
-    const { maxDeliveries, maxClaimed, perKey, rate, leases, verbs, hasRuns, hasSchedule } = this.plan
+    const { maxDeliveries, maxClaimed, perKey, rate, ageing, leases, verbs, hasRuns, hasSchedule } = this.plan
     const options = {
       backend: this.backend,
       onWarning: () => {},
@@ -41,7 +41,7 @@ export class Actor {
     }
     const limits = { ...(maxClaimed && { limits: { maxClaimed } }), ...(perKey && { perKey }), ...(rate && { rate }) }
     return {
-      jobs: new Queue<string>('jobs', { ...options, ...limits, maxDeliveries }),
+      jobs: new Queue<string>('jobs', { ...options, ...limits, ...(ageing && { ageing }), maxDeliveries }),
       next: new Queue<string>('next', options),
       news: verbs.includes('publish') ? new Topic<string>('news', options) : undefined,
       slots: hasSchedule ? new Queue<string>('slots', options) : undefined,

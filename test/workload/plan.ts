@@ -53,6 +53,7 @@ export interface Plan {
   readonly maxClaimed: number | null
   readonly perKey: { readonly concurrency?: number } | null
   readonly rate: { readonly limit: number; readonly perMs: number; readonly perKey: boolean } | null
+  readonly ageing?: { readonly stepMs: number; readonly cap: number }
   readonly leases: readonly number[]
   /** The time limit of each handler. */
   readonly timeoutMs: number | null
@@ -83,6 +84,15 @@ function rarely<Usual, T>(usual: Usual, ...choices: T[]): fc.Arbitrary<Usual | T
     { arbitrary: fc.constantFrom(...choices), weight: 1 },
   )
 }
+
+/** The producers use the priorities 0 and 5. */
+export const AGEINGS: fc.Arbitrary<Plan['ageing']> = fc.constantFrom(
+  undefined,
+  undefined,
+  { stepMs: 10, cap: 9 },
+  { stepMs: 1_000, cap: 9 },
+  { stepMs: 10, cap: 4 },
+)
 
 /** The first choice of each field is the simplest one, because shrinking moves towards it. */
 export const PLAN_FIELDS: { readonly [Field in keyof Plan]: fc.Arbitrary<Plan[Field]> } = {

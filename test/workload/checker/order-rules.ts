@@ -28,7 +28,7 @@ export const ORDER_RULES: Rules = {
     const claims = claimsOfJobs(ledger)
     for (const wait of waitsIn(ledger))
       for (const claim of grantedDuring(wait, claims))
-        if (isRival(claim, wait.until) && comesBefore(wait.until, claim))
+        if (isRival(claim, wait.until) && comesBefore(ledger, wait.until, claim))
           yield `${nameOf(claim)} has overtaken ${wait.message.id}`
   },
 
@@ -37,7 +37,7 @@ export const ORDER_RULES: Rules = {
     // A limit lets a key miss its turn. A claim that the history lacks may have been its turn.
     if (!isExact || !plan.perKey || plan.perKey.concurrency || plan.rate?.perKey) return
     const claims = claimsOfJobs(ledger)
-    for (const wait of waitsIn(ledger)) yield* missedTurns(wait, grantedDuring(wait, claims))
+    for (const wait of waitsIn(ledger)) yield* missedTurns(ledger, wait, grantedDuring(wait, claims))
   },
 
   *'with a concurrency of 1, a key finishes one message before the next'(ledger) {
@@ -47,7 +47,7 @@ export const ORDER_RULES: Rules = {
       if (claim.key === undefined) continue
       const last = lastOfKey.get(claim.key)
       const isBack = claim !== claim.message.claims[0] && claim.message.retries.length === 0
-      if (last && isBack && comesBefore(claim, last)) yield `${nameOf(last)} ran before ${claim.id} had ended`
+      if (last && isBack && comesBefore(ledger, claim, last)) yield `${nameOf(last)} ran before ${claim.id} had ended`
       lastOfKey.set(claim.key, claim)
     }
   },
@@ -147,9 +147,18 @@ function grantedDuring({ message, since, until, isFirst }: Wait, claims: readonl
   return claims.filter((claim) => claim.fence < until.fence && hasBegun(claim))
 }
 
-function comesBefore(one: Granted, other: Granted): boolean {
-  if (one.priority !== other.priority) return one.priority < other.priority
-  return one.message.stored?.delayMs === 0 && isStoredBefore(one.message, other.message)
+/** The priority of a claim, or -1 if its message ages. */
+function rankOf({ facts }: Ledger, { priority }: Granted): number {
+  return priority <= (facts.plan.ageing?.cap ?? -1) ? -1 : priority
+}
+
+function comesBefore(ledger: Ledger, one: Granted, other: Granted): boolean {
+  if (rankOf(ledger, one) !== rankOf(ledger, other)) return one.priority < other.priority
+  if (one.message.stored?.delayMs !== 0) return false
+  if (one.priority === other.priority) return isStoredBefore(one.message, other.message)
+  const { plan, clockErrorMs } = ledger.facts
+  const placeOf = ({ enqueuedAt, priority }: Granted): number => enqueuedAt + priority * (plan.ageing?.stepMs ?? 0)
+  return placeOf(one) + clockErrorMs < placeOf(other)
 }
 
 /** A batch keeps its order, and so do the calls of one producer, even if it does not wait between them. */
@@ -161,13 +170,13 @@ function isStoredBefore(one: Message, other: Message): boolean {
   return one.stored.call.answered.tick < other.stored.call.sent.tick
 }
 
-/** While a key waits for its turn, each other key gets two messages of that priority at most. */
-function* missedTurns({ message, until }: Wait, granted: readonly Granted[]): Generator<string> {
+/** While a key waits for its turn, each other key gets two messages of that rank at most. */
+function* missedTurns(ledger: Ledger, { message, until }: Wait, granted: readonly Granted[]): Generator<string> {
   const turns = new Map<string | undefined, number>()
   for (const claim of granted) {
     const count = (turns.get(claim.key) ?? 0) + 1
     if (claim.key === until.key) turns.clear()
-    else if (claim.priority !== until.priority) continue
+    else if (rankOf(ledger, claim) !== rankOf(ledger, until)) continue
     else if (count > 2) yield `${nameOf(claim)} is the third of its key while ${message.id} waits`
     else turns.set(claim.key, count)
   }

@@ -1,7 +1,7 @@
 /**
- * The recommended path with 1,000 keys and empty handlers: what `prefetch` gains, and what ordered keys cost.
+ * The recommended path with 1,000 keys and empty handlers: what `prefetch` gains, and what ordered keys and ageing cost.
  *
- * Words choose the scenarios: `keys prefetch redis`, or `keys ordered`.
+ * Words choose the scenarios: `keys prefetch redis`, `keys ordered` or `keys ageing`.
  */
 import { ROOT } from '../test/releases/live/build-release.js'
 import { installPeers, installServers } from './support/peers.js'
@@ -18,7 +18,13 @@ const HELD = 64
 
 installPeers()
 installServers()
-const servers = { redis: await STORES.redis(), postgres: await STORES.postgres() }
+const servers = {
+  memory: await STORES.memory(),
+  sqlite: await STORES.sqlite(),
+  redis: await STORES.redis(),
+  postgres: await STORES.postgres(),
+  etcd: await STORES.etcd(),
+}
 type Store = keyof typeof servers
 
 function loadOf(lanes: number): Load {
@@ -57,10 +63,23 @@ function orderedKeys(lanes: number): Scenario {
   }
 }
 
+function ageingOn(store: Store): Scenario {
+  return {
+    title: `ageing: ${store}, ${LANES} lanes, three priorities`,
+    baseline: 'perKey alone',
+    rounds: 5,
+    goal: { contender: 'with ageing', ratio: 0.8 },
+    contenders: [
+      millrace('perKey alone', store, LANES, { priorities: 3 }),
+      millrace('with ageing', store, LANES, { priorities: 3, ageing: { stepMs: 1_000 } }),
+    ],
+  }
+}
+
 await runBench({
   title: 'runWorker with 1,000 keys and empty handlers, on a backlog',
   payload: '200 bytes of JSON',
-  durability: 'PostgreSQL waits for the disk, and Redis has no persistence',
+  durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
   packages: ['millrace', 'bullmq', 'pg-boss'],
   notes: [
     `With prefetch, Millrace holds ${HELD} messages. So each other library also runs with ${HELD} lanes.`,
@@ -72,6 +91,7 @@ await runBench({
     prefetchBeside('BullMQ', 'redis', 1.4),
     prefetchBeside('pg-boss with groups', 'postgres', 1),
     ...[LANES, HELD].map(orderedKeys),
+    ...(Object.keys(servers) as Store[]).map(ageingOn),
   ]),
 })
 // This also ends the servers.

@@ -19,6 +19,9 @@ import type { StoreName } from './stores.js'
 export interface Tuning {
   readonly perKey?: { readonly concurrency?: number }
   readonly prefetch?: number
+  readonly ageing?: { readonly stepMs: number }
+  /** The messages get so many different priorities in turn. */
+  readonly priorities?: number
 }
 
 /** A library, or one way to use a build of Millrace. */
@@ -64,14 +67,18 @@ export function entrantsOn(store: StoreName, earlier: readonly { commit: string;
 
 export async function openClient({ name, store, millrace }: Entrant, target: string, queue: string): Promise<Client> {
   if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
-  const { root, isPlain, perKey = {}, prefetch } = millrace
+  const { root, isPlain, perKey = {}, prefetch, ageing, priorities = 1 } = millrace
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
-  const jobs = new Queue<Payload>(queue, isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey })
+  const jobs = new Queue<Payload>(
+    queue,
+    isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey, ...(ageing && { ageing }) },
+  )
   const options = { timeoutMs: 10_000, ...(prefetch && { prefetch }) }
   return {
-    add: (keys, payload) => jobs.enqueueAll(keys.map((key) => (isPlain ? { payload } : { payload, key }))),
+    add: (keys, payload) =>
+      jobs.enqueueAll(keys.map((key, n) => (isPlain ? { payload } : { payload, key, priority: n % priorities }))),
     consume: (concurrency, handler, signal) =>
       isPlain
         ? jobs.work(({ payload }) => handler(payload), { concurrency, signal })

@@ -78,6 +78,12 @@ export const RECIPES: Record<string, Recipe> = {
     from: 'for await (const delivery of views',
     queue: 'views',
   },
+  'a loop that does not await its acks': {
+    page: 'manual/tuning',
+    from: 'for await (const order',
+    queue: 'orders',
+    names: ({ call }) => ({ ship: call, report() {} }),
+  },
   'a filter that makes dead letters': {
     page: 'manual/own-operators',
     from: 'const parseNumbers',

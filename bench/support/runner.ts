@@ -38,7 +38,7 @@ import { isTrial } from './trial.js'
 
 const DEFAULT_ROUNDS = 7
 /** `BENCH_ROUNDS=3 npm run bench -- redis` ends sooner, and its medians vary more. */
-const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
+export const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
 
 /** Runs all scenarios one after the other and prints the report. Rejects when a contender does. */
 export async function runBench(bench: Bench): Promise<void> {

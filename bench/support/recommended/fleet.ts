@@ -1,4 +1,4 @@
-/** The worker processes of one contender. They keep their queue through all rounds, and each round begins with the same backlog. */
+/** The worker processes of one contender. They keep their queue through all rounds. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Contender, Sample } from '../scenario.js'
@@ -35,34 +35,43 @@ async function ask<V extends keyof Verbs>(
   return (await once(child, 'message'))[0].result
 }
 
-/** With `bytes`, each payload is a document of that size. */
-export function contender(entrant: Entrant, store: Store, { keys, lanes, ms, workers }: Load, bytes = 0): Contender {
-  const backlog = scaled(Math.min(store.backlog, BACKLOG_BYTES / bytes))
-  const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
-  const most = Math.ceil(Math.min(backlog / workers, (lanes * WINDOW_MS) / ms))
-  let children: ChildProcess[] = []
-  let place: Place | undefined
-  // Each key keeps a message to the end, and no lane runs dry while a worker stops.
-  let missing = keys + workers * (most + 3 * skipped)
+export class Fleet {
+  #children: ChildProcess[] = []
+  #place: Place | undefined
+  #backlog = 0
 
-  async function fill(): Promise<Record<string, number>> {
-    const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const { first, last } = await ask(children[0] as ChildProcess, 'fill', missing, keys, bytes)
-    return {
-      'enqueued/s': (1_000 * missing) / (last.at - first.at),
-      'CPU µs per enqueue': (last.cpuUs - first.cpuUs) / missing,
-      ...(store.serverCpuUs && { 'server CPU µs per enqueue': ((await store.serverCpuUs()) - serverUs) / missing }),
-    }
+  /** With `bytes`, each payload is a document of that size. */
+  constructor(
+    readonly entrant: Entrant,
+    readonly store: Store,
+    readonly bytes = 0,
+  ) {}
+
+  async start(workers: number): Promise<void> {
+    const queue = `bench_${++queues}`
+    this.#place = await this.store.newPlace(queue)
+    this.#children = Array.from({ length: workers }, () => startWorker(this.entrant.name))
+    for (const child of this.#children) await ask(child, 'open', this.entrant, this.#place.target, queue)
   }
 
-  async function run(): Promise<Sample> {
-    const amounts = await fill()
-    await place?.tidy?.()
+  /** Tops the backlog up, and measures one round. A `share` below 1 shortens the round. */
+  async run(
+    { keys, lanes, ms, workers }: Load,
+    share = 1,
+  ): Promise<Sample & Record<'operations' | 'elapsedMs', number>> {
+    const { entrant, store } = this
+    const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
+    const messages = scaled(Math.min(store.backlog, BACKLOG_BYTES / this.bytes))
+    const most = Math.ceil(share * Math.min(messages / workers, (lanes * WINDOW_MS) / ms))
+    // Each key keeps a message to the end, and no lane runs dry while a worker stops.
+    const amounts = await this.#fillTo(keys + workers * (most + 3 * skipped), keys)
+    await this.#place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const round = { lanes, ms, skipped, most, windowMs: WINDOW_MS }
-    const results = await Promise.all(children.map((child) => ask(child, 'work', round)))
-    missing = sum(results.map(({ handled }) => handled))
-    if (store.serverCpuUs) amounts['server CPU µs per message'] = ((await store.serverCpuUs()) - serverUs) / missing
+    const round = { lanes, ms, skipped, most, windowMs: share * WINDOW_MS }
+    const results = await Promise.all(this.#children.slice(0, workers).map((child) => ask(child, 'work', round)))
+    const handled = sum(results.map((result) => result.handled))
+    this.#backlog -= handled
+    if (store.serverCpuUs) amounts['server CPU µs per message'] = ((await store.serverCpuUs()) - serverUs) / handled
     return {
       operations: sum(results.map(({ first, last }) => last.handled - first.handled)),
       elapsedMs: Math.max(...results.map(({ last }) => last.at)) - Math.min(...results.map(({ first }) => first.at)),
@@ -71,19 +80,34 @@ export function contender(entrant: Entrant, store: Store, { keys, lanes, ms, wor
     }
   }
 
+  async stop(): Promise<void> {
+    for (const child of this.#children) child.disconnect()
+    await Promise.all(this.#children.map((child) => once(child, 'exit')))
+    await this.#place?.remove?.()
+  }
+
+  async #fillTo(backlog: number, keys: number): Promise<Record<string, number>> {
+    const { store } = this
+    const missing = backlog - this.#backlog
+    if (missing <= 0) return {}
+    const serverUs = (await store.serverCpuUs?.()) ?? 0
+    const { first, last } = await ask(this.#children[0] as ChildProcess, 'fill', missing, keys, this.bytes)
+    this.#backlog = backlog
+    return {
+      'enqueued/s': (1_000 * missing) / (last.at - first.at),
+      'CPU µs per enqueue': (last.cpuUs - first.cpuUs) / missing,
+      ...(store.serverCpuUs && { 'server CPU µs per enqueue': ((await store.serverCpuUs()) - serverUs) / missing }),
+    }
+  }
+}
+
+/** A fleet that has the same load in all rounds. */
+export function contender(entrant: Entrant, store: Store, load: Load, bytes?: number): Contender {
+  const fleet = new Fleet(entrant, store, bytes)
   return {
     name: entrant.name,
-    async setUp() {
-      const queue = `bench_${++queues}`
-      place = await store.newPlace(queue)
-      children = Array.from({ length: workers }, () => startWorker(entrant.name))
-      for (const child of children) await ask(child, 'open', entrant, place.target, queue)
-    },
-    run,
-    async tearDown() {
-      for (const child of children) child.disconnect()
-      await Promise.all(children.map((child) => once(child, 'exit')))
-      await place?.remove?.()
-    },
+    setUp: () => fleet.start(load.workers),
+    run: () => fleet.run(load),
+    tearDown: () => fleet.stop(),
   }
 }

@@ -1,0 +1,73 @@
+/**
+ * The figures of the README, and the first table of the page on performance, in one run.
+ *
+ * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
+ * the same loads in longer rounds, with their spread and their processor times.
+ */
+import { headerOf } from './support/header.js'
+import { installPeers, installServers } from './support/peers.js'
+import { entrantsOn } from './support/recommended/entrants.js'
+import { Fleet, type Load } from './support/recommended/fleet.js'
+import { STORES, type StoreName } from './support/recommended/stores.js'
+import { formatTable } from './support/report.js'
+import { MAX_ROUNDS } from './support/runner.js'
+import { quantile } from './support/statistics.js'
+
+const ROUNDS = Math.min(3, MAX_ROUNDS)
+/** The length of a round, as a share of one in `recommended`. */
+const SHARE = 1 / 3
+const README_LOAD: Load = { keys: 1_000, lanes: 10, ms: 0, workers: 1 }
+const ALL_LOADS: readonly Load[] = [
+  { ...README_LOAD, lanes: 1 },
+  README_LOAD,
+  { ...README_LOAD, lanes: 64 },
+  { ...README_LOAD, ms: 10 },
+  { ...README_LOAD, lanes: 64, ms: 10 },
+  { ...README_LOAD, lanes: 64, ms: 10, workers: 3 },
+]
+
+async function measure(name: StoreName, loads: readonly Load[], share: number): Promise<void> {
+  const store = await STORES[name]()
+  const workers = Math.max(...loads.map((load) => load.workers))
+  const rows = entrantsOn(name, [])
+    .filter(({ millrace }) => millrace || loads === ALL_LOADS)
+    .map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
+  for (const { fleet } of rows) {
+    await fleet.start(workers)
+    // The warm-up.
+    await fleet.run({ ...README_LOAD, workers }, 2 * share)
+  }
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const [column, load] of loads.entries()) {
+      for (const { fleet, rates } of rows) {
+        const { operations, elapsedMs } = await fleet.run(load, share)
+        rates[column]?.push((1_000 * operations) / elapsedMs)
+      }
+    }
+  }
+  await Promise.all(rows.map(({ fleet }) => fleet.stop()))
+  const head = ['messages/s', ...loads.map((load) => `${load.workers} × ${load.lanes} lanes, ${load.ms} ms`)]
+  const body = rows.map(({ fleet, rates }) => [fleet.entrant.name, ...rates.map(formatMedian)])
+  console.log(`\n## ${name}\n\n${formatTable([head, ...body])}`)
+}
+
+function formatMedian(rates: readonly number[]): string {
+  const median = quantile(rates, 0.5)
+  return median.toLocaleString('en', { maximumSignificantDigits: median < 10_000 ? 2 : 3 })
+}
+
+installPeers()
+installServers()
+console.log(
+  headerOf({
+    title: 'The recommended path with 1,000 keys, beside plain work and other libraries',
+    payload: '200 bytes of JSON',
+    durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
+    packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],
+    scenarios: [],
+  }),
+)
+for (const name of ['redis', 'postgres', 'sqlite'] as const) await measure(name, ALL_LOADS, SHARE)
+for (const name of ['memory', 'etcd'] as const) await measure(name, [README_LOAD], 2 * SHARE)
+// This also ends the servers.
+process.exit()

@@ -244,6 +244,8 @@ export type Explanation<Progress = unknown> =
   | (Resumed<Progress> & {
       readonly state: 'dead' | 'dead-elsewhere'
       readonly reason: string
+      /** The name of the queue that has got the dead letter. Absent if the store has not recorded it. */
+      readonly movedTo?: string
       readonly endedAt: number
     })
   | { readonly state: 'done' | 'cancelled' | 'expired'; readonly endedAt: number }

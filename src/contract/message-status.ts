@@ -18,6 +18,11 @@ export interface MessageStatus<T, R = unknown> {
   readonly resultError?: string
   /** Why the message is dead. For a message that has not ended, why its last attempt failed. */
   readonly reason?: string
+  /**
+   * The name of the queue to which `deadLetter({ to })` has moved a dead message. The queue keeps the name as long as
+   * the outcome. On one backend, workers before 0.12.0 do not record the name.
+   */
+  readonly movedTo?: string
   /** When the message was enqueued. The queue keeps this instant as long as the payload. */
   readonly enqueuedAt?: number
   /** When a delayed message becomes ready. */

@@ -1,10 +1,23 @@
 import type { StoredDeadLetter } from '../contract/driver.js'
-import { callable, name } from '../contract/options.js'
+import { InvalidOptionError } from '../contract/errors.js'
+import { abortSignal, callable, checkOptions, name, type Rule } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
+import type { RequeueAllOptions, RequeueReport } from '../contract/requeue.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { changeLetters, type DeadLetterVerb, scanOfAll } from './dead-scan.js'
 import { toDeadLetter } from './listing.js'
 import { pages } from './paging.js'
+import { encodePayload, repairOwn } from './repair.js'
+import { findLetter } from './routed-letters.js'
+import { SendBack } from './send-back.js'
+
+type OtherQueue = RequeueAllOptions<never>['from']
+
+const from: Rule = (value, field) => {
+  if (!openQueueOf(value as object)) throw new InvalidOptionError(field, value, 'a Queue of this copy of Millrace')
+}
+const ONE_RULES = { from, payload: () => {} }
+const ALL_RULES = { from, filter: callable, signal: abortSignal, onProgress: callable }
 
 /**
  * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page. Dead letters do not
@@ -40,9 +53,30 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
       for (const stored of page) yield await toDeadLetter(this.#queue, stored)
   }
 
+  /**
+   * Takes back a letter that `deadLetter({ to })` has moved to the queue `from`, as `requeueAll({ from })` does.
+   *
+   * `id` is the message's id in this queue, and the call searches `from` for it. The letter's id in `from` saves that
+   * search. Without such a letter, the report is empty. A new `payload` is checked as in `enqueue`.
+   */
+  requeue(id: string, options: { readonly from: OtherQueue; readonly payload?: unknown }): Promise<RequeueReport>
+  /**
+   * Gives a dead letter a new payload and makes it ready, in one atomic operation. The message keeps its id, key,
+   * priority and headers, and loses its cursor and its log. No middleware runs.
+   *
+   * Fulfils with false when no dead letter has this id. Refuses a payload as `enqueue` does, and rejects with
+   * `QueueFullError` also under `dropOldest`. The letter then stays as it was.
+   */
+  requeue(id: string, options: { readonly payload: unknown }): Promise<boolean>
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
-  async requeue(id: string): Promise<boolean> {
+  requeue(id: string): Promise<boolean>
+  async requeue(id: string, given?: { from?: OtherQueue; payload?: unknown }): Promise<boolean | RequeueReport> {
     name(id, 'id')
+    // As the callback of `map` or `forEach`, this method gets an index or a key here.
+    const options = given && typeof given === 'object' ? checkOptions(given, 'requeue', ONE_RULES) : {}
+    const bytes = options.payload === undefined ? undefined : await encodePayload(this.#queue, options.payload)
+    if (options.from) return this.#takeOne(options.from, id, bytes)
+    if (bytes) return repairOwn(this.#queue, id, bytes)
     return (await changeLetters(this.#queue, 'requeueDead', [id])) === 1
   }
 
@@ -53,18 +87,50 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   }
 
   /**
+   * Takes back the letters that `deadLetter({ to })` has moved from this queue to the queue `from`. Other messages of
+   * `from` stay. Each letter returns with its id, key, priority and own headers, and begins with attempt 1.
+   *
+   * Fulfils with a report, which says why letters have stayed. A letter never replaces or pushes out another message.
+   * After an abort, an error or a crash, call this method again. Several callers may run at once.
+   *
+   * On one backend, each move is atomic. Between two backends, or two slots of a Redis Cluster, no letter is lost, and
+   * this queue recognises a repeated letter for as long as its `retention` keeps an outcome.
+   *
+   * @example
+   * ```ts
+   * const { requeued, left } = await orders.deadLetters.requeueAll({ from: refused, signal })
+   * ```
+   */
+  requeueAll(options: RequeueAllOptions<T>): Promise<RequeueReport>
+  /**
    * Requeues the present dead letters for which `filter` returns true. Default: all. Fulfils with their number.
    *
    * Works in pages of up to a hundred, and each arrives as an `enqueueAll` would. Rejects with `QueueFullError` at the first page
    * that has no room; the earlier ones stay ready. With `whenFull: 'dropOldest'`, a page pushes out ready messages.
    */
-  requeueAll(filter?: DeadLetterFilter<T>): Promise<number> {
-    return this.#applyToAll('requeueDead', filter)
+  requeueAll(filter?: DeadLetterFilter<T>): Promise<number>
+  requeueAll(given?: DeadLetterFilter<T> | RequeueAllOptions<T>): Promise<number | RequeueReport> {
+    return given && typeof given === 'object' ? this.#takeAll(given) : this.#applyToAll('requeueDead', given)
   }
 
   /** Deletes the present dead letters for which `filter` returns true. Default: all. Fulfils with their number. */
   purgeAll(filter?: DeadLetterFilter<T>): Promise<number> {
     return this.#applyToAll('purgeDead', filter)
+  }
+
+  async #takeOne(from: OtherQueue, id: string, repaired: Uint8Array | undefined): Promise<RequeueReport> {
+    const back = new SendBack(this.#queue, openQueueOf(from) as OpenQueue<unknown>)
+    const letter = await findLetter(back.from, this.#queue.name, id)
+    if (letter) await back.send([letter], repaired)
+    return back.report
+  }
+
+  async #takeAll(options: RequeueAllOptions<T>): Promise<RequeueReport> {
+    const { from, filter, ...plan } = checkOptions(options, 'requeueAll', ALL_RULES, { required: ['from'] })
+    const back = new SendBack(this.#queue, openQueueOf(from) as OpenQueue<unknown>)
+    const isChosen = filter && (async (stored: StoredDeadLetter) => filter(await toDeadLetter(this.#queue, stored)))
+    await back.sendAll({ ...plan, isChosen })
+    return back.report
   }
 
   async #applyToAll(verb: DeadLetterVerb, filter: DeadLetterFilter<T> = () => true): Promise<number> {

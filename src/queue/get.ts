@@ -3,6 +3,7 @@
  */
 import type { Explanation, InspectedMessage, StoredFinished } from '../contract/driver.js'
 import type { MessageStatus } from '../contract/message-status.js'
+import { moveIn } from '../contract/origin.js'
 import type { WholeDriver } from '../contract/whole-driver.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { decodeResult, decodeResultBy } from '../engine/store/stored-result.js'
@@ -10,7 +11,16 @@ import { findFinished } from './history.js'
 import { tryDecode } from './listing.js'
 
 /** The fields that a status takes from the driver as they are. */
-const PLAIN_FIELDS = ['attempts', 'reason', 'enqueuedAt', 'dueAt', 'claimedAt', 'endedAt', 'cancelRequested'] as const
+const PLAIN_FIELDS = [
+  'attempts',
+  'reason',
+  'movedTo',
+  'enqueuedAt',
+  'dueAt',
+  'claimedAt',
+  'endedAt',
+  'cancelRequested',
+] as const
 
 /** A status before its values are decoded. */
 interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
@@ -21,8 +31,10 @@ interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
 }
 
 export async function getStatus<T>(queue: OpenQueue<T>, id: string): Promise<MessageStatus<T> | undefined> {
-  const stored = await queue.call((driver) => readStatus(driver, id))
-  if (!stored) return undefined
+  const found = await queue.call((driver) => readStatus(driver, id))
+  if (!found) return undefined
+  const move = moveIn(found.result)
+  const stored: StoredStatus = move ? { ...found, ...move, state: 'dead', result: undefined } : found
   const { state, bytes, progress, result } = stored
   const plain = PLAIN_FIELDS.filter((field) => stored[field] !== undefined).map((field) => [field, stored[field]])
   const payload = bytes && (await tryDecode(queue, bytes))

@@ -5,6 +5,7 @@ import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { countsOf, splitsIn } from '../engine/store/stored-cursor.js'
 import { withValues } from '../engine/store/stored-result.js'
+import { explainStored } from './moved.js'
 import { pages } from './paging.js'
 
 type States = readonly StoredMessage['state'][]
@@ -52,7 +53,7 @@ async function* listByIds<T>(
 
 /** Reads where a message is, and why. */
 export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Explanation> {
-  const stored = await queue.call((driver) => driver.explain(id))
+  const stored = await queue.call((driver) => explainStored(driver, id))
   const split = 'cursor' in stored ? splitsIn(stored.cursor).at(-1) : undefined
   return { ...withValues(stored), ...(split && { parts: countsOf(split) }) }
 }

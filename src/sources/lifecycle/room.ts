@@ -19,6 +19,8 @@ export interface Exchange {
   readonly replaced: readonly Message[]
   /** A claimed message that leaves the queue in the same operation. */
   readonly leaving?: Message | undefined
+  /** A full queue refuses the coming messages, also with `dropOldest`. */
+  readonly dropsNone?: boolean
 }
 
 /** An amount of messages, or the change of one. */
@@ -60,10 +62,10 @@ export function planRoom(queue: QueueStore, exchange: Exchange): () => void {
 }
 
 /** With `dropOldest` there is room if the charge fits after all ready messages are dropped. Replaced messages leave anyway. */
-function planSharedRoom(queue: QueueStore, { coming, replaced, leaving }: Exchange): () => void {
+function planSharedRoom(queue: QueueStore, { coming, replaced, leaving, dropsNone }: Exchange): () => void {
   const charge = chargeOf(coming, replaced)
   const after = contentsAfter(queue, charge, leaving)
-  if (queue.settings.limits.whenFull === 'dropOldest') {
+  if (queue.settings.limits.whenFull === 'dropOldest' && !dropsNone) {
     after.length -= queue.counters.ready
     after.bytes -= queue.counters.readyBytes
     for (const message of replaced) if (message.state === 'ready') add(after, message, 1)
@@ -85,6 +87,7 @@ function planRoomOfKeys(queue: QueueStore, exchange: Exchange, max: number): () 
   const shares = sharesOf(queue, exchange)
   const dropped: string[] = []
   const dropOldestOf = (share: Share): boolean => {
+    if (exchange.dropsNone) return false
     const { value: oldest } = share.droppable.next()
     if (!oldest) return false
     for (const each of [share, charge]) add(each, oldest, -1)

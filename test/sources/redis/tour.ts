@@ -18,6 +18,10 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   findHeads: async ({ driver }) => driver.findHeads?.('ready', { limit: 1, without: 'x' }),
   deadLetters: ({ driver }) => driver.deadLetters({ limit: 1 }),
   requeueDead: ({ driver }, token) => driver.requeueDead(['d'], token),
+  takeBack: async ({ driver }, token) => {
+    const message = { id: 'back', bytes: Buffer.from('1'), priority: 0, delayMs: 0 }
+    return driver.takeBack?.({ letters: [{ id: 'receipt', enqueuedAt: 0, message }] }, token)
+  },
   purgeDead: ({ driver }, token) => driver.purgeDead(['d'], token),
   purge: ({ driver }, token) => driver.purge(['ready', 'delayed', 'claimed', 'dead'], 10, token),
   pause: ({ driver }) => driver.pause(),

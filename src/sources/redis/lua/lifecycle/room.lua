@@ -122,7 +122,7 @@ function Room.plan_room_of_keys(queue, charge, leavingId)
   local dropped, net, leavingKey = {}, { length = charge.length, bytes = charge.bytes }, nil
   if leavingId then leavingKey = KeyIndex.key_in(call('HGET', queue[MESSAGES_KEY], leavingId)) end
   local function drop_oldest_of(share)
-    if limits.whenFull ~= 'dropOldest' then return false end
+    if limits.whenFull ~= 'dropOldest' or charge.dropsNone then return false end
     share.next_oldest = share.next_oldest or oldest_first(queue, share.key)
     local oldest
     repeat oldest = share.next_oldest() until not (oldest and charge.replaced[oldest.id])

@@ -1,0 +1,38 @@
+/**
+ * The options and the answer of the calls that send routed dead letters back.
+ */
+import type { DeadLetterFilter, ForwardTarget } from './queue.js'
+
+export interface RequeueAllOptions<T> {
+  /** The `Queue` to which `deadLetter({ to })` has moved the letters. It may be on another backend. */
+  readonly from: ForwardTarget<never>
+  /** Gets each letter with its first id, its own headers and its error as `reason`. Default: all letters. */
+  readonly filter?: DeadLetterFilter<T> | undefined
+  /** The call finishes its page of up to a hundred letters, and then rejects with an `AbortError`. */
+  readonly signal?: AbortSignal | undefined
+  /** Called after each page. `read` counts up to `total`, and includes the letters that `filter` has skipped. */
+  readonly onProgress?:
+    | ((progress: Readonly<Record<'requeued' | 'left' | 'read' | 'total', number>>) => void)
+    | undefined
+}
+
+/** The letters that a call has sent back, and those that stay. A letter that another caller has sent is in neither. */
+export interface RequeueReport {
+  readonly requeued: number
+  /** One entry for each cause. */
+  readonly left: readonly {
+    /**
+     * - `'full'`: the first queue, or the letter's key, has no room.
+     * - `'id-taken'`: the first queue has another message with this id, or remembers that one is done.
+     * - `'claimed'`: a consumer of the other queue holds the letter.
+     * - `'not-a-message'`: the letter is a row that was set aside, a request, or the step of a workflow.
+     * - `'payload'`: the first queue cannot take the payload as it is.
+     */
+    readonly why: 'full' | 'id-taken' | 'claimed' | 'not-a-message' | 'payload'
+    readonly count: number
+    /** The first such letter. */
+    readonly id: string
+    /** Why that letter stays, for people. */
+    readonly sentence: string
+  }[]
+}

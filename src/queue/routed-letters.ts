@@ -1,0 +1,60 @@
+/**
+ * Finds the dead letters that `deadLetter({ to })` has moved to a queue. They are ordinary messages there, and only
+ * their headers tell their origin. So a search reads the whole queue.
+ */
+import type { InspectedMessage, Page, Paged, StoredDeadLetter, StoredMessage } from '../contract/driver.js'
+import { type Origin, originOf, ownHeadersOf } from '../contract/origin.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { pages } from './paging.js'
+
+type Listed = StoredMessage | InspectedMessage
+
+export type RoutedLetter = Listed & { readonly origin: Origin }
+
+export function routedLetterOf(stored: Listed): RoutedLetter | undefined {
+  const origin = originOf(stored.headers)
+  return origin && { ...stored, origin }
+}
+
+/** Shows a routed letter as a dead letter of its first queue. Both of its times are that of the move. */
+export function asDeadLetter({ origin, bytes, priority, key, headers, enqueuedAt }: RoutedLetter): StoredDeadLetter {
+  const { id, reason, attempts } = origin
+  const content = { id, bytes, priority, ...(key !== undefined && { key }), headers: ownHeadersOf(headers, origin) }
+  return { ...content, reason, errors: [reason], attempts, deliveryCount: attempts, enqueuedAt, deadAt: enqueuedAt }
+}
+
+/** Lists the routed letters of a queue in all states, page by page. With `home`, only the letters from that queue. */
+export async function* lettersIn<T>(
+  from: OpenQueue<T>,
+  home?: string,
+  signal?: AbortSignal,
+): AsyncGenerator<RoutedLetter[], undefined> {
+  for (const state of ['ready', 'delayed', 'claimed', 'dead'] as const) {
+    for await (const page of pages((page) => from.call((driver) => readPage(driver, state, page), signal))) {
+      const letters = page.flatMap((stored) => routedLetterOf(stored) ?? [])
+      yield letters.filter(({ origin }) => home === undefined || origin.queue === home)
+    }
+  }
+}
+
+async function readPage(driver: WholeDriver, state: Listed['state'], page: Page): Promise<Paged<Listed>> {
+  if (state !== 'dead') return driver.list(state, page)
+  const dead = await driver.deadLetters(page)
+  return { ...dead, items: dead.items.map((letter) => ({ ...letter, state })) }
+}
+
+/** Finds a letter by its id in `from`, or else by its id in `home`. A whole message comes before its rows. */
+export async function findLetter<T>(from: OpenQueue<T>, home: string, id: string): Promise<RoutedLetter | undefined> {
+  const stored = await from.call((driver) => driver.inspect(id, { isBrief: true }))
+  const named = stored && routedLetterOf(stored)
+  if (named?.origin.queue === home) return named
+  let row: RoutedLetter | undefined
+  for await (const letters of lettersIn(from, home)) {
+    for (const letter of letters.filter(({ origin }) => origin.id === id)) {
+      if (letter.origin.part === undefined) return letter
+      row ??= letter
+    }
+  }
+  return row
+}

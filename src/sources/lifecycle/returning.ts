@@ -1,0 +1,53 @@
+/**
+ * Takes a dead letter back as a new message: from another queue, or with another payload.
+ *
+ * The same operation deletes the letter, so a letter returns once. A letter in another store is out of reach, and its
+ * sender deletes it afterwards. The queue keeps a receipt for such a letter, by which it recognises a repeat.
+ */
+import type { ReturningLetter, TakeBackResult } from '../../contract/driver.js'
+import { LimitError, QueueFullError } from '../../contract/errors.js'
+import { enqueueInFreeRoom } from './enqueueing.js'
+import { NO_BYTES, newMessage } from './message.js'
+import type { QueueStore } from './queue-store.js'
+import { doWhatIsDue } from './upkeep.js'
+
+type State = TakeBackResult['state']
+
+export function takeBack(queue: QueueStore, from: string | undefined, letter: ReturningLetter): TakeBackResult {
+  try {
+    if (from === undefined) return { state: takeWithReceipt(queue, letter) }
+    return { state: from === queue.name ? replaceOwn(queue, letter) : takeFrom(queue, queue.other(from), letter) }
+  } catch (error) {
+    if (error instanceof QueueFullError || error instanceof LimitError) return { state: 'refused', error }
+    throw error
+  }
+}
+
+function replaceOwn(queue: QueueStore, { id, enqueuedAt, message }: ReturningLetter): State {
+  const letter = queue.read(id)
+  if (letter?.state !== 'dead' || letter.enqueuedAt !== enqueuedAt) return 'gone'
+  enqueueInFreeRoom(queue, { ...message, ifExists: 'again' })
+  return 'returned'
+}
+
+function takeFrom(queue: QueueStore, from: QueueStore, { id, enqueuedAt, message }: ReturningLetter): State {
+  doWhatIsDue(from)
+  const letter = from.read(id)
+  if (letter?.enqueuedAt !== enqueuedAt || (letter.ending && letter.state !== 'dead')) return 'gone'
+  if (letter.state === 'claimed') return 'claimed'
+  if (enqueueInFreeRoom(queue, message) === 'duplicate') return 'duplicate'
+  from.drop(letter, 'forwarded')
+  return 'returned'
+}
+
+function takeWithReceipt(queue: QueueStore, { id, message }: ReturningLetter): State {
+  if (queue.find(id)) return 'gone'
+  if (enqueueInFreeRoom(queue, message) === 'duplicate') return 'duplicate'
+  const forgotten = queue.read(id)
+  if (forgotten) queue.forget(forgotten)
+  const receipt = newMessage({ id, bytes: NO_BYTES, priority: 0, delayMs: 0 }, queue.now)
+  receipt.state = 'done'
+  receipt.ending = { number: ++queue.counters.ends, at: queue.now }
+  queue.adopt(receipt)
+  return 'returned'
+}

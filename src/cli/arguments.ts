@@ -42,7 +42,8 @@ export function sorted(command: Command, given: readonly string[]): string[] {
   }
   const words = withUrl(command, classified(command, given))
   const count = (kind: Word['kind']) => words.filter((word) => word.kind === kind).length
-  const lacking = command.registeredArguments.filter(({ required }) => required).length - count('operand')
+  const needsId = command.name() === 'retry' && !given.includes('--all')
+  const lacking = command.registeredArguments.filter(({ required }) => required || needsId).length - count('operand')
   const isOperand = ({ kind }: Word) => kind === 'operand' || (kind === 'dashed' && count('dashed') === lacking)
   const options = words.filter((word) => !isOperand(word)).map(({ text }) => text)
   return [...options, '--', ...words.filter(isOperand).map(({ text }) => text)]

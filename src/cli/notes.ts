@@ -28,7 +28,10 @@ The URL ${MEMORY} makes a broker to try things with. A SQLite file must exist.`,
   retry: `A delayed, claimed or dead message becomes ready now. A failed run goes on at
 its failed step, or repeats its failed undos. A blocked run is replayed. Of an
 open run, the messages of run.step and run.map become ready now, even if a
-handler works on them. The delay of a run.do stays.`,
+handler works on them. The delay of a run.do stays.
+
+--from names the queue to which deadLetter({ to }) has moved the message. The
+exit code is 1 if a letter stays there. --payload needs the codec json.`,
   enqueue: `The codec of the queue must be json. Lines keep their order, and numbers their
 digits. An import stops at a bad line or a full queue, and prints the
 --from-line to go on with. After an outage it also prints the --id that keeps

@@ -1,0 +1,111 @@
+/**
+ * Carries out `retry --from`, which takes routed dead letters back.
+ */
+import { abortable } from 'abort-controller-x'
+import { printable, shellWord } from '../contract/safe-text.js'
+import { type ErrorFilter, fitsError } from '../diagnosis/matching.js'
+import { count } from '../diagnosis/words.js'
+import type { DeadLetter, Queue, RequeueReport } from '../index.js'
+import { mayGoOn } from './confirm.js'
+import { type OutputOptions, print } from './output.js'
+import { ProgressLine } from './progress.js'
+import { backendOf, type OpenedQueue, onBackend, openExisting } from './store.js'
+import { report } from './verbs/steer.js'
+
+export interface SendBackOptions extends OutputOptions {
+  readonly error?: string
+  readonly key?: string
+  readonly yes?: true
+}
+
+type Filter = (letter: DeadLetter<unknown>) => boolean
+
+/** Runs `work` on the first queue and on the queue with its letters. Both must exist. `work` must follow the signal. */
+export function onBothQueues(
+  { url, name, fromUrl, from }: Readonly<Record<'url' | 'name' | 'fromUrl' | 'from', string>>,
+  work: (home: OpenedQueue, from: Queue, signal: AbortSignal) => Promise<void>,
+): Promise<void> {
+  return onBackend(
+    url,
+    async (backend, signal) => {
+      const other = fromUrl === url ? undefined : backendOf(fromUrl, false, '')
+      const hint = other ? '' : '. For a queue in another store, add --from-url'
+      try {
+        const home = await abortable(signal, openExisting(backend, name))
+        await work(home, (await abortable(signal, openExisting(other ?? backend, from, hint))).queue, signal)
+      } finally {
+        await other?.close()
+      }
+    },
+    { endsItself: true },
+  )
+}
+
+export async function sendOne(
+  home: Queue,
+  from: Queue,
+  id: string,
+  payload: unknown,
+  options: OutputOptions,
+): Promise<void> {
+  const { requeued, left } = await home.deadLetters.requeue(id, { from, payload })
+  const [letter, first, other] = [id, home.name, from.name].map(shellWord)
+  const [cause] = left
+  if (requeued > 0) return report(id, 'requeued', `${letter} is back in ${first}, and begins with attempt 1.`, options)
+  if (!cause) return report(id, 'unknown', `${other} has no letter ${letter} of ${first}.`, options)
+  report(id, cause.why, `${letter} stays in ${other}: ${printable(cause.sentence)}.`, options)
+  process.exitCode = 1
+}
+
+export async function sendAll(home: Queue, from: Queue, options: SendBackOptions, signal: AbortSignal): Promise<void> {
+  const { chosen, filter } = await choose(home, from, options, signal)
+  const [first, other] = [home.name, from.name].map(shellWord)
+  const show = (result: RequeueReport, text: string): void =>
+    print({ queue: home.name, from: from.name, ...result }, options, () => text)
+  if (chosen === 0) return show({ requeued: 0, left: [] }, `${other} has no such letters of ${first}.`)
+  const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`
+  if (!(await abortable(signal, mayGoOn(action, options)))) return
+
+  const line = new ProgressLine()
+  let sent = 0
+  const onProgress = ({ requeued, left }: { requeued: number; left: number }): void => {
+    sent = requeued
+    line.show(`Sent back ${requeued} of ${chosen}`, requeued + left, chosen)
+  }
+  const sending = home.deadLetters.requeueAll({ from, filter, signal, onProgress }).finally(() => line.clear())
+  const result = await sending.catch((error) => {
+    process.stderr.write(`Stopped after ${sent} of ${chosen}. The same command sends the rest.\n`)
+    throw error
+  })
+  const causes = result.left.map(
+    (each) => `${each.count} left in ${other}, such as ${shellWord(each.id)}: ${printable(each.sentence)}.`,
+  )
+  show(result, [`${result.requeued} sent back to ${first}.`, ...causes].join('\n'))
+  if (causes.length > 0) process.exitCode = 1
+}
+
+/**
+ * Counts the chosen letters, and returns a filter that leaves out later ones. As in the subcommand dead, the text of a
+ * group chooses that group alone.
+ */
+async function choose(
+  home: Queue,
+  from: Queue,
+  { error, key }: SendBackOptions,
+  signal: AbortSignal,
+): Promise<{ chosen: number; filter: Filter }> {
+  let newestAt = 0
+  const choiceBy = (text: ErrorFilter): { chosen: number; filter: Filter } => ({
+    chosen: 0,
+    filter: (letter) =>
+      letter.deadAt <= newestAt && letter.key === (key ?? letter.key) && fitsError(letter.reason, text),
+  })
+  const [byGroup, byPart] = [choiceBy({ error }), choiceBy({ text: error })]
+  const countOnly: Filter = (letter) => {
+    newestAt = Math.max(newestAt, letter.deadAt)
+    for (const choice of [byGroup, byPart]) if (choice.filter(letter)) choice.chosen += 1
+    return false
+  }
+  await home.deadLetters.requeueAll({ from, filter: countOnly, signal })
+  return byGroup.chosen > 0 ? byGroup : byPart
+}

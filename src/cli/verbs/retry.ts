@@ -1,0 +1,145 @@
+/**
+ * The subcommand retry: for a message, a dead letter, the letters in another queue, or a run.
+ */
+import { type Command, Option } from 'commander'
+import type { Encoded } from '../../contract/codec.js'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { onWorkflow } from '../../diagnosis/open.js'
+import type { Backend, RetryReply } from '../../index.js'
+import { retryInFreeRoom } from '../../queue/dead-scan.js'
+import { retryFailedRun } from '../../repair/retry-runs.js'
+import { retryStep, type StepRetry } from '../../repair/retry-step.js'
+import { verb, YES } from '../arguments.js'
+import { commandLine, print } from '../output.js'
+import { onBothQueues, type SendBackOptions, sendAll, sendOne } from '../send-back.js'
+import { type OpenedQueue, onMessageOrRun, onQueue } from '../store.js'
+import { jsonOperand } from '../values.js'
+import { report } from './steer.js'
+
+interface RetryOptions extends SendBackOptions {
+  readonly url: string
+  readonly step?: string
+  readonly repeat?: readonly string[]
+  readonly payload?: string
+  readonly from?: string
+  readonly fromUrl?: string
+  readonly all?: true
+}
+
+const RETRIED: Readonly<Record<RetryReply, string>> = {
+  ready: 'was ready before. It waits for a consumer.',
+  promoted: 'is ready now, without its delay.',
+  requeued: 'was a dead letter. It is ready now, and begins with attempt 1.',
+  reclaimed: 'is ready again. The signal of its handler aborts, and no attempt is counted.',
+  finished: 'has ended, and cannot run again.',
+  unknown: 'is unknown.',
+}
+
+const FOR_RUNS = ['step', 'repeat']
+
+export function addRetry(program: Command): void {
+  verb(program, 'retry', 'run a hung, delayed or dead message now, a failed run, or the open steps of a run')
+    .argument('<queue>', 'a queue, or a workflow')
+    .argument('[id]', 'needed without --all')
+    .addOption(new Option('--payload <json>', 'give the dead letter this payload').conflicts([...FOR_RUNS, 'all']))
+    .addOption(new Option('--from <queue>', 'take the dead letter back from this queue').conflicts(FOR_RUNS))
+    .option('--from-url <url>', 'the store of that queue, if it is another store')
+    .option('--all', 'with --from: take back all letters of the queue')
+    .option('--error <text>', 'with --all: only this group, or those whose error contains this text')
+    .option('--key <key>', 'with --all: only those with this key')
+    .option(...YES)
+    .option('--step <name>', 'only this step of the run')
+    .addOption(
+      new Option(
+        '--repeat <name>',
+        'run this step of a failed run anew: a job with a cursor, or a step from after the failure (repeatable)',
+      )
+        .argParser((name, names: readonly string[] = []) => [...names, name])
+        .conflicts('step'),
+    )
+    .action((url, name, id, options, command: Command) => {
+      const mistake = findMistake(id, options)
+      return mistake ? command.error(`error: ${mistake}`) : dispatch(name, id, { ...options, url })
+    })
+}
+
+function findMistake(id: string | undefined, { all, from, fromUrl, error, key }: RetryOptions): string | undefined {
+  if (id === undefined && !all) return "missing required argument 'id'"
+  if (id !== undefined && all) return 'give an id or --all, not both'
+  if (all && !from) return "--all needs --from. For a queue's own dead letters, use dead --requeue"
+  if (fromUrl && !from) return '--from-url needs --from'
+  return (error ?? key) && !all ? '--error and --key need --all' : undefined
+}
+
+function dispatch(name: string, id: string, options: RetryOptions): Promise<void> {
+  const { url, from, fromUrl = url, all, payload } = options
+  if (from !== undefined) {
+    return onBothQueues({ url, name, from, fromUrl }, (home, other, signal) =>
+      all
+        ? sendAll(home.queue, other, options, signal)
+        : sendOne(home.queue, other, id, payloadFor(home, payload), options),
+    )
+  }
+  if (payload !== undefined) return onQueue(url, name, (opened) => repair(opened, id, options))
+  return onMessageOrRun(
+    url,
+    name,
+    id,
+    (opened) => retry(opened, id, options),
+    (backend, workflow) => retryRun(backend, workflow, id, options),
+  )
+}
+
+async function retry(opened: OpenedQueue, id: string, options: RetryOptions): Promise<void> {
+  const { queue, settings } = opened
+  const flag = options.repeat ? '--repeat' : options.step !== undefined && '--step'
+  if (flag) throw new Error(`${flag} is for a run, but ${shellWord(queue.name)} is a queue`)
+  const state = await retryInFreeRoom(queue, id)
+  const isGone = state === 'finished' || state === 'unknown'
+  const hint = settings.history && isGone ? ' The subcommand rerun enqueues a copy from the history.' : ''
+  const moved = isGone && (await describeMove(opened, id, options))
+  report(id, state, moved || `${shellWord(id)} ${RETRIED[state]}${hint}`, options)
+  if (state === 'finished') process.exitCode = 1
+}
+
+async function repair(opened: OpenedQueue, id: string, options: RetryOptions): Promise<void> {
+  if (await opened.queue.deadLetters.requeue(id, { payload: payloadFor(opened, options.payload) }))
+    return report(id, 'requeued', `${shellWord(id)} has its new payload, and begins with attempt 1.`, options)
+  const moved = await describeMove(opened, id, options)
+  throw new Error(moved ?? `--payload is for a dead letter, but ${shellWord(id)} is not among the dead letters`)
+}
+
+function payloadFor({ queue, settings }: OpenedQueue, json: string | undefined): Encoded | undefined {
+  if (json === undefined) return undefined
+  if (settings.codec === 'json') return jsonOperand(json).encoded
+  const codec = `${shellWord(queue.name)} has the codec ${shellWord(settings.codec)}`
+  throw new Error(`--payload writes only JSON, but ${codec}. Call deadLetters.requeue() in a program with that codec`)
+}
+
+/** Says where a routed letter has gone, and how to take it back. Returns `undefined` for any other message. */
+async function describeMove({ queue }: OpenedQueue, id: string, options: RetryOptions): Promise<string | undefined> {
+  const explained = await queue.explain(id)
+  const movedTo = explained.state === 'dead-elsewhere' ? explained.movedTo : undefined
+  if (movedTo === undefined) return undefined
+  const payload = options.payload === undefined ? [] : ['--payload', 'JSON']
+  const line = commandLine('retry', options.url, [queue.name, id], ['--from', movedTo, ...payload])
+  return `${shellWord(id)} has failed, and has moved to ${shellWord(movedTo)}. To take it back: ${line}`
+}
+
+async function retryRun(backend: Backend, workflow: string, id: string, options: RetryOptions): Promise<void> {
+  const ofSteps = await retryStep(backend, workflow, id, options.step)
+  const hasEnded = ofSteps.state === 'finished' && options.step === undefined
+  const { sentence, ...result } = hasEnded ? await retryEndedRun(backend, workflow, id, options) : ofSteps
+  print({ id, ...result }, options, () => printable(sentence))
+  if (result.state !== 'retried' && result.state !== 'ready') process.exitCode = 1
+}
+
+async function retryEndedRun(
+  backend: Backend,
+  workflow: string,
+  id: string,
+  { repeat = [] }: RetryOptions,
+): Promise<StepRetry> {
+  const { state, sentence } = await onWorkflow(backend, workflow, (opened) => retryFailedRun(opened, id, { repeat }))
+  return state === 'retrying' ? { state: 'retried', count: 1, sentence } : { state: 'finished', count: 0, sentence }
+}

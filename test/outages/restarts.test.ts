@@ -1,4 +1,4 @@
-/** A service that restarts finishes its open calls, and answers 502 to new ones. Its last successes blame no message. */
+/** A service that restarts finishes its open calls, and answers 502 to new ones. Those successes blame no message. */
 import { drain, flatMapPayload, mergeMap, outlastOutages, pipe } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'

@@ -49,10 +49,11 @@ export class Play implements Facts {
   /** The last workers never stop: the next play drops their timers. */
   async run(): Promise<Violation[]> {
     let violations: Violation[] | undefined
-    world.after(0, world.outside, async () => {
+    const play = async () => {
       await this.#direct()
       violations = await this.#check()
-    })
+    }
+    world.after(0, world.outside, () => void play())
     await world.play(() => violations !== undefined)
     if (!violations) throw new Error('the play has run out of events')
     return violations

@@ -17,6 +17,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'guide/8-production': 'guide/5-production',
   'guide/8-production#deploy-while-runs-are-open': 'guide/6-first-workflow#deploy-while-runs-are-open',
   'guide/8-production#find-a-finished-message': 'manual/history#keep-finished-messages',
+  'manual/coming-from#a-backoff-for-each-kind': 'manual/coming-from#options',
   'manual/failures#a-429-in-an-ordered-stage': 'manual/order#the-results-of-a-stage',
   'manual/failures#where-messages-wait-out-an-outage': 'manual/failures#a-service-that-is-down',
   'manual/how-it-is-tested#a-long-import': 'manual/how-it-is-tested#the-campaign',

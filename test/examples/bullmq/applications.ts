@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { Queue } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { onTestFinished } from 'vitest'
 import { BullQueue, BullWorker, UnrecoverableError } from '../../broker/clients/bullmq.js'
@@ -13,9 +14,9 @@ export const PAGE = 'manual/coming-from'
 const excerpt = (from: string, until: string | undefined, result: string) =>
   programOf({ page: PAGE, from, until, within: `$; return ${result}` })
 const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
-const startWorker = excerpt('async function runJob', 'process.once', '{ worker, stop }')
+const makeRunJob = excerpt('async function runJob', 'function isFinal', 'runJob')
+const startWorker = excerpt('function isFinal', 'process.once', '{ worker, stop }')
 const performAndAck = excerpt('const result = await perform', undefined, 'undefined')
-const startWithBackoff = excerpt('const withBackoff', undefined, 'worker')
 
 const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
 const BACKOFF = { type: 'exponential', delay: 60_000 }
@@ -30,11 +31,12 @@ export interface Settings {
   /** The `defaultJobOptions` of BullMQ, and the options of Millrace's queue. */
   readonly queue?: Translation
   readonly worker?: Translation
-  readonly hasBackoffByKind?: boolean
+  /** Leaves out the `+ 1` in `runJob`. */
+  readonly countsCrashes?: boolean
 }
 
 /** `perform` gets `{ id, attempt, data }`, and the library's own `job` or `delivery`. */
-abstract class Application {
+export abstract class Application {
   readonly name = randomUUID()
   /** The ids of the jobs that have begun. */
   readonly calls: string[] = []
@@ -61,6 +63,8 @@ export class OnBullMq extends Application {
   async open(): Promise<void> {
     const defaultJobOptions = { backoff: BACKOFF, ...this.settings.queue?.bullmq }
     this.jobs = new BullQueue(this.name, { connection: this.connection, defaultJobOptions })
+    // BullMQ would print each failed attempt to reconnect.
+    this.jobs.on('error', () => {})
     onTestFinished(() => this.jobs.close())
   }
 
@@ -76,6 +80,7 @@ export class OnBullMq extends Application {
     const options = { connection: this.connection, concurrency: 1, stalledInterval: 100 }
     const worker = new BullWorker(this.name, process, { ...options, ...this.settings.worker?.bullmq })
     worker.on('failed', (job) => (job.finishedOn ? this.marked.push(job.data.row) : this.delays.push(job.delay)))
+    worker.on('error', () => {})
     worker.on('completed', (job) => onCompleted?.(job.data))
     onTestFinished(() => worker.close(true))
     this.#worker = worker
@@ -100,6 +105,16 @@ export class OnBullMq extends Application {
 
   async remove(id: string): Promise<void> {
     await this.jobs.remove(id)
+  }
+
+  async cancel(id: string): Promise<void> {
+    this.#worker.cancelJob(id)
+  }
+
+  async newest(state: 'dead' | 'finished', limit: number) {
+    const type = state === 'dead' ? 'failed' : 'completed'
+    const jobs = await this.jobs.getJobs([type], 0, limit - 1)
+    return { ids: jobs.map(({ id }) => id), total: await this.jobs.getJobCountByTypes(type) }
   }
 
   async addBulk(list): Promise<void> {
@@ -128,7 +143,7 @@ export class OnBullMq extends Application {
 
 export class OnMillrace extends Application {
   readonly library = 'Millrace'
-  readonly backend = redisBackend(this.url)
+  readonly backend = this.url.startsWith('redis') ? redisBackend(this.url) : postgresBackend(this.url)
   readonly warnings: string[] = []
   jobs: Queue
   #names
@@ -154,13 +169,19 @@ export class OnMillrace extends Application {
   async start(perform, onCompleted?): Promise<void> {
     const process = (delivery) => {
       this.calls.push(delivery.payload.row)
-      return perform({ id: delivery.payload.row, attempt: delivery.attempt, data: delivery.payload, delivery })
+      const { payload, attempt, signal } = delivery
+      return perform({ id: payload.row, attempt, data: payload, signal, delivery })
     }
+    const less = this.settings.countsCrashes ? 1 : 0
+    const runJob = await makeRunJob({
+      ATTEMPTS: Object.fromEntries(Object.entries(this.attempts).map(([kind, count]) => [kind, count - less])),
+      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
+    })
     this.#running = await startWorker({
       ...this.#names,
+      runJob,
       jobs: { work: (runJob, options) => this.#work(runJob, options) },
       markFailed: (row) => this.marked.push(row),
-      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
     })
   }
 
@@ -169,10 +190,7 @@ export class OnMillrace extends Application {
       if (failure.next === 'retry') this.delays.push(failure.delayMs)
       printed.onFailure(failure)
     }
-    const { jobs, settings } = this
-    const options = { ...printed, concurrency: 1, onFailure, ...settings.worker?.millrace }
-    if (!settings.hasBackoffByKind) return jobs.work(runJob, options)
-    return startWithBackoff({ jobs, runJob, options: { ...options, retry: undefined } })
+    return this.jobs.work(runJob, { ...printed, concurrency: 1, onFailure, ...this.settings.worker?.millrace })
   }
 
   stop(): Promise<unknown> {
@@ -193,6 +211,15 @@ export class OnMillrace extends Application {
 
   async remove(id: string): Promise<void> {
     await this.jobs.cancel(id)
+  }
+
+  cancel(id: string): Promise<void> {
+    return this.remove(id)
+  }
+
+  async newest(state: 'dead' | 'finished', limit: number) {
+    const { items, total } = await this.jobs.peekPage({ state, limit })
+    return { ids: items.map(({ id }) => id), total }
   }
 
   async addBulk(list): Promise<void> {

@@ -152,7 +152,8 @@ describe('queue.close()', () => {
         queue.source(),
         mergeMap(() => frames(900), 1),
       )
-      expectObservable(handled).toBe('       30ms #', undefined, new ClosedError('queue "test-1"'))
+      const closed = new ClosedError('queue "test-1"', 'if a worker runs, stop the worker first, and await its end')
+      expectObservable(handled).toBe('       30ms #', undefined, closed)
       expectObservable(queue.released).toBe('30ms a')
       await frames(10)
       expect(await queue.close({ graceMs: 20 })).toEqual(released)

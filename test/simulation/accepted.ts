@@ -50,7 +50,7 @@ const ACCEPTED: readonly Kind[] = [
       'no finished part repeats without a fault or a stop',
     ],
     fits: (scenario: PipelineScenario, { lines }) =>
-      lines().some((line) => line.includes('MILLRACE_STUCK')) &&
+      lines().some((line) => line.includes('MILLRACE_STUCK') && !line.includes('the lease of')) &&
       longestPauseMsOf(scenario.pipeline) > Number(scenario.source.maxLeaseMs),
   },
   {

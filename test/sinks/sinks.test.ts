@@ -60,8 +60,8 @@ describe('run', () => {
     expect(await running).toEqual(NOTHING)
   })
 
-  it('rejects when the flow fails, after all messages were released', async () => {
-    const { queue } = memoryQueue()
+  it('rejects when the flow fails, after all messages are settled', async () => {
+    const { queue } = memoryQueue({ maxDeliveries: 1, onWarning() {} })
     await queue.enqueue('a')
     const broken = pipe(
       queue.source(),
@@ -70,7 +70,7 @@ describe('run', () => {
       }),
     )
     await expect(run(broken, { graceMs: 0 })).rejects.toThrow('broken')
-    await expectStats(queue, { ready: 1, claimed: 0 })
+    await expectStats(queue, { dead: 1, claimed: 0 })
   })
 
   it('runs any Observable', async () => {

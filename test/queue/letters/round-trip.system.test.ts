@@ -78,3 +78,31 @@ it.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd', 'cluster', 'postgres a
     await expectStats(from, { ready: 0, claimed: 0 })
   },
 )
+
+it.each(['sqlite', 'redis', 'postgres', 'etcd'])('on %s a full key leaves only its own large letters', async (kind) => {
+  const backend = empty(kind).backend()
+  const home = queueOn(backend, { perKey: { maxLength: 1 }, limits: { whenFull: 'dropOldest' } })
+  const from = queueOn(backend, { perKey: { concurrency: 1 } })
+  const large = 'x'.repeat(600_000)
+  for (const key of ['a', 'b', 'c', 'd']) await home.enqueue(large, { id: key, key })
+  await failAll(home, from)
+  await home.enqueue('newer', { key: 'a' })
+  expect(await home.deadLetters.requeueAll({ from })).toMatchObject({ requeued: 3, left: [{ why: 'full', id: 'a' }] })
+  await expectStats(home, { ready: 4, droppedTotal: 0 })
+  expect([(await home.get('d')).payload, await from.tryTake(), await from.size()]).toEqual([large, large, 0])
+})
+
+it('Redis keeps the names of moves no longer than their outcomes', async () => {
+  const store = empty('redis')
+  const backend = store.backend()
+  const [home, from] = [queueOn(backend, { retention: { maxOutcomes: 1 } }), queueOn(backend)]
+  const moves = async () => (await store.dump()).split('\n').filter((line) => line.includes(':moves'))
+  for (const id of ['first', 'second']) {
+    await home.enqueue(1, { id, delayMs: 2 })
+    await until('it is ready', async () => (await home.size()) === 1)
+    await failAll(home, from)
+  }
+  expect((await moves()).map((line) => line.match(/first|second/g))).toEqual([['second']])
+  await home.remove()
+  expect(await moves()).toEqual([])
+})

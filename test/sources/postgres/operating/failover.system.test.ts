@@ -5,7 +5,7 @@ import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.j
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { expectRefusal, expectToWork, Rig } from './rig.js'
+import { expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
 
 ignorePostgresStalls()
 
@@ -37,6 +37,29 @@ it('a worker waits while its address leads to a standby, and leaves the standby 
   expect(await enqueued).toEqual({ id: 'a', status: 'enqueued' })
   await expect.poll(() => worker.seen).toEqual(['a 1'])
 })
+
+it.concurrent.for(['its URL', 'a listenUrl'])(
+  'a worker that listens by %s leaves an old primary that is read-only',
+  async (by, { onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const blue = await rig.use(startPostgres())
+    let target = blue
+    const url = postgresUrl(await rig.use(startTcpProxy(() => target.port)))
+    const queue = rig.queue(rig.backend(url, by === 'its URL' ? {} : { listenUrl: url }), {}, 'jobs')
+    const worker = followed(queue)
+    await queue.stats()
+    await until('the worker listens', () => hasListener(blue))
+    const green = await rig.use(startPostgres({ standbyOf: blue }))
+    await green.promote()
+    target = green
+    await blue.query('ALTER SYSTEM SET default_transaction_read_only = on')
+    await blue.query('SELECT pg_reload_conf()')
+    await until('the worker listens to the new primary', () => hasListener(green))
+    await rig.client(green.url).enqueue('a', { id: 'a' })
+    await until('the worker has the message', () => worker.seen.includes('a 1'))
+    await worker.stop()
+  },
+)
 
 it('goes on from the state of a standby that lacks the last commits, and takes no ack of a claim that was lost', async () => {
   const rig = new Rig(onTestFinished)

@@ -5,15 +5,14 @@ import { isDeepStrictEqual } from 'node:util'
 import { DRAIN_FIRST, hasKeyQueues } from '../../contract/checks.js'
 import { UnsupportedError } from '../../contract/errors.js'
 import type { Rate, SharedSettings } from '../../contract/settings.js'
-import { changesKeyRules } from '../lifecycle/key-queues.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 
 /**
- * What one change of the settings moves: the ready messages for `ageing`, the unfinished messages when keys begin or cease to take turns,
- * and the keys for another `perKey.concurrency`, `perKey.whenFailed` or rate of each key. More cause an `UnsupportedError`.
+ * The messages or keys that one change of the settings rewrites. With more, turning `ageing` or keys on or off causes
+ * an `UnsupportedError`. Any other change then applies to each key at its next use, and to new messages.
  * @limit etcd
  */
-const MAX_MOVED = 500
+export const MAX_MOVED = 500
 /** The `limit` of the `rate` of a queue or key. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
 const MAX_RATE_LIMIT = 1_000
 
@@ -25,9 +24,9 @@ export function checkNewSettings({ settings, counters, length }: QueueStore, key
     throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${DRAIN_FIRST}`)
   }
   const keySetting = isDeepStrictEqual(settings.perKey, next.perKey) ? 'rate' : 'perKey'
-  if (!isDeepStrictEqual(settings.ageing, next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')
+  if (Boolean(settings.ageing) !== Boolean(next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')
   if (hasKeyQueues(settings) !== hasKeyQueues(next)) refuseAbove(length, keySetting, 'messages are unfinished')
-  if (changesKeyRules(settings, next)) refuseAbove(keys, keySetting, 'keys have messages, a pause or a wait')
+  if (!hasKeyQueues(next)) refuseAbove(keys, keySetting, 'keys have messages, a pause or a wait')
   checkRate(next.rate)
 }
 

@@ -12,7 +12,9 @@
 import {
   byBacklog,
   byOutage,
+  changeKeyQueue,
   hasBacklog,
+  holdOnKeyQueue,
   type KeyQueue,
   type KeyQueueStore,
   type Position,
@@ -23,6 +25,7 @@ import type { QueueStore } from '../../lifecycle/queue-store.js'
 import type { KeyValue } from '../client/client.js'
 import type { Plan, Whereabouts } from '../plan.js'
 import { decode, encode, endOf, type Keys, type KeyTotals, type RowList } from '../records.js'
+import { MAX_MOVED } from '../setting-limits.js'
 import { KeyRecords, type KeySpread, spreadOf } from './key-records.js'
 import { likelyPlaces, type Messages } from './messages.js'
 
@@ -34,6 +37,7 @@ import { likelyPlaces, type Messages } from './messages.js'
  */
 const COMPARED_BACKLOGS = 64
 const DUE_AT_ONCE = 100
+const CLOSED_AT_ONCE = 100
 /** Up to this number, a walk over all open keys costs less than a read that finds too few. */
 const FEW_KEYS = 4_096
 /** After so many ready messages have left, a plan looks for the first one that remains. */
@@ -77,8 +81,10 @@ export class KeyQueues implements KeyQueueStore {
     this.#replace(key, undefined)
   }
 
-  /** A key whose messages all wait for their first try has a record, but no key queue. */
+  /** The keys that new settings rewrite: none, if they exceed a transaction. Each key then follows at its next use. */
   keys(): readonly string[] {
+    if (this.totals.keys > MAX_MOVED) return []
+    // A key whose messages all wait for their first try has a record, but no key queue.
     return this.records.list(this.stored.keys + this.messages.stored.delayed).flatMap(({ queue }) => queue?.key ?? [])
   }
 
@@ -93,7 +99,10 @@ export class KeyQueues implements KeyQueueStore {
     const open = listed.filter(({ key }) => !skipKeys?.has(key)).slice(0, max)
     const round = open.filter(({ turn, first }) => turn === open[0]?.turn && first[0] === open[0].first[0])
     const messages = round.flatMap((each) => this.#firstMessages(each, 1))
-    if (this.plan.isComplete) return messages
+    if (this.plan.isComplete) {
+      if (!round.some((each) => this.#isOverLimit(each))) return messages
+      return this.#closeKeysOverLimit(listed.length + CLOSED_AT_ONCE) ? this.nextRound(max, skipKeys) : []
+    }
     // Also read for the later rounds. Otherwise each round would cost a round trip.
     const { keyLimits, settings } = this.queue
     for (const each of open) {
@@ -153,6 +162,22 @@ export class KeyQueues implements KeyQueueStore {
     const start = this.names.rows('open')
     const { from, likelyEnds } = this.#whereOpen(this.totals)
     this.plan.prefetches.set(start, { get: start, end: endOf(start), from, until: likelyEnds[0], limit: 2 * count })
+  }
+
+  /** Whether a key is open only because a lower limit has not rewritten it. */
+  #isOverLimit({ key }: OpenKey): boolean {
+    const keyQueue = this.read(key)
+    return keyQueue !== undefined && holdOnKeyQueue(this.queue, keyQueue) !== undefined
+  }
+
+  /** Closes such keys among the first open ones. Returns whether the plan can go on to claim. */
+  #closeKeysOverLimit(count: number): boolean {
+    const { queue, plan } = this
+    for (const open of this.#firstOpen(count))
+      if (this.#isOverLimit(open) && !queue.isFull) changeKeyQueue(queue, open.key)
+    // If the transaction has no room for the claim, this hint makes the consumer claim again.
+    queue.changes.isReady = true
+    return plan.isComplete && !queue.isFull
   }
 
   #firstOpen(count: number): OpenKey[] {

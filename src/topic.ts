@@ -73,7 +73,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     const entry = { ...checkOptions(options, 'publish', rules.enqueueOptions), payload }
     const [enqueued] = await enqueue(this.#queue, [entry], {
       signal: entry.signal,
-      after: this.#waitForGroups(),
+      storeGroups: this.#unstoredGroups.size > 0 ? () => this.#waitForGroups() : undefined,
     })
     return enqueued as Enqueued
   }

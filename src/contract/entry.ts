@@ -52,7 +52,10 @@ export interface EnqueueOptions {
   readonly headers?: Readonly<Record<string, string>>
   /** As `QueueOptions.ttlMs`, for this message. Default: the queue's. */
   readonly ttlMs?: number
-  /** Stops waiting for the answer: `enqueue` rejects with an `AbortError`. The message may be stored or not. */
+  /**
+   * Ends the call: `enqueue` rejects with an `AbortError`, and sends nothing more. A message that was already on its
+   * way may still be stored.
+   */
   readonly signal?: AbortSignal
 }
 

@@ -16,10 +16,14 @@ import { ANY_KEY, Overtaking, type Subject } from './overtaking.js'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
 
 export interface Conditions {
-  /** After an abort the call does not wait for the settings any more. A call that has started goes on. */
+  /** An abort ends the wait for the settings, and the tries of a call that has started. */
   readonly signal?: AbortSignal | undefined
   /** The call and all later changes wait for this. If it rejects, so does the call. */
   readonly before?: Promise<unknown> | undefined
+  /** Replaces `CALL_BOUND_MS`. */
+  readonly boundMs?: number | undefined
+  /** Replaces the usual wait for the settings. */
+  readonly ready?: Promise<void> | undefined
   /** Runs right before the call starts. If it throws, nothing is sent. */
   readonly check?: () => void
   /** Without them, the call concerns the whole queue. */
@@ -45,6 +49,7 @@ interface Turn {
   /** Both kinds keep their place in the line until they have ended. */
   readonly kind?: 'alone' | 'search'
   readonly subjects?: readonly Subject[] | undefined
+  readonly boundMs?: number | undefined
   readonly isPurge?: boolean
   readonly waitsForPurge?: boolean
 }
@@ -59,7 +64,6 @@ interface WaitingCall {
 }
 
 const READ: Turn = { subjects: [{ key: ANY_KEY }] }
-const ignore = () => {}
 
 export class CallOrder {
   readonly #orderedCalls: OrderedCalls
@@ -77,6 +81,16 @@ export class CallOrder {
     this.#queue = queue
   }
 
+  /** Whether the changes wait for a store that does not answer. */
+  get isStalled(): boolean {
+    return this.#orderedCalls.isStalled
+  }
+
+  /** Rejects the changes that have started, and have no answer yet. */
+  giveUp(error: Error): void {
+    this.#orderedCalls.giveUp(error)
+  }
+
   /** Fulfils when all calls so far have started. `undefined` if they have. */
   whenStarted(): Promise<void> | undefined {
     return this.#first ? this.#inTurn(READ, undefined, async () => {}) : undefined
@@ -90,11 +104,13 @@ export class CallOrder {
 
   /** Sends a verb that takes a token. */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
-    const ready = this.#queue.whenReady(conditions?.signal)
-    if (ready === undefined && !this.#first && conditions?.before === undefined) return this.#change(verb)
+    const signal = conditions?.signal
+    const ready = conditions?.ready ?? this.#queue.whenReady(signal)
+    if (ready === undefined && !this.#first && conditions?.before === undefined)
+      return this.#change(verb, conditions?.boundMs, signal)
     return this.#inTurn(conditions ?? {}, this.#prepare(ready, conditions?.before), (boundMs) => {
       conditions?.check?.()
-      return this.#change(verb, boundMs())
+      return this.#change(verb, boundMs(), signal)
     })
   }
 
@@ -112,7 +128,7 @@ export class CallOrder {
    */
   alone<R>(task: (send: Send) => Promise<R>, subjects?: readonly Subject[]): Promise<R> {
     const run = async (boundMs: () => number | undefined) => {
-      if (this.#orderedCalls.last) await this.#orderedCalls.whenEnded()
+      if (this.#orderedCalls.last) await this.#orderedCalls.whenEnded(boundMs())
       return task((verb) => this.#change(verb, boundMs()))
     }
     return this.#inTurn({ kind: 'alone', subjects }, this.#queue.whenReady(), run)
@@ -122,7 +138,7 @@ export class CallOrder {
   search<R>({ key, isPurge }: { key: string; isPurge: boolean }, task: (send: Send) => Promise<R>): Promise<R> {
     const ordered = this.#orderedCalls
     const run = async (boundMs: () => number | undefined) => {
-      await ordered.whenEnded()
+      await ordered.whenEnded(boundMs())
       try {
         return await task((verb) => this.#queue.request(verb, { boundMs: boundMs() }))
       } catch (error) {
@@ -133,10 +149,10 @@ export class CallOrder {
     return this.#inTurn({ kind: 'search', subjects: [{ key }], isPurge }, this.#queue.whenReady(), run)
   }
 
-  #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
+  #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS, signal?: AbortSignal): Promise<R> {
     this.#queue.endLingering()
     const error = this.#queue.closedError()
-    return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs)
+    return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs, signal)
   }
 
   /** Reads again if it may have overtaken an earlier change. */
@@ -146,7 +162,7 @@ export class CallOrder {
     if (!last) return request(verb, options)
     return request(verb, options).then(async (answer) => {
       if (!this.#orderedCalls.isStalled && this.#orderedCalls.stalls === stalls) return answer
-      await last.answer.catch(ignore)
+      await this.#orderedCalls.whenEnded(options.boundMs, last)
       return request(verb, options)
     })
   }
@@ -166,11 +182,11 @@ export class CallOrder {
     need: Promise<unknown> | undefined,
     run: (boundMs: () => number | undefined) => Promise<R>,
   ): Promise<R> {
-    const { kind } = turn
+    const { kind, boundMs: fullMs = CALL_BOUND_MS } = turn
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
     // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
-    const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? CALL_BOUND_MS - (clock.now() - madeAt) : undefined)
+    const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? fullMs - (clock.now() - madeAt) : turn.boundMs)
     const { promise, resolve, reject } = deferred<R>()
     const goOn = () => {
       call.isHeldUp = false

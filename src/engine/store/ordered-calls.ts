@@ -6,7 +6,8 @@
  * While the changes flow, each is sent at once. Its token names the change before it, so that the store does not let it
  * overtake one that was lost. While they are stalled, only the first is tried. After its answer all others are sent again.
  */
-import { type CallContext, NO_CONTEXT, StoreCall, type Verb } from './store-call.js'
+import { waitAtMost } from '../../contract/clock.js'
+import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.js'
 
 /** The changes that have not ended, as a list that is linked in both directions. */
 export class OrderedCalls {
@@ -14,23 +15,44 @@ export class OrderedCalls {
   isStalled = false
   /** Rises whenever a try fails or stays silent. */
   stalls = 0
-  /** When a change has last given up. An answer takes that back. */
+  /** When a change has last run out of time. An answer takes that back. */
   gaveUpAt = Number.NEGATIVE_INFINITY
+  #hasLongWaits = false
 
   constructor(readonly context: CallContext) {}
 
-  send<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+  send<R>(verb: Verb<R>, boundMs: number, signal?: AbortSignal): Promise<R> {
+    this.#hasLongWaits ||= boundMs > CALL_BOUND_MS
     const change = new OrderedCall(this, verb, boundMs)
     change.waitInLine()
     change.send()
+    if (signal) change.endOn(signal)
     return change.answer
   }
 
-  /** Fulfils when the changes so far have ended. */
-  whenEnded(): Promise<unknown> {
+  /** Rejects all changes. Begins with the last, because the end of the first would send the next. */
+  giveUp(error: Error): void {
+    while (this.last) this.last.giveUp(error)
+  }
+
+  /**
+   * Fulfils when `last` and the changes before it have ended. An enqueue may wait for an hour, but the caller must not.
+   * So behind such an enqueue, this rejects if the changes are stalled after `boundMs`.
+   */
+  async whenEnded(boundMs = CALL_BOUND_MS, last = this.last): Promise<void> {
+    const { clock, hints } = this.context
     const answers: Promise<unknown>[] = []
-    for (let change = this.last; change; change = change.before) answers.push(change.answer)
-    return Promise.allSettled(answers)
+    for (let change = last; change; change = change.before) answers.push(change.answer)
+    let hasEnded = false
+    const ended = Promise.allSettled(answers).then(() => {
+      hasEnded = true
+    })
+    if (!this.#hasLongWaits) return await ended
+    await waitAtMost(clock, Math.max(0, boundMs), ended)
+    while (!hasEnded && !this.isStalled) await waitAtMost(clock, CALL_BOUND_MS, ended)
+    if (hasEnded) return
+    this.gaveUpAt = clock.now()
+    throw timeUpError(hints.outage)
   }
 }
 
@@ -84,7 +106,8 @@ class OrderedCall<T> extends StoreCall<T> {
     if (before) before.#behind = behind
     if (behind) behind.#before = before
     else orderedCalls.last = before
-    orderedCalls.gaveUpAt = isAnswered ? Number.NEGATIVE_INFINITY : orderedCalls.context.clock.now()
+    if (isAnswered) orderedCalls.gaveUpAt = Number.NEGATIVE_INFINITY
+    else if (!this.signal?.aborted) orderedCalls.gaveUpAt = orderedCalls.context.clock.now()
     if (before || !orderedCalls.isStalled) return
     orderedCalls.isStalled = !isAnswered && behind !== undefined
     for (let next = behind; next; next = orderedCalls.isStalled ? undefined : next.#behind) next.send()

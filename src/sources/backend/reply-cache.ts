@@ -1,3 +1,4 @@
+import { type Caller, current } from '../../contract/caller.js'
 import { type RequestToken, tokenExpired } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 
@@ -5,6 +6,7 @@ interface Execution {
   reply?: Promise<unknown>
   /** The request has changed nothing, so a repeat has to run. */
   isLost: boolean
+  readonly caller: Caller | undefined
 }
 
 interface Session {
@@ -32,7 +34,7 @@ export class ReplyCache {
     replies[index] = parts
     const known = parts[part]
     if (known && !known.isLost) return known.reply as Promise<T>
-    const execution: Execution = { isLost: false }
+    const execution: Execution = { isLost: false, caller: current.caller }
     parts[part] = execution
     const { after } = token
     const reply = run(
@@ -61,7 +63,8 @@ export class ReplyCache {
 
 function checkBehind(earlier: Execution | undefined, execution: Execution): () => void {
   return () => {
-    if (earlier && !earlier.isLost) return
+    // A request that was dropped for its caller has not checked the one before it.
+    if (earlier && !earlier.isLost && !earlier.caller?.aborted) return
     // Set at once, because the next request may run in the same transaction.
     execution.isLost = true
     throw new BackendUnavailableError('an earlier request has not reached the store')

@@ -1,6 +1,7 @@
 /**
  * Decides which of the waiting operations go into the next transaction.
  */
+import type { Caller } from '../../contract/caller.js'
 import type { Operation } from '../backend/store-driver.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import { EtcdQueue } from './etcd-queue.js'
@@ -13,7 +14,7 @@ export const MAX_TXN_BYTES = 1_450_000
 
 export interface PendingOperation {
   readonly operation: Operation<unknown>
-  readonly signal: AbortSignal | undefined
+  readonly caller: Caller | undefined
   readonly resolve: (value: never) => void
   readonly reject: (error: unknown) => void
 }
@@ -24,6 +25,8 @@ export interface Planned {
   readonly queue: EtcdQueue
   /** Whether the plan stores new messages, in this queue or in another. */
   readonly hasArrivals: boolean
+  /** The plan grants no claim, and has no operation whose caller could give up. */
+  readonly mayArriveLate: boolean
   /** The functions that settle the promises of the operations in the plan. */
   readonly answers: readonly (() => void)[]
 }
@@ -62,7 +65,9 @@ export function planOperations(
     const fitsAlone = plan.bytes - shorter.plan.bytes <= MAX_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
-  return { plan, queue, hasArrivals: [...queues.values()].some(({ hasArrivals }) => hasArrivals), answers }
+  const hasArrivals = [...queues.values()].some((each) => each.hasArrivals)
+  const mayArriveLate = queue.claims.granted === 0 && !operations.slice(0, answers.length).some(({ caller }) => caller)
+  return { plan, queue, hasArrivals, mayArriveLate, answers }
 }
 
 /** Returns the function that settles the promise of the operation. */

@@ -6,7 +6,7 @@ import { BackendError, describeValue, StoreVersionError } from '../../contract/e
 import { TOPIC } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
 import { oldFormatError } from '../backend/old-format.js'
-import type { Changes } from '../lifecycle/changes.js'
+import { type Changes, noChanges } from '../lifecycle/changes.js'
 import type { Counters } from '../lifecycle/counters.js'
 import type { QueueGate } from '../lifecycle/gate.js'
 import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.js'
@@ -275,6 +275,12 @@ export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; 
   if (!isCurrentVersion(value.v)) throw versionError(keys, value.v)
   const changes = JSON.parse(bytes.toString()) as HeadChanges
   return { value, changes: { ...changes, dueAt: changes.dueAt ?? NEVER } }
+}
+
+/** A stored head, to be written again. It shows no changes, because the watching processes have had those. */
+export function unchangedHead(stored: Buffer, keys: Keys): Buffer {
+  const { value, changes } = decodeHead(stored, keys)
+  return encodeHead(value, { ...changes, ...noChanges() })
 }
 
 /** Not made by a spread: Node 20 would give each message a shape of its own, which makes all code that reads it slow. */

@@ -13,6 +13,8 @@ export interface RedisHost extends BaseBackend {
   readonly names: QueueNames
   readonly isConnected: boolean
   readonly isCluster: boolean
+  /** Fulfils when a call would be sent at once. Rejects as a call does. */
+  connect(): Promise<void>
   prefixOf(queue: string): string
   /** Whether one call of the script can change both queues. */
   canReach(from: string, to: string): boolean

@@ -22,6 +22,16 @@ function secretIn({ token }: { readonly token: string }): string {
   return /:[0-9a-f]{14}[-!]([\w-]+)/.exec(token)?.[1] ?? ''
 }
 
+it.each([{}, OUTSIDE])('the repeat of a cancelled claim %o gets only what its first try was granted', async (terms) => {
+  const [queue, signal] = [await filled('a', 'b'), AbortSignal.abort()]
+  const arrived = { ...terms, token: queue.token() }
+  const claims = await queue.claim(1, arrived)
+  expect(await queue.claim(1, { ...arrived, signal })).toEqual(claims)
+  const late = { ...terms, token: queue.token() }
+  expect([await queue.claim(1, { ...late, signal }), await queue.claim(1, late)]).toEqual([[], []])
+  expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 1 })
+})
+
 describe('the token of a claim', () => {
   it.each([1, 20])('has 96 random bits of its own if the claim leaves the process (%i at once)', async (max) => {
     const queue = await filled(...Array.from({ length: 2 * max }, (_, index) => `m${index}`))

@@ -76,9 +76,16 @@ export class Connection {
       if (this.target.sentinels && client.stream?.writable === false) throw new Error('the connection was closed')
       return reply
     } catch (error) {
-      // Copy only the text of the failure. The request may have run, so it must count as unanswered.
-      const cause = isCloseError(error) && this.#failure ? new Error(this.#failure.message) : error
-      throw asBackendError(cause, this.target.server, this.#hasWorked)
+      throw this.#asError(error)
+    }
+  }
+
+  /** Fulfils when the client is connected. Rejects as `use` does. */
+  async connect(): Promise<void> {
+    try {
+      if (!this.isOpen) await this.#ready()
+    } catch (error) {
+      throw this.#asError(error)
     }
   }
 
@@ -113,6 +120,12 @@ export class Connection {
     )
     this.#cut(new ClosedError(backend))
     this.target.sentinels?.close()
+  }
+
+  #asError(error: unknown): Error {
+    // Copy only the text of the failure. The request may have run, so it must count as unanswered.
+    const cause = isCloseError(error) && this.#failure ? new Error(this.#failure.message) : error
+    return asBackendError(cause, this.target.server, this.#hasWorked)
   }
 
   /** Ends the connection, or the attempt to make one. The requests that wait for either reject with `error`. */

@@ -28,8 +28,8 @@ const IMPORTS = /^import \{ (.*) \} from '(.*)'.*\n/gm
 const ENQUEUE_ORDERS = worker.match(/^for .*enqueue.*\n/m)[0]
 
 /**
- * All samples in one program, each in a block of its own. They share the queue `orders`, so that queue gets the settings
- * of all samples. The worker for production comes last, because it runs until SIGTERM.
+ * All samples in one program, each in a block of its own. They share the queue `orders`, so that queue gets the
+ * settings of all samples. The worker for production comes last, because it runs until SIGTERM.
  */
 function combined(): string {
   const inOrders = hooks.replace(/^const backend.*\n/m, '').replace("('hooks',", "('orders',")

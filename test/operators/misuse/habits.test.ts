@@ -13,7 +13,7 @@ const saying = (text: RegExp) => [{ message: expect.stringMatching(text) }]
 
 /** The warnings of a program on the messages a, b and c. */
 async function warningsOf(program) {
-  const warnings = []
+  const warnings: millrace.MillraceWarning[] = []
   await marbles(async ({ testQueue }) => {
     await program(testQueue('(abc)', undefined, { onWarning: (warning) => warnings.push(warning) }))
     await wait(15_000)

@@ -76,7 +76,7 @@ it.each([
   ['an error that follows the delivery', [rx.take(1), rx.concatWith(broken), rx.delay(5)]],
 ])('%s costs no attempt, and causes no warning', (_, operators) =>
   marbles(async ({ testQueue }) => {
-    const warnings = []
+    const warnings: string[] = []
     const queue = testQueue('a', undefined, { maxDeliveries: 1, onWarning: ({ kind }) => warnings.push(kind) })
     await expect(run(pipe(queue.source(), ...operators, lanes))).rejects.toThrow()
     expect([await queue.stats(), warnings]).toMatchObject([{ ready: 1, dead: 0 }, []])

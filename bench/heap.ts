@@ -9,7 +9,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { grown, heapMiB, MESSAGES, MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
 import { runBench } from './support/runner.js'
 import { type Sample, timed } from './support/scenario.js'
-import { scaled } from './support/trial.js'
+import { chosen, scaled } from './support/trial.js'
 
 const SOURCES = scaled(100_000)
 
@@ -89,9 +89,11 @@ await runBench({
   durability: 'none',
   packages: ['millrace', 'rxjs'],
   rounds: 1,
-  scenarios: CONTENDERS.map((contender) => ({
-    title: contender.name,
-    baseline: contender.name,
-    contenders: [contender],
-  })),
+  scenarios: chosen(
+    CONTENDERS.map((contender) => ({
+      title: contender.name,
+      baseline: contender.name,
+      contenders: [contender],
+    })),
+  ),
 })

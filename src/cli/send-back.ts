@@ -58,20 +58,22 @@ export async function sendOne(
 }
 
 export async function sendAll(home: Queue, from: Queue, options: SendBackOptions, signal: AbortSignal): Promise<void> {
-  const { chosen, filter } = await choose(home, from, options, signal)
   const [first, other] = [home.name, from.name].map(shellWord)
+  const line = new ProgressLine()
+  line.show(`Reading ${other}`, 0, 1)
+  const { chosen, filter } = await choose(home, from, options, signal).finally(() => line.clear())
   const show = (result: RequeueReport, text: string): void =>
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
   if (chosen === 0) return show({ requeued: 0, left: [] }, `${other} has no such letters of ${first}.`)
   const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`
   if (!(await abortable(signal, mayGoOn(action, options)))) return
 
-  const line = new ProgressLine()
   let sent = 0
   const onProgress = ({ requeued, left }: { requeued: number; left: number }): void => {
     sent = requeued
     line.show(`Sent back ${requeued} of ${chosen}`, requeued + left, chosen)
   }
+  onProgress({ requeued: 0, left: 0 })
   const sending = home.deadLetters.requeueAll({ from, filter, signal, onProgress }).finally(() => line.clear())
   const result = await sending.catch((error) => {
     process.stderr.write(`Stopped after ${sent} of ${chosen}. The same command sends the rest.\n`)

@@ -41,7 +41,7 @@ describe('retry --from', () => {
     expect(await ids()).toEqual([])
     const { out, err } = await retry(...words, '--yes', '--json')
     expect(JSON.parse(out)).toEqual({ queue: 'q', from: 'refused', requeued: expected.length, left: [] })
-    expect(err).toBe(`Sent back ${expected.length} of ${expected.length}\n`)
+    expect(err).toBe(`Reading refused\nSent back ${expected.length} of ${expected.length}\n`)
     expect(await ids()).toEqual(expected)
   })
 

@@ -243,7 +243,7 @@ it('a file that dies at max goes to the queue of deadLetter({ to })', () =>
     const to = helpers.testQueue('')
     const split = flatMapPayload(upTo, { setAside: { to: badRows, when, max: 1 } })
     await work([deadLetter({ to }), split, parsing([1, 2]), mergeMap(worker(1), 1)])
-    expect([await state(), await to.size()]).toEqual(['done', 1])
+    expect([await state(), await to.size()]).toEqual(['dead-elsewhere', 1])
   }))
 
 describe('a bad row that the codec refuses is converted', () => {

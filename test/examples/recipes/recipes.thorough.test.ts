@@ -10,6 +10,7 @@ import { NUMBERS, namesOf, RECIPES } from './recipes.js'
 const EXEMPT = {
   autoAck: 'The page says that it delivers at most once',
   'context.with(contextOf(delivery)': 'It does no work',
+  'letter.forward(orders': 'It does no work. See the scenarios of routed letters in the conformance suite',
   'ackWithin(': 'The ack and the work are one transaction of PostgreSQL. See test/transactions and test/package/orms',
   'ackIn(': 'The ack and the work are one transaction of SQLite. See test/transactions',
 }

@@ -55,7 +55,7 @@ it.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd', 'cluster', 'postgres a
     await failAll(home, from, { lanes: 50 })
     await expectStats(from, { ready: 1_000 })
 
-    const handled = []
+    const handled: number[] = []
     const stop = new AbortController()
     const working = home.work(({ payload }) => void handled.push(payload), { concurrency: 50, signal: stop.signal })
     // A store in memory would die with its sender.

@@ -6,6 +6,7 @@ import {
   type Enqueued,
   type FailureOf,
   mergeMap,
+  type PageState,
   pipe,
   Queue,
   type RunWorkerOptions,
@@ -31,8 +32,13 @@ const MINUTE_MS = 60_000
 const ATTEMPTS = { mail: 12, report: 1, video: 3 }
 
 export function openJobs(backend: Backend): Queue<Job> {
-  // The last delivery is for `refuseIfCrashed`. The history lets `jobs.get` show a finished job with its result.
-  return new Queue('jobs', { backend, maxDeliveries: ATTEMPTS.mail + 1, perKey: {}, history: {} })
+  return new Queue('jobs', {
+    backend,
+    maxDeliveries: ATTEMPTS.mail + 1, // the last delivery is for `refuseIfCrashed`
+    perKey: {},
+    history: {}, // keeps finished jobs, with their results
+    waitForStoreMs: 60 * MINUTE_MS, // `addJob` outlasts a restart of the store
+  })
 }
 
 /**
@@ -41,6 +47,12 @@ export function openJobs(backend: Backend): Queue<Job> {
  */
 export function addJob(jobs: Queue<Job>, job: Job): Promise<Enqueued> {
   return jobs.enqueue(job, { id: `${job.kind}-${job.row}`, key: job.kind })
+}
+
+/** Reads ten jobs of a state for an admin's list. Pass the `next` of one page as `after` to get the following page. */
+export async function listJobs(jobs: Queue<Job>, state: PageState, after?: string): Promise<object> {
+  const { items, total, next } = await jobs.peekPage({ state, limit: 10, after })
+  return { jobs: items.map(({ id, payload, enqueuedAt }) => ({ id, payload, enqueuedAt })), total, next }
 }
 
 export function runJobs(

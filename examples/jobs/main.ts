@@ -3,13 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { serve } from '@hono/node-server'
 import Database from 'better-sqlite3'
 import { Hono } from 'hono'
+import { InvalidOptionError, type PageState } from 'millrace'
+import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { addJob, openJobs, runJobs, type Services } from './jobs.js'
+import { addJob, listJobs, openJobs, runJobs, type Services } from './jobs.js'
 import { Rows } from './rows.js'
 
-const { PORT = 3000, MAIL_URL = 'http://127.0.0.1:4000/', SCENE_MS = 60_000 } = process.env
+const { PORT = 3000, MAIL_URL = 'http://127.0.0.1:4000/', SCENE_MS = 60_000, JOBS_REDIS_URL } = process.env
 
-const jobs = openJobs(sqliteBackend('jobs.db'))
+const jobs = openJobs(JOBS_REDIS_URL ? redisBackend(JOBS_REDIS_URL) : sqliteBackend('jobs.db'))
 const rows = new Rows(new Database('application.db'))
 
 /** The report and the encoder are stand-ins. */
@@ -29,6 +31,14 @@ const app = new Hono()
   )
   .post('/videos', async (c) => c.json(await addJob(jobs, { kind: 'video', row: rows.add(), scenes: 180 }), 202))
   .get('/failed', (c) => c.json(rows.failed()))
+  .get('/jobs', async (c) => {
+    try {
+      return c.json(await listJobs(jobs, c.req.query('state') as PageState, c.req.query('after')))
+    } catch (error) {
+      if (error instanceof InvalidOptionError) return c.json({ error: error.message }, 400)
+      throw error
+    }
+  })
   .get('/jobs/:id{[\\w-]{1,64}}', async (c) => {
     const status = await jobs.get(c.req.param('id'))
     return status ? Response.json(status) : c.notFound()

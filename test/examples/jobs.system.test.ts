@@ -8,6 +8,8 @@ import { expect, it } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { STEADY } from '../support/child.js'
 import { ProcessGroup } from '../support/process-group.system.js'
+import { elapse } from '../support/real-time.js'
+import { startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
 
 const program = await bundled(new URL('../../examples/jobs/main.ts', import.meta.url))
@@ -34,6 +36,32 @@ it('the status route shows a report and a video that end while a mail waits for 
   expect(await read('/jobs/mail-1')).toMatchObject({ attempts: 1, payload: { to: 'ada@example.org' } })
   expect(await read('/jobs/video-3')).toMatchObject({ result: 'video-3.mp4' })
   expect([await read('/failed'), (await fetch(`${url}/jobs/mail-9`)).status]).toEqual([[], 404])
+  service.signalAll('SIGTERM')
+  expect(await service.ended).toBe(0)
+})
+
+it('the server takes jobs during a slow restart of Redis, and then lists them page by page', async (test) => {
+  const redis = await startRedis({ appendOnly: true })
+  test.onTestFinished(() => redis.stop())
+  const env = { PORT: '0', JOBS_REDIS_URL: redis.url }
+  const cwd = mkdtempSync(join(tmpdir(), 'millrace-jobs-'))
+  const service = new ProcessGroup(test, [process.execPath, STEADY, program], { env, cwd })
+  const url = await service.hear(/http:\S+/)
+  const list = async (query: string) => (await fetch(`${url}/jobs?${query}`)).json()
+  expect(await list('state=dead')).toEqual({ jobs: [], total: 0 })
+
+  await redis.kill()
+  const posts = Array.from({ length: 12 }, () => fetch(`${url}/reports/2027-01`, { method: 'POST' }))
+  // By default, an enqueue gives up after 10 s.
+  await elapse(12_000).then(() => redis.restart())
+  expect(await Promise.all(posts)).toMatchObject(Array(12).fill({ status: 202 }))
+
+  await until('all reports have ended', async () => (await list('state=finished')).total === 12)
+  const first = await list('state=finished')
+  const second = await list(`state=finished&after=${first.next}`)
+  const ids = new Set([...first.jobs, ...second.jobs].map(({ id }) => id))
+  expect([first.jobs.length, ids.size, second.next]).toEqual([10, 12, undefined])
+  expect(await list('state=dead&after=7')).toEqual({ error: expect.stringContaining('after') })
   service.signalAll('SIGTERM')
   expect(await service.ended).toBe(0)
 })

@@ -1,6 +1,6 @@
 /** The example of an application's jobs, and the manual's recipes for such jobs, in virtual time. */
 import Database from 'better-sqlite3'
-import { Queue } from 'millrace'
+import { consume, pipe, Queue, retryLater, route } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -139,7 +139,7 @@ it('with a backoff for each kind, timeoutMs still lets a silent job of three hou
   inHours(async () => {
     const jobs = new Queue('jobs', { backend: memoryBackend() })
     await jobs.enqueue({ kind: 'pdf' })
-    const work = programOf({ page: 'manual/coming-from', from: 'const withBackoff', within: '$; return worker' })
+    const withBackoff = pipe(jobs.source(), route('kind', { pdf: retryLater(() => 300_000) }))
     const options = { timeoutMs: 5 * HOUR, signal: stopAt(3 * HOUR + MINUTE) }
-    expect(await work({ jobs, options, runJob: () => wait(3 * HOUR) })).toMatchObject({ acked: 1, lost: 0 })
+    expect(await consume(withBackoff, () => wait(3 * HOUR), options)).toMatchObject({ acked: 1, lost: 0 })
   }))

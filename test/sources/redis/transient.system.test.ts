@@ -92,26 +92,28 @@ describe('a requester that is cut off', () => {
   })
 })
 
-it.each([{}, { perKey: {}, rate: { limit: 9, perMs: 60_000 } }, { ageing: { stepMs: 1 } }])(
-  'each key of an ephemeral topic has an expiry after each verb, with %o',
-  async (options) => {
-    const server = await freshServer()
-    const [backend, redis] = [backendOn(server.url), inspect(server)]
-    const topic = new Topic('news', { backend, ephemeral: true, ...options })
-    const client = new Client(backend, (await topic.group('g')).name)
-    const { configure: _, ...verbs } = VERBS
-    const publishes = [{}, { key: 'k' }, { ttlMs: 60_000 }, { delayMs: 60_000 }].map(
-      (each) => () => topic.publish(1, each),
-    )
-    for (const verb of [...publishes, ...Object.values(verbs), ...publishes]) {
-      await verb(client, client.token())
-      for (const key of await allKeys(redis)) expect(await redis.pttl(key), key).toBeGreaterThan(0)
-    }
-    await topic.removeGroup('g')
-    expect(await allKeys(redis)).toEqual(['millrace:{@topic/news}:queue'])
-    expect(await redis.pttl('millrace:{@topic/news}:queue')).toBeLessThanOrEqual(300_000)
-  },
-)
+it.each([
+  {},
+  { perKey: {}, rate: { limit: 9, perMs: 60_000 } },
+  { ageing: { stepMs: 1 } },
+  { ageing: { stepMs: 1 }, perKey: {} },
+])('each key of an ephemeral topic has an expiry after each verb, with %o', async (options) => {
+  const server = await freshServer()
+  const [backend, redis] = [backendOn(server.url), inspect(server)]
+  const topic = new Topic('news', { backend, ephemeral: true, ...options })
+  const client = new Client(backend, (await topic.group('g')).name)
+  const { configure: _, ...verbs } = VERBS
+  const publishes = [{}, { key: 'k' }, { ttlMs: 60_000 }, { delayMs: 60_000 }].map(
+    (each) => () => topic.publish(1, each),
+  )
+  for (const verb of [...publishes, ...Object.values(verbs), ...publishes]) {
+    await verb(client, client.token())
+    for (const key of await allKeys(redis)) expect(await redis.pttl(key), key).toBeGreaterThan(0)
+  }
+  await topic.removeGroup('g')
+  expect(await allKeys(redis)).toEqual(['millrace:{@topic/news}:queue'])
+  expect(await redis.pttl('millrace:{@topic/news}:queue')).toBeLessThanOrEqual(300_000)
+})
 
 it('a lost queue comes back with its last settings, not with a mix of earlier ones', async () => {
   const server = await freshServer()
@@ -119,13 +121,13 @@ it('a lost queue comes back with its last settings, not with a mix of earlier on
   const first = queueOn(backendOn(server.url), { ephemeral: true, ageing: { stepMs: 5 } }, 'q')
   await first.enqueue('a')
   await redis.flushall()
-  // Ageing and `perKey` exclude each other.
   await queueOn(backendOn(server.url), { ephemeral: true, perKey: { concurrency: 1 } }, 'q').enqueue('b')
   await first.configure({ maxDeliveries: 2 })
   await redis.flushall()
   for (const payload of ['c', 'd']) await first.enqueue(payload, { key: 'k' })
   expect(await first.tryReceive()).toMatchObject({ payload: 'c' })
   expect(await first.tryReceive()).toBeUndefined()
+  expect(await redis.hget('millrace:{q}:queue', 'ageing')).toBeOneOf([null, 'null'])
 })
 
 it('no key of a lasting group expires after its close', async () => {

@@ -3,6 +3,7 @@
  */
 import { asBuffer } from '../contract/codec.js'
 import type { LogLine } from '../contract/driver.js'
+import { originOf } from '../contract/origin.js'
 
 /** The bound keeps a text of nothing but escapes from overflowing the stack. */
 const JSON_ESCAPES = /(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g
@@ -23,7 +24,9 @@ export interface Searchable {
 /** Whether the id, the key or an error has the text. Or the payload, a header, the result or the log, unless they are hidden. */
 export function mentions(message: Searchable, text: string, hidePayloads = false): boolean {
   const { id, key = '', errors = [], reason = '', lastError = '', bytes, headers = {}, result, log = [] } = message
-  if ([id, key, reason, lastError, ...errors].some((part) => contains(part, text))) return true
+  const origin = originOf(headers)
+  const alwaysShown = [id, key, reason, lastError, ...errors, ...(origin ? [origin.id, origin.reason] : [])]
+  if (alwaysShown.some((part) => contains(part, text))) return true
   if (hidePayloads) return false
   const values = (result ? [bytes, result] : [bytes]).map((value) => asBuffer(value).toString())
   const parts = [...values, ...Object.entries(headers).flat(), ...log.map((line) => line.text)]

@@ -4,6 +4,7 @@
 import { type Command, Option } from 'commander'
 import type { Encoded } from '../../contract/codec.js'
 import { printable, shellWord } from '../../contract/safe-text.js'
+import { findMoved } from '../../diagnosis/dead/follow.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, RetryReply } from '../../index.js'
 import { retryInFreeRoom } from '../../queue/dead-scan.js'
@@ -97,7 +98,7 @@ async function retry(opened: OpenedQueue, id: string, options: RetryOptions): Pr
   const state = await retryInFreeRoom(queue, id)
   const isGone = state === 'finished' || state === 'unknown'
   const hint = settings.history && isGone ? ' The subcommand rerun enqueues a copy from the history.' : ''
-  const moved = isGone && (await describeMove(opened, id, options))
+  const moved = isGone && !options.json && (await describeMove(opened, id, options))
   report(id, state, moved || `${shellWord(id)} ${RETRIED[state]}${hint}`, options)
   if (state === 'finished') process.exitCode = 1
 }
@@ -117,9 +118,15 @@ function payloadFor({ queue, settings }: OpenedQueue, json: string | undefined):
 }
 
 /** Says where a routed letter has gone, and how to take it back. Returns `undefined` for any other message. */
-async function describeMove({ queue }: OpenedQueue, id: string, options: RetryOptions): Promise<string | undefined> {
+async function describeMove(
+  { backend, queue }: OpenedQueue,
+  id: string,
+  options: RetryOptions,
+): Promise<string | undefined> {
   const explained = await queue.explain(id)
-  const movedTo = explained.state === 'dead-elsewhere' ? explained.movedTo : undefined
+  if (explained.state !== 'dead-elsewhere' && explained.state !== 'unknown') return undefined
+  const search = () => findMoved(backend, queue.name, ({ origin }) => origin.queue === queue.name && origin.id === id)
+  const movedTo = ('movedTo' in explained ? explained.movedTo : undefined) ?? (await search())?.holder
   if (movedTo === undefined) return undefined
   const payload = options.payload === undefined ? [] : ['--payload', 'JSON']
   const line = commandLine('retry', options.url, [queue.name, id], ['--from', movedTo, ...payload])

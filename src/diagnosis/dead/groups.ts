@@ -1,6 +1,7 @@
 /**
  * Counts dead letters by their errors.
  */
+import type { Origin } from '../../contract/origin.js'
 import { groupOf } from '../errors.js'
 import { lineOf } from '../matching.js'
 
@@ -45,5 +46,26 @@ export class LetterGroups<Sample> {
       .slice(0, limit)
     const ungrouped = groups.reduce((rest, { count }) => rest - count, this.count)
     return { groups, ...(ungrouped > 0 && { ungrouped }) }
+  }
+}
+
+/** Counts the routed letters of one holder by their home, and then by their errors. Rows have groups of their own. */
+export class RoutedGroups<Sample> {
+  readonly #homes = new Map<string, { home: string; areRows: boolean; letters: LetterGroups<Sample> }>()
+
+  /** Any producer can write headers, so `limit` bounds the homes, and the groups of each. */
+  constructor(readonly limit: number) {}
+
+  add({ queue: home, part, reason }: Origin, deadAt: number, newest: Sample, shown = reason): void {
+    const areRows = part !== undefined
+    const key = `${areRows} ${home}`
+    if (!this.#homes.has(key) && this.#homes.size < this.limit)
+      this.#homes.set(key, { home, areRows, letters: new LetterGroups(this.limit) })
+    this.#homes.get(key)?.letters.add({ reason, deadAt }, newest, shown)
+  }
+
+  /** The home with the most letters comes first. */
+  get homes(): { home: string; areRows: boolean; letters: LetterGroups<Sample> }[] {
+    return [...this.#homes.values()].sort((one, other) => other.letters.count - one.letters.count)
   }
 }

@@ -8,6 +8,7 @@ import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
 import { isAbandoned } from './abandoned.js'
 import { findBlocker, isolationAdvice } from './blocker.js'
 import { type Facts, FEW, LONG_WAIT_MS, WAIT_MS, waiting } from './facts.js'
+import { describeLetters, keptLetters } from './failing.js'
 import { forecastOf } from './forecast.js'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
 import { isStalledByOutage } from './outage.js'
@@ -19,7 +20,7 @@ const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quo
 
 export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend } = facts
-  if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS) return undefined
+  if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS || keptLetters(facts)) return undefined
   // A worker that only fails claims rarely.
   if (isStalledByOutage(facts)) return undefined
   if (isAbandoned(facts, trend)) return noConsumer(facts)
@@ -54,7 +55,7 @@ function noConsumer(facts: Facts): Finding {
   return {
     code: 'no-consumer',
     severity: stats.oldestReadyAgeMs < MINUTE_MS ? 'warning' : 'alarm',
-    sentence: `No worker takes messages from this queue. ${waiting(stats)}`,
+    sentence: `No worker takes messages from this queue. ${waiting(stats)} ${describeLetters(facts) ?? ''}`.trimEnd(),
     remedy: {
       text: obstacle
         ? `Start a worker if none is running. The last report says: ${obstacle}`

@@ -24,7 +24,7 @@ import { Monitor } from './monitor/monitor.js'
 import { type Location, locationOf, withLinksFrom } from './mount-path.js'
 import type { DashboardAccess, DashboardAction, DashboardOptions } from './options.js'
 import { pageFiles } from './page-files.js'
-import type { Route } from './route.js'
+import type { Route, RouteContext } from './route.js'
 import { ROUTES } from './routes/table.js'
 import { StoreQueues, type Target, targetOf } from './store-queues.js'
 
@@ -116,14 +116,20 @@ export class Dispatcher {
   }
 
   async #admit(access: DashboardAccess, { action, changes, consumes }: Endpoint, { signal }: HttpCall): Promise<void> {
-    const { authorize, readOnly, hidePayloads } = this.options
-    const where = access.queue === undefined ? '' : ` on queue ${describeValue(access.queue)}`
-    if ((await abortable(signal, Promise.resolve(authorize({ ...access })))) !== true)
-      throw new Refusal('FORBIDDEN', `you may not use ${action}${where}`)
-    signal.throwIfAborted()
+    const { readOnly, hidePayloads } = this.options
+    await this.#authorize(access, signal)
     if (readOnly && changes) throw new Refusal('FORBIDDEN', `this server is read-only, and ${action} changes the store`)
     if (hidePayloads && consumes)
       throw new Refusal('FORBIDDEN', `this server hides payloads, and ${action} would show one`)
+  }
+
+  async #authorize(access: DashboardAccess, signal: AbortSignal): Promise<void> {
+    const { authorize } = this.options
+    const where = access.queue === undefined ? '' : ` on queue ${describeValue(access.queue)}`
+    const why = access.partOf ? `, which this ${access.partOf} needs` : ''
+    if ((await abortable(signal, Promise.resolve(authorize({ ...access })))) !== true)
+      throw new Refusal('FORBIDDEN', `you may not use ${access.action}${where}${why}`)
+    signal.throwIfAborted()
   }
 
   #runAction(route: ActionRoute, { httpCall, access, target }: RoutedCall): Promise<object | undefined> {
@@ -138,9 +144,12 @@ export class Dispatcher {
     const { signal } = httpCall
     const { backend, readOnly = false, hidePayloads = false } = this.options
     const args = (await readArguments(httpCall, access, route)) as never
-    const queue = () => abortable(signal, this.#openQueue(call))
+    const queue = (other?: string) =>
+      abortable(signal, this.#openQueue(other === undefined ? call : { ...call, target: targetOf(other, undefined) }))
+    const authorize: RouteContext['authorize'] = (action, other) =>
+      this.#authorize(furtherAccess(access, action, other), signal)
     const [monitor, workflows] = [this.#monitor, this.#workflows]
-    const context = { backend, monitor, workflows, name, readOnly, hidePayloads, signal, queue, httpCall }
+    const context = { backend, monitor, workflows, name, readOnly, hidePayloads, signal, queue, authorize, httpCall }
     if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
     const running = route.run(context, args)
     // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
@@ -150,7 +159,7 @@ export class Dispatcher {
   }
 
   async #openQueue({ httpCall, access, target }: RoutedCall): Promise<Queue> {
-    const { group } = access
+    const { group } = target as Target
     const found = await this.#queues.find(target as Target, access.action, httpCall)
     if (found instanceof Queue !== (group === undefined)) {
       const is = found instanceof Queue ? 'a queue, and has no groups' : 'a topic. Name one of its groups'
@@ -165,6 +174,17 @@ export class Dispatcher {
     const { contentType, text } = await abortable(httpCall.signal, metricsOf(this.#monitor))
     return beginDocument(httpCall, contentType, Buffer.from(text))
   }
+}
+
+/** Makes the access of another action, as if the client had requested that. An `authorize` may go by the URL. */
+function furtherAccess(access: DashboardAccess, action: DashboardAction, other: string | undefined): DashboardAccess {
+  const { queue, group } = other === undefined ? access : targetOf(other, undefined)
+  const url = new URL(access.request.url)
+  const name = other && encodeURIComponent(other).replace(/^\.\.?$/, ',$&')
+  url.pathname = url.pathname.replace(/\/([^/]+)\/[^/]+\/?$/, (_, own) => `/${name ?? own}/${action}`)
+  if (other !== undefined) url.searchParams.delete('group')
+  const { method, headers } = access.request
+  return { ...access, request: new Request(url, { method, headers }), action, queue, group, partOf: access.action }
 }
 
 async function sendFile({ httpCall, location, name }: RoutedCall): Promise<object | undefined> {

@@ -10,7 +10,7 @@ import type { Workflow } from '../../workflow/index.js'
 import type { HttpCall } from '../http-call.js'
 import type { Signature } from '../input/arguments.js'
 import type { Monitor } from './monitor/monitor.js'
-import type { OperatingAction } from './options.js'
+import type { DashboardAction, OperatingAction } from './options.js'
 
 export interface Route extends Signature {
   /** Below `basePath`. Its one parameter is `:name`, as in `/queues/:name/pause`. */
@@ -44,8 +44,10 @@ export interface RouteContext {
   /** Aborts when the client goes away, or the dashboard closes. */
   readonly signal: AbortSignal
   /**
-   * Opens the queue `name`, whatever its codec. Rejects with status 404 if the store does not have it, and creates none.
-   * Requests share the object, so do not close it.
+   * Opens the queue `name` or an `other`, whatever its codec. Rejects with status 404 if the store does not have it,
+   * and creates none. Requests share the object, so do not close it.
    */
-  queue(): Promise<Queue>
+  queue(other?: string): Promise<Queue>
+  /** Rejects with status 403 unless the client may also use this action, on the queue `name` or on an `other`. */
+  authorize(action: DashboardAction, other?: string): Promise<void>
 }

@@ -1,11 +1,11 @@
 /**
- * Requeues or purges all dead letters that match:
+ * Requeues, sends back or purges all dead letters that match:
  *
  *   counting ──▶ counted ──confirm──▶ working ──▶ done, stopped or failed
  *       └──▶ failed
  */
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
+import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
 import { post, type RequestError } from '../state/api.js'
@@ -16,17 +16,20 @@ import { urlOf } from '../text/address.js'
 import { count, counted, duration, sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
 import { queueTitle, quotedInFull } from '../text/names.js'
+import { describeLeft, type Left } from '../text/results.js'
 import { Dialog } from './dialog.js'
+import { Way } from './letter.js'
 
+const REQUEUE = {
+  route: 'requeue-dead',
+  look: 'primary',
+  effect: 'Each begins anew with attempt 1. Fix the cause first, or they die again.',
+}
 const VERBS = {
-  requeue: {
-    name: 'Requeue',
-    doing: 'Requeueing',
-    done: 'Requeued',
-    look: 'primary',
-    effect: 'Each begins anew with attempt 1. Fix the cause first, or they die again.',
-  },
+  requeue: { ...REQUEUE, name: 'Requeue', doing: 'Requeueing', done: 'Requeued' },
+  'send-back': { ...REQUEUE, name: 'Send back', doing: 'Sending back', done: 'Sent back' },
   purge: {
+    route: 'purge-dead',
     name: 'Purge',
     doing: 'Purging',
     done: 'Purged',
@@ -38,13 +41,13 @@ const VERBS = {
 interface Job {
   queue: string
   verb: keyof typeof VERBS
-  selection: DeadSelection
+  selection: RoutedSelection
 }
 
 type Phase =
   | { name: 'counting' }
   | { name: 'failed'; error: RequestError }
-  | { name: 'counted' | 'working'; total: number; selection: DeadSelection }
+  | { name: 'counted' | 'working'; total: number; selection: RoutedSelection }
 
 export function confirmBulk(job: Job): void {
   dialog.value = <BulkDialog {...job} />
@@ -54,7 +57,7 @@ function useJob({ queue, verb, selection }: Job) {
   const [phase, setPhase] = useState<Phase>({ name: 'counting' })
   const [progress, setProgress] = useState(0)
   const [closed] = useState(() => new AbortController())
-  const sender = (action: string) => (step: DeadSelection) => post<DeadStep>(urlOf(['queues', queue, action]), step)
+  const sender = (action: string) => (step: RoutedSelection) => post<DeadStep>(urlOf(['queues', queue, action]), step)
 
   useLayoutEffect(() => {
     countLetters({ selection, send: sender('count-dead'), signal: closed.signal, onProgress: setProgress }).then(
@@ -73,23 +76,29 @@ function useJob({ queue, verb, selection }: Job) {
     }
     onProgress(0)
     setPhase({ ...phase, name: 'working' })
-    const bulk = { selection: phase.selection, send: sender(`${verb}-dead`), signal: closed.signal, onProgress }
+    const left: Left[number][] = []
+    const send = async (step: RoutedSelection) => {
+      const answer = await sender(VERBS[verb].route)(step)
+      left.push(...(answer.left ?? []))
+      return answer
+    }
+    const bulk = { selection: phase.selection, send, signal: closed.signal, onProgress }
     const end = await changeLetters(bulk, phase.total, perSecond).catch((error: RequestError) => error)
     if (!closed.signal.aborted) closeDialog()
-    notify(describeEnd(VERBS[verb].done, changed, phase.total, end))
+    notify(describeEnd(VERBS[verb].done, changed, phase.total, end, left))
     readAgain()
   }
   return { phase, progress, start }
 }
 
-function describeEnd(done: string, changed: number, total: number, end: boolean | RequestError): Label {
+function describeEnd(done: string, changed: number, total: number, end: boolean | RequestError, left: Left): Label {
   const part = `${done} ${count(changed)} of ${counted(total, 'dead letter')}.`
   if (end === false) return [`Stopped. ${part}`, 'note']
   if (end !== true) {
     const doubt = end.isInDoubt ? ' The last step is not confirmed, and may have taken effect.' : ''
     return [`${sentence(end.message)} ${part}${doubt}`, 'alarm']
   }
-  if (changed < total) return [`${part} The others were gone already.`, 'warning']
+  if (changed < total) return [`${part} ${describeLeft(left) || 'The others were gone already.'}`, 'warning']
   return [`${done} ${counted(changed, 'dead letter')}.`, 'good']
 }
 
@@ -119,7 +128,7 @@ function BulkDialog(job: Job) {
         </p>
       )}
       {isAsking && <p>{effect}</p>}
-      {isAsking && job.verb === 'requeue' && total > 1 && <RateField {...{ total, perSecond, setPerSecond }} />}
+      {isAsking && job.verb !== 'purge' && total > 1 && <RateField {...{ total, perSecond, setPerSecond }} />}
       {phase.name === 'working' && (
         <div class="field">
           <progress max={total} value={progress} aria-label="Progress" />
@@ -140,11 +149,12 @@ function titleOf({ verb }: Job, phase: Phase): string {
   return phase.total === 0 ? 'No dead letter matches' : `${VERBS[verb].name} ${letters}?`
 }
 
-function Scope({ queue, selection: { error, text } }: Job) {
+function Scope({ queue, selection: { error, text, from } }: Job) {
   const which = error === undefined ? ' whose error contains:' : ' with this error:'
   const pattern = error ?? text
   return (
     <>
+      {from !== undefined && <Way from={from} to={queue} />}
       <p>
         <Text>{`All dead letters of ${quotedInFull(queueTitle(queue))}${pattern === undefined ? '.' : which}`}</Text>
       </p>

@@ -2,7 +2,7 @@
  * Counts, requeues or purges many dead letters, one bounded step after the other. The server keeps no job, so the work ends
  * with the dashboard's last request.
  */
-import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
+import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.js'
 
 /** At a rate, a second has so many steps. One step a second would arrive as a burst. */
 const STEPS_PER_SECOND = 4
@@ -12,15 +12,15 @@ const MAX_STEP = 200
 const BUSY_PAUSE_MS = 1000
 
 export interface Bulk {
-  readonly selection: DeadSelection
-  readonly send: (selection: DeadSelection) => Promise<DeadStep>
+  readonly selection: RoutedSelection
+  readonly send: (selection: RoutedSelection) => Promise<DeadStep>
   /** Ends the work after the step that is under way, so the total stays true. */
   readonly signal: AbortSignal
   readonly onProgress: (total: number) => void
 }
 
 /** Fulfils with the count, and with a selection that leaves out the letters that die from now on. */
-export async function countLetters(bulk: Bulk): Promise<{ total: number; selection: DeadSelection }> {
+export async function countLetters(bulk: Bulk): Promise<{ total: number; selection: RoutedSelection }> {
   let diedUntil = 0
   let total = 0
   for await (const { count, lastDeadAt = 0 } of steps(bulk)) {
@@ -40,7 +40,7 @@ export async function changeLetters(
   const most = Math.max(1, Math.min(MAX_STEP, Math.floor(perSecond / STEPS_PER_SECOND)))
   let total = 0
   let stepAt = performance.now()
-  const send = (step: DeadSelection) => bulk.send({ ...step, limit: Math.min(most, counted - total) })
+  const send = (step: RoutedSelection) => bulk.send({ ...step, limit: Math.min(most, counted - total) })
   for await (const { count, isDone } of steps({ ...bulk, send })) {
     total += count
     bulk.onProgress(total)

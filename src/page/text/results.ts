@@ -1,6 +1,8 @@
 /** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
 import type { CancelReply, RetryReply } from '../../contract/driver.js'
+import type { DeadStep } from '../../http/dashboard/answers.js'
 import type { Workflow } from '../../workflow/index.js'
+import { counted } from './format.js'
 import type { Label } from './labels.js'
 
 type ReplyOf<Verb extends 'send' | 'cancel'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
@@ -30,6 +32,18 @@ export const sent = (subject: string): Record<ReplyOf<'send'>, Label> => ({
   finished: [`${subject} does not wait for this value any more. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,
 })
+
+export type Left = NonNullable<DeadStep['left']>
+
+/** Says why routed letters have not gone back, in one sentence for each cause. */
+export function describeLeft(left: Left): string {
+  const causes = new Map<string, { count: number; sentence: string }>()
+  for (const { why, count, sentence } of left)
+    causes.set(why, { sentence, count: count + (causes.get(why)?.count ?? 0) })
+  return [...causes.values()]
+    .map(({ count, sentence }) => `${counted(count, 'letter')} stayed, because ${sentence}.`)
+    .join(' ')
+}
 
 function missing(subject: string): Record<'finished' | 'unknown', Label> {
   return {

@@ -117,9 +117,9 @@ describe('the load on the store', () => {
   it('is the same for ten tabs that poll out of phase as for one', async () => {
     expect(await loadOf(0)).toEqual({ queues: 0 })
     // Each search for the mark of an unfinished copy closes a driver.
-    expect(await loadOf(1)).toEqual({ queues: 10, stats: 30, settings: 3, close: 5 })
+    expect(await loadOf(1)).toEqual({ queues: 10, stats: 30, settings: 3, list: 3, close: 5 })
     // The last of ten tabs asks 1.8 s later than the first, and so begins one more poll before the minute is over.
-    expect(await loadOf(10)).toEqual({ queues: 11, stats: 31, settings: 3, close: 6 })
+    expect(await loadOf(10)).toEqual({ queues: 11, stats: 31, settings: 3, list: 3, close: 6 })
   })
 
   it('leaves no timer after a request, and no driver after a close', async () => {

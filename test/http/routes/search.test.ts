@@ -22,7 +22,8 @@ describe.each(LOCAL_STORES)('a search on %s', (kind) => {
     const { ask, searchAll } = setUp()
     const tight = '{"customer":"c31","name":"Lee, Ann","items":[1,2]}'
     await ask('/queues/q/push', `{"id":"tight","payload":${tight}}`)
-    await ask('/queues/q/push', '{"id":"loose","payload":{"customer": "c31", "name": "Lee, Ann", "items": [1, 2]}}')
+    const loose = '{"customer": "c31", "name": "Lee, Ann", "items": [1, 2]}'
+    await ask('/queues/q/push', { id: 'loose', payloadBase64: btoa(loose) })
     await ask('/queues/q/push', { id: 'other', payload: { customer: 'c310', name: 'Lee,Ann' } })
     const shown = layOut(tight).reduce((all, { text }) => all + text, '')
     for (const text of ['"customer": "c31"', '  "customer": "c31",', '"customer":"c31"', shown, 'Lee, Ann'])

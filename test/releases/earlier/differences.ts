@@ -257,4 +257,19 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test expects that good messages die in an outage that the release did not recognise.',
     line: 'The success of an older call no longer blames a message',
   },
+  {
+    tests: { '9bc5c828': ['messages of a paused key from the'] },
+    reason: 'The test expects the whole sentence of a finding, which now names the other paused keys too.',
+    line: 'Some texts of warnings and errors have changed',
+  },
+  {
+    tests: { '9bc5c828': ['the command turns the history on'] },
+    reason: 'The test expects that peek refuses to search dead letters.',
+    line: 'accept an input that an earlier one refused',
+  },
+  {
+    tests: { '9bc5c828': [LOAD_OF_TABS] },
+    reason: 'The test counts each request of the dashboard, which now looks for routed letters.',
+    line: 'one or two more reads of a queue',
+  },
 ]

@@ -97,11 +97,13 @@ export class Monitor {
     const claims = details.claims.map(showClaim)
     const { settings, pipelines, failingKeys } = details
     const series = queue.history.series()
+    const routedTo = this.#queues.filter(({ homes }) => homes.includes(name)).map((holder) => holder.name)
     return {
       ...queue.reading,
       settings,
       series,
       claims,
+      ...(routedTo.length > 0 && { routedTo }),
       ...(failingKeys && { failingKeys }),
       ...(pipelines.length > 0 && { pipelines }),
     }
@@ -187,9 +189,9 @@ export class Monitor {
   }
 }
 
-function summaryOf({ name, reading, error, history }: WatchedQueue): QueueSummary {
+function summaryOf({ name, reading, error, history, homes }: WatchedQueue): QueueSummary {
   const names = { name, ...(isGroup(name) && partsOfGroup(name)) }
   if (error || !reading) return { ...names, error: describeSafely(error?.message, undefined) }
   const { stats, findings, isDiagnosed } = reading
-  return { ...names, stats, findings, isDiagnosed, ...history.rates() }
+  return { ...names, stats, findings, isDiagnosed, ...(homes.length > 0 && { routedFrom: homes }), ...history.rates() }
 }

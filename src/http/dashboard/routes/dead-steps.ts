@@ -13,7 +13,7 @@ import { decodeCursor, encodeCursor } from './cursor.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
 
-const MAX_STEP_LETTERS = 1_000
+export const MAX_STEP_LETTERS = 1_000
 
 const ids: Rule = (value, field) => {
   if (!Array.isArray(value) || value.length === 0 || value.length > MAX_STEP_LETTERS)

@@ -1,16 +1,14 @@
 /**
- * Shows the messages of a queue: a page of them, the dead ones by their error, and one by its id.
+ * Shows the messages of a queue: a page of them, and one by its id.
  */
 import type { QueueStats } from '../../../contract/driver.js'
 import { describeValue } from '../../../contract/errors.js'
 import type { Enqueued } from '../../../contract/queue.js'
 import { adviseOnMessage } from '../../../diagnosis/advice.js'
-import { LetterGroups } from '../../../diagnosis/dead/groups.js'
-import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
-import type { DeadGroups, KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
+import type { KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { Scan } from './scan.js'
@@ -73,20 +71,6 @@ export function keyOf({ state, key }: Listing): string | undefined {
   throw new Refusal('INVALID_OPTION', 'key needs state=finished, because only the history has an index of keys')
 }
 
-export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): Promise<DeadGroups> {
-  return shareScan(context, ['dead-groups', text], async (scan, view) => {
-    const { dead } = await statsOf(scan)
-    const letters = new LetterGroups<Message>()
-    let searched = 0
-    for await (const stored of scan.messagesIn('dead', dead)) {
-      searched += 1
-      if ('deadAt' in stored && fitsError(stored.reason, { text })) letters.add(stored, showListed(stored, view))
-    }
-    const { groups, ...rest } = letters.largest(MAX_ROWS)
-    return { groups: groups.map(({ line: _, ...group }) => group), ...rest, searched, total: Math.max(dead, searched) }
-  })
-}
-
 export async function describeMessage(context: RouteContext, { id, number }: MessageQuery): Promise<MessageDetail> {
   const { backend, name, hidePayloads } = context
   const view = viewOf(insideOf(await context.queue()), context)
@@ -116,8 +100,8 @@ export async function shareScan<R>(context: RouteContext, key: unknown, read: (s
   return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal, view.hidePayloads), view))
 }
 
-function viewOf({ codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): View {
-  return { isJson: codec?.name === 'json', hidePayloads }
+function viewOf({ name, codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): View {
+  return { queue: name, isJson: codec?.name === 'json', hidePayloads }
 }
 
 export function statsOf({ open }: Scan): Promise<QueueStats> {

@@ -4,6 +4,7 @@
 import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
 import { asBuffer, storedJson } from '../../../contract/codec.js'
+import { originIn } from '../../../diagnosis/dead/routed.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import type { SeenClaim } from '../../../diagnosis/evidence.js'
 import { describeParts } from '../../../diagnosis/parts.js'
@@ -18,6 +19,7 @@ const MAX_LISTED_BYTES = 256
 const MAX_SHOWN_BYTES = 262_144
 
 export interface View {
+  readonly queue: string
   /** The queue has the codec for JSON. */
   readonly isJson: boolean
   readonly hidePayloads: boolean
@@ -27,16 +29,20 @@ export interface View {
 export function showListed(stored: Stored, view: View): Message {
   const error = lastErrorOf(stored)
   const errors = error === undefined ? [] : [headlineOf(error)]
-  return { ...factsOf(stored), errors, ...contentsOf(stored, view, MAX_LISTED_BYTES) }
+  const origin = originIn(view.queue, stored)
+  const routed = origin && { origin: { ...origin, reason: headlineOf(origin.reason) } }
+  return { ...factsOf(stored), errors, ...routed, ...contentsOf(stored, view, MAX_LISTED_BYTES) }
 }
 
 export function showWhole(stored: Stored & { readonly stack?: string }, view: View): Message {
   const extras = !view.hidePayloads && { headers: stored.headers ?? {}, ...(stored.log && { log: stored.log }) }
   const stack = stored.stack !== undefined && { stack: stored.stack }
+  const origin = originIn(view.queue, stored)
   return {
     ...factsOf(stored),
     errors: errorsOf(stored),
     ...stack,
+    ...(origin && { origin }),
     ...extras,
     ...contentsOf(stored, view, MAX_SHOWN_BYTES),
   }

@@ -1,49 +1,95 @@
-/** The dead letters of one queue, grouped by their error. With `error` in the address, one group and its letters. */
-import type { DeadGroups, DeadSelection } from '../../../http/dashboard/answers.js'
+/**
+ * The dead letters of one queue, grouped by their error. With `error` in the address, one group and its letters. With
+ * `search`, the letters that contain a text.
+ */
+import type { DeadGroups, DeadSelection, QueueHistory } from '../../../http/dashboard/answers.js'
 import { LinkButton, Refresh, SearchField } from '../../parts/controls.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
+import { useAbout } from '../../state/about.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
+import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from '../messages/found.js'
-import { BulkButtons, Group } from './group.js'
+import { BulkButtons, Group, SendBackButton } from './group.js'
+import { RoutedCard, RoutedTo } from './routed.js'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {
-  const { error } = query
-  const text = (!error && query['text']) || undefined
+  const { error, origin, search } = query
+  const showsAll = !error && !search
+  const text = (showsAll && query['text']) || undefined
   const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'once')
+  const holders = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'slow').data?.routedTo ?? []
   const selection: DeadSelection = text ? { text } : { all: true }
   const hasLetters = !answer.error && (answer.data?.total ?? 0) > 0
+  const label = useAbout().hidesPayloads ? 'Id or key' : 'Payload, id or key'
+  const show = (query: Query) => goTo(links.deadLetters(queue, query))
+  const bodyOf = (found: DeadGroups) => {
+    if (search) return <Matches {...{ queue, search, found, holders }} />
+    if (error) return <OneGroup {...{ queue, error, origin, found }} />
+    return (
+      <>
+        <RoutedTo holders={holders} />
+        {showsOwn(found, holders) && <AllGroups queue={queue} found={found} isFiltered={text !== undefined} />}
+        {found.routed?.map((letters) => (
+          <RoutedCard key={`${letters.areRows} ${letters.origin}`} {...{ queue, letters, selection }} />
+        ))}
+      </>
+    )
+  }
   return (
     <>
       <Heading title="Dead letters" trail={trailTo(queue)}>
-        {error && <LinkButton href={links.deadLetters(queue)}>Show all errors</LinkButton>}
-        {!error && hasLetters && (
+        <SearchField label={label} button="Search" value={search} onSearch={(search) => show({ search })} />
+        {!showsAll && <LinkButton href={links.deadLetters(queue)}>Show all errors</LinkButton>}
+        {showsAll && hasLetters && (
           <BulkButtons queue={queue} selection={selection} suffix={text ? ' all that match' : ' all'} />
         )}
       </Heading>
-      {!error && (
+      {showsAll && (
         <div class="row apart">
-          <SearchField
-            label="Filter by error"
-            button="Filter"
-            value={text}
-            onSearch={(text) => goTo(links.deadLetters(queue, { text }))}
-          />
+          <SearchField label="Filter by error" button="Filter" value={text} onSearch={(text) => show({ text })} />
           <Refresh at={answer.at} />
         </div>
       )}
-      <Loaded answer={answer}>
-        {(found) => (error ? <OneGroup {...{ queue, error, found }} /> : <AllGroups queue={queue} found={found} />)}
-      </Loaded>
+      <Loaded answer={answer}>{bodyOf}</Loaded>
     </>
   )
 }
 
-function AllGroups({ queue, found }: { queue: string; found: DeadGroups }) {
+/** "No dead letters" would be wrong beside routed ones. */
+function showsOwn({ total, routed }: DeadGroups, holders: readonly string[]): boolean {
+  return total > 0 || (!routed && holders.length === 0)
+}
+
+interface MatchesProps {
+  queue: string
+  search: string
+  found: DeadGroups
+  holders: readonly string[]
+}
+
+function Matches({ queue, search, found, holders }: MatchesProps) {
+  return (
+    <>
+      {(found.routed || showsOwn(found, holders)) && (
+        <Card title="Letters with this text">
+          <Found queue={queue} state={found.routed ? undefined : 'dead'} text={search} />
+        </Card>
+      )}
+      {holders.map((holder) => (
+        <Card key={holder} title={`Letters with this text in ${quoted(queueTitle(holder))}`}>
+          <Found queue={holder} state={undefined} text={search} origin={queue} />
+        </Card>
+      ))}
+    </>
+  )
+}
+
+function AllGroups({ queue, found, isFiltered }: { queue: string; found: DeadGroups; isFiltered: boolean }) {
   const { groups, ungrouped, searched, total } = found
   const read =
     searched < total ? `${count(searched)} of ${counted(total, 'dead letter')}` : counted(total, 'dead letter')
@@ -53,7 +99,7 @@ function AllGroups({ queue, found }: { queue: string; found: DeadGroups }) {
         <Empty
           icon="good"
           tone="good"
-          title="No dead letters"
+          title={isFiltered ? 'No dead letters with this error' : 'No dead letters'}
           action={<LinkButton href={links.queue(queue)}>Show the queue</LinkButton>}
         >
           A message that fails its last attempt appears here.
@@ -79,9 +125,24 @@ function AllGroups({ queue, found }: { queue: string; found: DeadGroups }) {
   )
 }
 
-function OneGroup({ queue, error, found }: { queue: string; error: string; found: DeadGroups }) {
-  const group = found.groups.find((each) => each.error === error)
-  const mayHaveMore = found.searched < found.total || found.ungrouped !== undefined
+interface OneGroupProps {
+  queue: string
+  error: string
+  /** The group is one of the letters that this queue has routed. */
+  origin: string | undefined
+  found: DeadGroups
+}
+
+function OneGroup({ queue, error, origin, found }: OneGroupProps) {
+  const own = { ...found, isCut: found.searched < found.total }
+  const lists = origin ? (found.routed ?? []).filter((letters) => letters.origin === origin) : [own]
+  const group = lists.flatMap(({ groups }) => groups).find((each) => each.error === error)
+  const mayHaveMore = lists.some(({ isCut, ungrouped }) => isCut || ungrouped)
+  const buttons = origin ? (
+    <SendBackButton home={origin} selection={{ error, from: queue }} />
+  ) : (
+    <BulkButtons queue={queue} selection={{ error }} />
+  )
   if (!group) {
     return (
       <div class="card">
@@ -89,7 +150,7 @@ function OneGroup({ queue, error, found }: { queue: string; error: string; found
           icon={mayHaveMore ? 'search' : 'good'}
           tone={mayHaveMore ? 'idle' : 'good'}
           title={mayHaveMore ? 'This error is not among the most frequent' : 'No dead letter has this error'}
-          action={mayHaveMore && <BulkButtons queue={queue} selection={{ error }} />}
+          action={mayHaveMore && buttons}
         >
           <Text>{error}</Text>
         </Empty>
@@ -99,10 +160,10 @@ function OneGroup({ queue, error, found }: { queue: string; error: string; found
   return (
     <>
       <ul class="card groups">
-        <Group queue={queue} group={group} isOpen />
+        <Group queue={queue} group={group} isRouted={!!origin} isOpen />
       </ul>
       <Card title="Letters with this error">
-        <Found queue={queue} state="dead" error={error} />
+        <Found queue={queue} state={origin ? undefined : 'dead'} error={error} origin={origin} />
       </Card>
     </>
   )

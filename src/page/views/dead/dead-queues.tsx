@@ -1,4 +1,4 @@
-/** The queues that have dead letters. */
+/** The queues that have dead letters, their own or routed ones. */
 import type { Overview } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
@@ -28,7 +28,10 @@ export function DeadQueuesView() {
 
 function DeadQueues({ queues }: Overview) {
   const readable = queues.filter((queue) => 'stats' in queue)
-  const rows = readable.filter(({ stats }) => stats.dead > 0).sort((one, other) => other.stats.dead - one.stats.dead)
+  const rows = readable
+    .map((queue) => ({ ...queue, letters: queue.stats.dead + (queue.routedFrom ? queue.stats.ready : 0) }))
+    .filter(({ letters }) => letters > 0)
+    .sort((one, other) => other.letters - one.letters)
   const unreadable = queues.length - readable.length
   return (
     <div class="card">
@@ -59,7 +62,7 @@ function DeadQueues({ queues }: Overview) {
                 )
               },
             },
-            { title: 'Dead', width: 'medium', look: 'number', cell: ({ stats }) => <Count value={stats.dead} /> },
+            { title: 'Dead', width: 'medium', look: 'number', cell: ({ letters }) => <Count value={letters} /> },
             {
               title: 'Actions',
               width: 'wide',

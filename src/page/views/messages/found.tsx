@@ -16,10 +16,12 @@ interface FoundProps {
   ofKey?: string | undefined
   /** The text of a group of dead letters. */
   error?: string
+  /** Only the letters that this queue has routed. */
+  origin?: string | undefined
 }
 
-export function Found({ queue, state, text, error, ofKey: key }: FoundProps) {
-  const urlAfter = (after?: string) => urlOf(['queues', queue, 'search'], { state, key, text, error, after })
+export function Found({ queue, state, text, error, origin, ofKey: key }: FoundProps) {
+  const urlAfter = (after?: string) => urlOf(['queues', queue, 'search'], { state, key, text, error, origin, after })
   // Another query, or a change of the store, begins the search anew.
   const search = `${changes.value} ${urlAfter()}`
   const [steps, setSteps] = useState<{ search: string; sum: SearchResult }>()

@@ -6,17 +6,19 @@ import { STEP } from '../../../contract/names.js'
 import { isPartsProgress } from '../../../contract/parts-progress.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmCancel, confirmPurge, confirmRerun } from '../../dialogs/confirm.js'
+import { confirmLetter } from '../../dialogs/letter.js'
 import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
-import { Action } from '../../parts/controls.js'
+import { Action, LinkButton } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { Badge, Instant, withLines } from '../../parts/text.js'
+import { Badge, Instant, NameLink, withLines } from '../../parts/text.js'
 import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
-import { trailTo, urlOf } from '../../text/address.js'
+import { links, trailTo, urlOf } from '../../text/address.js'
 import { count, dateAndTime, duration, timeOfDay } from '../../text/format.js'
-import { MESSAGE_STATES } from '../../text/labels.js'
+import { labelOfMessage } from '../../text/labels.js'
+import { queueTitle } from '../../text/names.js'
 
 const RETRY_VERBS: Partial<Record<Message['state'], string>> = { delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
@@ -26,11 +28,14 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
   return (
     <>
       <Heading
-        title={id}
+        title={fresh?.message?.origin?.id ?? id}
         trail={trailTo(queue)}
-        badge={fresh && <Badge label={MESSAGE_STATES[fresh.explanation.state]} />}
+        badge={fresh && <Badge label={labelOfMessage(fresh.explanation.state, fresh.message?.origin)} />}
       >
         {fresh?.message && <Actions queue={queue} message={fresh.message} />}
+        {fresh?.explanation.state === 'unknown' && (
+          <LinkButton href={links.deadLetters(queue, { search: id })}>Search dead letters</LinkButton>
+        )}
       </Heading>
       <Loaded answer={answer}>
         {(_, { explanation, advice, message }) => (
@@ -38,8 +43,8 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
             <Why
               subject="This message"
               advice={withoutKeyNote(advice)}
-              tone={MESSAGE_STATES[explanation.state][1]}
-              except={['retry', 'cancel']}
+              tone={labelOfMessage(explanation.state, message?.origin)[1]}
+              except={message?.origin && !message.endedAt ? ['retry', 'cancel', 'send-back'] : ['retry', 'cancel']}
             />
             {message && <Body message={message} />}
           </>
@@ -57,7 +62,8 @@ function withoutKeyNote(advice: Advice): Advice {
   }
 }
 
-function Actions({ queue, message: { id, state, number } }: { queue: string; message: Message }) {
+function Actions({ queue, message }: { queue: string; message: Message }) {
+  const { id, state, number } = message
   if (number !== undefined)
     return id.startsWith(STEP) ? null : (
       <Action icon="retry" onClick={() => confirmRerun(queue, id, number)}>
@@ -75,9 +81,33 @@ function Actions({ queue, message: { id, state, number } }: { queue: string; mes
           Cancel
         </Action>
       )}
+      <LetterActions queue={queue} message={message} />
       {RETRY_VERBS[state] && (
         <Action icon={state === 'delayed' ? 'play' : 'retry'} look="primary" onClick={() => retry(queue, id)}>
           {RETRY_VERBS[state]}
+        </Action>
+      )}
+    </>
+  )
+}
+
+/** A routed letter goes back to its first queue. A row cannot, so only a dead row can be repaired, where it is. */
+function LetterActions({ queue, message }: { queue: string; message: Message }) {
+  const { id, state, payload, headers } = message
+  const origin = message.origin?.part === undefined && state !== 'claimed' ? message.origin : undefined
+  const isEditable = payload && payload.format !== 'base64' && !payload.isCut && (origin || state === 'dead')
+  return (
+    <>
+      {isEditable && (
+        <Action onClick={() => confirmLetter({ queue, id, origin, payload, headers })}>Edit payload</Action>
+      )}
+      {origin && (
+        <Action
+          icon="retry"
+          look={RETRY_VERBS[state] ? undefined : 'primary'}
+          onClick={() => confirmLetter({ queue, id, origin })}
+        >
+          Send back
         </Action>
       )}
     </>
@@ -133,10 +163,12 @@ function Body({ message }: { message: Message }) {
   )
 }
 
-function factsOf({ state, attempt, priority, key, consumer, ...instants }: Message): Fact[] {
+function factsOf({ state, attempt, priority, key, consumer, id, origin, ...instants }: Message): Fact[] {
   const instant = (at: number | undefined) => (at === undefined ? undefined : <Instant at={at} />)
   const { claimedAt, endedAt } = instants
   return [
+    ['Failed in', origin && <NameLink key="home" href={links.queue(origin.queue)} name={queueTitle(origin.queue)} />],
+    ['Id here', origin && id],
     [state === 'dead' || endedAt ? 'Attempts' : 'Attempt', count(attempt)],
     ['Priority', count(priority)],
     ['Key', key],

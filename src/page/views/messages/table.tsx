@@ -5,7 +5,8 @@ import { Table } from '../../parts/table.js'
 import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { links } from '../../text/address.js'
-import { MESSAGE_STATES } from '../../text/labels.js'
+import { labelOfMessage } from '../../text/labels.js'
+import { queueTitle } from '../../text/names.js'
 
 const INSTANTS = {
   ready: ['Enqueued', 'enqueuedAt'],
@@ -26,7 +27,8 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
   const { hidesPayloads } = useAbout()
   const [title, instant] = INSTANTS[state ?? 'ready']
   const hasKeys = useEver(messages.some(({ key }) => key !== undefined))
-  const hasErrors = useEver(hidesPayloads || messages.some(({ errors }) => errors.length > 0))
+  const hasErrors = useEver(hidesPayloads || messages.some(({ errors, origin }) => errors.length > 0 || origin))
+  const hasOrigins = useEver(messages.some(({ origin }) => origin))
   const hasResults = useEver(messages.some(({ result }) => result !== undefined))
   const hasParts = useEver(messages.some(({ parts }) => parts !== undefined))
   return (
@@ -35,11 +37,20 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
       rows={messages}
       keyOf={rowKeyOf}
       columns={[
-        { title: 'Id', width: 'wide', cell: ({ id, number }) => <MessageLink queue={queue} id={id} number={number} /> },
+        {
+          title: 'Id',
+          width: 'wide',
+          cell: ({ id, number, origin }) => <MessageLink {...{ queue, id, number, origin }} />,
+        },
+        hasOrigins && {
+          title: 'Failed in',
+          width: 'medium',
+          cell: ({ origin }) => <Snippet text={origin && queueTitle(origin.queue)} />,
+        },
         (!state || state === 'finished') && {
           title: 'State',
           width: 'medium',
-          cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} />,
+          cell: ({ state, origin }) => <Badge label={labelOfMessage(state, origin)} />,
         },
         hasKeys && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
@@ -50,7 +61,10 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
           width: 'wide',
           cell: ({ consumer }) => <Snippet text={consumer} />,
         },
-        hasErrors && { title: 'Last error', cell: ({ errors }) => <Snippet text={errors.at(-1)} /> },
+        hasErrors && {
+          title: 'Last error',
+          cell: ({ errors, origin }) => <Snippet text={errors.at(-1) ?? origin?.reason} />,
+        },
         { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
         { title, width: 'medium', look: 'number', cell: (message) => <When at={message[instant]} /> },
       ]}
@@ -74,6 +88,15 @@ export function Parts({ text }: { text: string | undefined }) {
   return text ? <span class="parts soft">{text}</span> : <Snippet text={undefined} />
 }
 
-export function MessageLink({ queue, id, number }: { queue: string; id: string; number?: number | undefined }) {
-  return <NameLink href={links.message(queue, id, number)} name={id} isId />
+interface MessageLinkProps {
+  queue: string
+  id: string
+  number?: number | undefined
+  origin?: Message['origin']
+}
+
+/** A routed letter shows its first id, which the user knows. */
+export function MessageLink({ queue, id, number, origin }: MessageLinkProps) {
+  const part = origin?.part === undefined ? '' : `, part ${origin.part}`
+  return <NameLink href={links.message(queue, id, number)} name={(origin?.id ?? id) + part} isId />
 }

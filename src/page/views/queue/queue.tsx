@@ -14,6 +14,7 @@ import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { queueTitle } from '../../text/names.js'
+import { RoutedTo } from '../dead/routed.js'
 import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
@@ -53,7 +54,8 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
       <Loaded answer={answer}>
         {(history, steady) => (
           <>
-            {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
+            {(steady.findings.length > 0 || !(answer.error || steady.routedTo)) && <Diagnosis {...steady} />}
+            <RoutedTo holders={steady.routedTo ?? []} />
             <Counters queue={queue} stats={history.stats} />
             <Pipelines {...history} />
             {steady.failingKeys && (

@@ -1,0 +1,31 @@
+/**
+ * The words for a routed letter, in its home and in its holder.
+ */
+import type { Advice } from '../../contract/finding.js'
+import type { Origin } from '../../contract/origin.js'
+import { shellWord } from '../../contract/safe-text.js'
+import { ago } from '../words.js'
+
+const SEND_BACK = 'Repair the cause, then send it back.'
+
+/** `orders as order-7`, or `files as part 3 of a.csv` */
+export function placeOf({ queue, id, part }: Origin): string {
+  return `${shellWord(queue)} as ${part === undefined ? '' : `part ${shellWord(part)} of `}${shellWord(id)}`
+}
+
+/** Advises on the message `id` of the holder `from`. */
+export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<Advice, 'notes'> {
+  const reason = `has failed in ${placeOf(origin)}: ${origin.reason}`
+  if (origin.part === undefined)
+    return { reason, remedy: { text: SEND_BACK, action: { verb: 'send-back', queue: origin.queue, id, from } } }
+  return { reason, remedy: { text: 'Repair the row, and import it again. Only a whole message can go back.' } }
+}
+
+/** Advises on a message that has left its home for the holder `from`. */
+export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, from: string, at: number): Advice {
+  return {
+    reason: `failed, and went to ${shellWord(from)} as a dead letter ${ago(at)}: ${reason}`,
+    notes: [],
+    remedy: { text: SEND_BACK, action: { verb: 'send-back', queue, id, from } },
+  }
+}

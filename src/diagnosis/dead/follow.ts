@@ -1,0 +1,37 @@
+/**
+ * Reads the routed letters that concern one queue, for the command. That reads each holder of the store in full.
+ */
+import type { Backend } from '../../contract/driver.js'
+import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
+import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
+import { openQueue } from '../open.js'
+import { findHolders } from './routed.js'
+
+export type HeldLetter = RoutedLetter & { readonly holder: string }
+
+/** Lists the letters whose home or whose holder is the queue `name`. */
+export async function* followLetters(backend: Backend, name: string): AsyncGenerator<HeldLetter, undefined> {
+  for (const holder of await findHolders(backend)) {
+    const { queue } = await openQueue(backend, holder)
+    try {
+      for await (const letters of lettersIn(
+        openQueueOf(queue) as OpenQueue<unknown>,
+        holder === name ? undefined : name,
+      ))
+        for (const letter of letters) if (letter.origin.queue !== holder) yield { ...letter, holder }
+    } finally {
+      await queue.close()
+    }
+  }
+}
+
+/** Finds the first of those letters that fits, and that is a whole message. */
+export async function findMoved(
+  backend: Backend,
+  name: string,
+  fits: (letter: HeldLetter) => boolean,
+): Promise<HeldLetter | undefined> {
+  for await (const letter of followLetters(backend, name))
+    if (letter.origin.part === undefined && fits(letter)) return letter
+  return undefined
+}

@@ -1,0 +1,50 @@
+/**
+ * Follows the letters that `deadLetter({ to })` has routed from their home to another queue, their holder.
+ *
+ * A home does not know its holders. So a queue counts as a holder if the first messages of a state include a letter.
+ */
+import type { Backend, QueueStats, StoredMessage } from '../../contract/driver.js'
+import { holdsRecords } from '../../contract/names.js'
+import { type Origin, originOf } from '../../contract/origin.js'
+import type { WholeDriver } from '../../contract/whole-driver.js'
+import { onDriver } from '../store/reader.js'
+
+/** The states in which a holder keeps letters. */
+export const LETTER_STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
+export type LetterState = (typeof LETTER_STATES)[number]
+/** Each long backlog gets this read, so it is small. */
+const FIRST_MESSAGES = 3
+
+/** Returns the origin of a message in `queue`. A message that a program has forwarded home again has none. */
+export function originIn(queue: string, { headers }: Pick<StoredMessage, 'headers'>): Origin | undefined {
+  const origin = originOf(headers)
+  return origin?.queue === queue ? undefined : origin
+}
+
+/**
+ * Whether a consumer has worked on a queue. A holder without one only keeps its letters for people. Forwards do not
+ * tell, because a letter that was sent back counts as one.
+ */
+export function hasHadConsumer({ claimed, delayed, dead, ackedTotal }: QueueStats): boolean {
+  return claimed + delayed + dead + ackedTotal > 0
+}
+
+export async function beginsWithLetter(driver: WholeDriver, state: LetterState): Promise<boolean> {
+  const page = { limit: FIRST_MESSAGES }
+  const { items } = await (state === 'dead' ? driver.deadLetters(page) : driver.list(state, page))
+  return items.some(({ headers }) => originOf(headers))
+}
+
+/** Names the holders of a store. Leaves out the queues that the user may not list or read. */
+export async function findHolders(backend: Backend): Promise<string[]> {
+  const holders: string[] = []
+  for (const name of await backend.queues().catch(() => []))
+    if (!holdsRecords(name) && (await onDriver(backend, name, isHolder).catch(() => false))) holders.push(name)
+  return holders
+}
+
+async function isHolder(driver: WholeDriver): Promise<boolean> {
+  const stats = await driver.stats()
+  for (const state of LETTER_STATES) if (stats[state] > 0 && (await beginsWithLetter(driver, state))) return true
+  return false
+}

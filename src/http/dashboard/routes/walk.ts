@@ -1,0 +1,62 @@
+/**
+ * Walks through the messages of several states, and picks those that fit. A later request goes on from the position.
+ */
+import type { MessageState } from '../answers.js'
+import type { Scan, Stored } from './scan.js'
+
+export interface Position {
+  /** The states that are left to read. `after` and `searchedInState` belong to the first. */
+  readonly states: readonly MessageState[]
+  readonly after?: string
+  readonly searchedInState: number
+  readonly searched: number
+}
+
+interface Plan {
+  /** The most messages that the walk picks. */
+  readonly limit: number
+  readonly key?: string | undefined
+  fits(stored: Stored): boolean
+  /** Gets the picked messages of each page. If this rejects, the position stays before that page. */
+  take(picked: readonly Stored[]): unknown
+}
+
+export function startOf(states: readonly MessageState[]): Position {
+  return { states, searchedInState: 0, searched: 0 }
+}
+
+export class Walk {
+  #picked = 0
+
+  constructor(
+    readonly scan: Scan,
+    readonly plan: Plan,
+    public position: Position,
+  ) {}
+
+  get isDone(): boolean {
+    return this.position.states.length === 0
+  }
+
+  /** Reads at least one page, and goes on until the limit is reached or the scan is spent. */
+  async run(): Promise<void> {
+    do await this.#takePage()
+    while (!this.isDone && this.#picked < this.plan.limit && !this.scan.isSpent)
+  }
+
+  /** Takes one page. A driver has cursors only between pages, so this reads a page that is too full again, shorter. */
+  async #takePage(limit?: number): Promise<void> {
+    const { states, after, searchedInState } = this.position
+    const { items, next } = await this.scan.read(states[0] as MessageState, { after, key: this.plan.key, limit })
+    const picked = items.filter((stored) => this.plan.fits(stored))
+    const excess = picked[this.plan.limit - this.#picked]
+    if (excess) return this.#takePage(items.indexOf(excess))
+    await this.plan.take(picked)
+    this.#picked += picked.length
+    const searched = this.position.searched + items.length
+    this.position =
+      next === undefined
+        ? { states: states.slice(1), searchedInState: 0, searched }
+        : { states, after: next, searchedInState: searchedInState + items.length, searched }
+  }
+}

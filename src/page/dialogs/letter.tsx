@@ -1,0 +1,129 @@
+/** Sends one routed letter back, or repairs the payload of one dead letter. After a refusal the dialog stays open. */
+import { useState } from 'preact/hooks'
+import { TRANSFORMED_HEADER } from '../../contract/origin.js'
+import type { Content, DeadStep, Message } from '../../http/dashboard/answers.js'
+import { Button } from '../parts/controls.js'
+import { Facts } from '../parts/layout.js'
+import { Text } from '../parts/text.js'
+import { describeFailure } from '../state/actions.js'
+import { post, type RequestError } from '../state/api.js'
+import { readAgain } from '../state/live.js'
+import { goTo } from '../state/navigation.js'
+import { closeDialog, dialog, notify } from '../state/overlays.js'
+import { links, urlOf } from '../text/address.js'
+import { sentence } from '../text/format.js'
+import { layOut } from '../text/json.js'
+import { queueTitle, quoted } from '../text/names.js'
+import { describeLeft } from '../text/results.js'
+import { Dialog } from './dialog.js'
+
+interface Letter {
+  /** The queue that holds the letter, and its id there. */
+  queue: string
+  id: string
+  /** Without an origin, the letter stays in its queue. */
+  origin: Message['origin']
+  /** The payload that the user may edit. */
+  payload?: Content
+  headers?: Message['headers']
+}
+
+export function confirmLetter(letter: Letter): void {
+  dialog.value = <LetterDialog {...letter} />
+}
+
+/** Names both queues in full. The target comes from a header, so the user must confirm it. */
+export function Way({ from, to }: Record<'from' | 'to', string>) {
+  return <Facts facts={Object.entries({ 'From queue': queueTitle(from), 'To queue': queueTitle(to) })} />
+}
+
+function LetterDialog(letter: Letter) {
+  const { queue, origin, payload, headers } = letter
+  const [text, setText] = useState(() => payload && editable(payload))
+  const [problem, setProblem] = useState<string>()
+  const [isBusy, setBusy] = useState(false)
+  const onSubmit = async () => {
+    if (isBusy) return
+    const opened = dialog.value
+    setBusy(true)
+    const refusal = findMistake(text) ?? (await requeue(letter, text))
+    setBusy(false)
+    if (dialog.value !== opened) return refusal && notify([refusal, 'alarm'])
+    if (refusal) return setProblem(refusal)
+    closeDialog()
+    if (origin) goTo(links.message(origin.queue, origin.id))
+  }
+  const buttons = (
+    <>
+      <Button onClick={closeDialog}>Close</Button>
+      <button type="submit" class="button primary" aria-disabled={isBusy}>
+        {payload ? `Save and ${origin ? 'send back' : 'requeue'}` : 'Send back'}
+      </button>
+    </>
+  )
+  return (
+    <Dialog title={payload ? 'Edit the payload' : 'Send back 1 dead letter?'} buttons={buttons} onSubmit={onSubmit}>
+      {origin && <Way from={queue} to={origin.queue} />}
+      {headers?.[TRANSFORMED_HEADER] && (
+        <p class="invalid">
+          This is the output of the queue's schema, which will run again. Change it back to the input.
+        </p>
+      )}
+      {payload && (
+        <label class="field">
+          Payload, as JSON
+          <textarea
+            autofocus
+            rows={9}
+            spellcheck={false}
+            autocapitalize="off"
+            value={text}
+            onInput={({ currentTarget }) => {
+              setText(currentTarget.value)
+              setProblem(undefined)
+            }}
+          />
+        </label>
+      )}
+      {problem && (
+        <p class="invalid" role="alert">
+          <Text>{problem}</Text>
+        </p>
+      )}
+      <p class="hint">
+        The message keeps its id, key, priority and headers, and begins anew with attempt 1.
+        {payload && ' It loses its old payload and its cursor. The dashboard checks no schema.'}
+      </p>
+    </Dialog>
+  )
+}
+
+function editable({ format, text }: Content): string {
+  return format === 'json' ? layOut(text).reduce((all, token) => all + token.text, '') : text
+}
+
+function findMistake(json: string | undefined): string | undefined {
+  try {
+    if (json !== undefined) JSON.parse(json)
+    return undefined
+  } catch (error) {
+    return `This is not valid JSON. ${sentence((error as Error).message)}`
+  }
+}
+
+/** Fulfils with the reason if the letter stays. `json` goes out as the user has typed it, so no number is rounded. */
+async function requeue({ queue, id, origin }: Letter, json: string | undefined): Promise<string | undefined> {
+  const home = origin ?? { queue, id }
+  const selection = JSON.stringify({ ids: [id], from: origin && queue })
+  const body = json === undefined ? selection : `${selection.slice(0, -1)},"payload":${json}}`
+  try {
+    const { count, left = [] } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
+    if (count === 0) return describeLeft(left) || 'This message is no longer a dead letter. Nothing changed.'
+    notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
+    return undefined
+  } catch (error) {
+    return describeFailure(error as RequestError)[0]
+  } finally {
+    readAgain()
+  }
+}

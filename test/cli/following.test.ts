@@ -1,0 +1,70 @@
+/** The subcommands follow a letter that `deadLetter({ to })` has moved. */
+import { expect, it } from 'vitest'
+import { refuseOrders, setRowAside } from '../diagnosis/routed.js'
+import { messagesOf, millrace, openStore, paste } from './in-process.js'
+
+async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
+  const { url, backend } = await openStore()
+  const command = (verb: string, ...words: string[]) => millrace(verb, url, ...words)
+  return { command, ...(await refuseOrders(backend, ['no zip 0', 'no zip 1', 'late\x1b[2J'], options)) }
+}
+
+it.each([
+  ['remembers the move', {}],
+  ['has a history', { history: {} }],
+  ['has forgotten the move', { retention: { maxOutcomes: 1 } }],
+])('why names the error, the other queue and the way back, if the queue %s', async (_, options) => {
+  const { command, orders } = await setUp(options)
+  const { out } = await command('why', 'orders', 'order-0')
+  expect(out).toMatch(/^order-0 failed, and went to refused as a dead letter .*: Error: no zip 0\n/)
+  expect((await command('why', 'refused', 'order-0')).out).toContain('orders order-0 --from refused')
+  expect((await command('retry', 'orders', 'order-0')).out).toContain('orders order-0 --from refused')
+  await paste(out)
+  expect(await messagesOf(orders)).toMatchObject([{ id: 'order-0' }])
+})
+
+it('why says that a letter in another store has failed', async () => {
+  const { url, backend: other } = await openStore()
+  const { command, orders } = await setUp({ other })
+  const { out } = await command('why', 'orders', 'order-0')
+  expect(out).toMatch(/^order-0 failed, and went to refused .* add --from-url/s)
+  await paste(out, '--from-url', url)
+  expect(await messagesOf(orders)).toMatchObject([{ id: 'order-0' }])
+})
+
+it.each(['orders', 'refused'])('dead %s groups the letters, and offers the line that sends them back', async (name) => {
+  const { command, orders } = await setUp()
+  const { out } = await command('dead', name)
+  expect(out).toMatch(/^Dead letters of orders in refused: 3\n\n.*\n +2 .* order-1 +Error: no zip #\n +1 /)
+  expect(out).not.toContain('\x1b')
+  expect((await command('dead', name, '--id', 'order-1')).out).toContain('Payload: {"customer":"c1","zip":""}')
+  expect((await command('dead', name, '--key', 'c2')).out).toContain('in refused: 1')
+  await paste((await command('dead', name, '--error', 'no zip')).out, '--yes')
+  expect(await messagesOf(orders)).toMatchObject([{ id: 'order-0' }, { id: 'order-1' }])
+})
+
+it.each(['--requeue', '--purge'])('dead %s names routed letters, and leaves them', async (flag) => {
+  const { command, refused } = await setUp()
+  expect((await command('dead', 'orders', flag, '--yes')).out).toMatch(/^No dead letters\.\n\n.* in refused: 3/)
+  expect(await refused.stats()).toMatchObject({ ready: 3 })
+})
+
+it('peek leads from a key to its letter, whose origin and error peek and why show', async () => {
+  const { command, orders } = await setUp()
+  const { err } = await command('peek', 'orders', '--key', 'c1')
+  expect((await paste(err)).out).toContain('failed in orders as order-1: Error: no zip 1')
+  const [{ id, origin }] = JSON.parse((await paste(err, '--json')).out)
+  expect(origin).toEqual({ queue: 'orders', id: 'order-1', reason: 'Error: no zip 1', attempts: 1 })
+  const { out } = await command('why', 'refused', '--', id)
+  expect(out).toContain('has failed in orders as order-1: Error: no zip 1')
+  await paste(out)
+  expect(await messagesOf(orders)).toMatchObject([{ id: 'order-1' }])
+})
+
+it('dead shows a row that was set aside, and offers no way back', async () => {
+  const { command, orders, refused } = await setUp()
+  await setRowAside(orders, refused)
+  const { out } = await command('dead', 'refused', '--error', 'no price')
+  expect(out).toMatch(/^Rows of orders in refused: 1\n/)
+  expect((await paste(out)).out).toContain('failed in orders as part 1 of a.csv: Error: no price')
+})

@@ -12,7 +12,7 @@ import { STORES, type Store, type StoreName } from './support/recommended/stores
 import { buildInTemp } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Scenario } from './support/scenario.js'
-import { chosen, ROUNDS } from './support/trial.js'
+import { chosen } from './support/trial.js'
 
 const LOAD: Load = { keys: 50, lanes: 10, ms: 0, workers: 1 }
 
@@ -36,6 +36,8 @@ function scenariosOn(name: StoreName, store: Store, title: string = name): Scena
   return [10, 100].map((kilobytes) => ({
     title: `${title}: ${kilobytes} kB`,
     baseline: baseline.name,
+    // On Redis the worker's code limits the rate, and the compiler is still at work in the first rounds.
+    rounds: name === 'redis' ? 9 : 3,
     contenders: entrants.map((entrant) => contender(entrant, store, LOAD, 1_000 * kilobytes)),
   }))
 }
@@ -55,10 +57,9 @@ await runBench({
   packages: ['millrace', 'bullmq', 'pg-boss', 'graphile-worker', 'plainjob', 'etcd3'],
   notes: [
     `The recommended path and pg-boss have ${LOAD.keys} keys. The bare loop is one transaction for each claim and ack.`,
-    'pg-boss and plainjob keep finished jobs, and so pay for their deletion later. The others delete the payload at once.',
+    'pg-boss and plainjob keep finished jobs, and so pay for their deletion later.',
     'Goals: at 100 kB, at most 1.5 times the server CPU of pg-boss. At both sizes, a higher rate than BullMQ.',
   ],
-  rounds: ROUNDS,
   scenarios: chosen(scenarios, words),
 })
 // This also ends the servers.

@@ -12,8 +12,8 @@ import type { Verbs } from './worker-process.js'
 export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>>
 
 const WINDOW_MS = scaled(1_500)
-/** The most bytes of a round with large payloads. */
-const BACKLOG_BYTES = 20_000_000
+/** With larger payloads, a round has fewer messages, and so no more bytes. */
+const FULL_ROUND_BYTES = 2_000
 /** While a process awaits its turn, V8 would discard its optimised code. A busy worker keeps that code. */
 const STAY_WARM = ['--retain-maps-for-n-gc=1000', '--no-memory-reducer', '--no-flush-bytecode']
 
@@ -61,7 +61,7 @@ export class Fleet {
   ): Promise<Sample & Record<'operations' | 'elapsedMs', number>> {
     const { entrant, store } = this
     const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
-    const messages = scaled(Math.min(store.backlog, BACKLOG_BYTES / this.bytes))
+    const messages = scaled(store.backlog * Math.min(1, FULL_ROUND_BYTES / this.bytes))
     const most = Math.ceil(share * Math.min(messages / workers, (lanes * WINDOW_MS) / ms))
     // Each key keeps a message to the end, and no lane runs dry while a worker stops.
     const amounts = await this.#fillTo(keys + workers * (most + 3 * skipped), keys)

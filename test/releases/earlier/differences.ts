@@ -272,4 +272,9 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The test counts each request of the dashboard, which now looks for routed letters.',
     line: 'one or two more reads of a queue',
   },
+  {
+    tests: { '9bc5c828': ['is refused at 501 keys only if it would change them'] },
+    reason: 'The test expects a refusal, which stopped a service at its deploy.',
+    line: 'etcd accepts a new limit for more than 500 keys',
+  },
 ]

@@ -14,6 +14,16 @@ const LOAD_OF_TABS = 'is the same for ten tabs that poll out of phase'
 
 export const DIFFERENCES: readonly Difference[] = [
   {
+    tests: { '9bc5c828': ['a message for a queue in another slot > is refused', 'and the pipeline reports an error'] },
+    reason: 'The tests expect a refusal, after which good messages ran again and died.',
+    line: 'between two slots of a Redis Cluster',
+  },
+  {
+    tests: { '9bc5c828': ['a file that dies at max goes to the queue of deadLetter'] },
+    reason: 'The test expects that `explain` calls a failed message done.',
+    line: 'has moved to another backend',
+  },
+  {
     tests: { '55cebfad': ['a wait that times out throws, and takes no later value'] },
     reason: 'Programs of 0.5.0 rely on the later rule, so the earlier one is an option.',
     line: 'waits for one name again after a timeout',

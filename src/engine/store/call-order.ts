@@ -1,9 +1,9 @@
 /**
  * Lets the calls that a program makes on one queue object take effect in the order in which it made them.
  *
- * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call that
- * runs alone. From their start on, `ordered-calls.ts` keeps them in order. A running consumer does not come here, so nothing
- * holds up its claims, renewals and settlements.
+ * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call
+ * that runs alone. From their start on, `ordered-calls.ts` keeps them in order. A running consumer does not come here,
+ * so nothing holds up its claims, renewals and settlements.
  *
  * A *search* for one key's messages may take seconds. `overtaking.ts` decides which later calls start meanwhile.
  */
@@ -18,7 +18,7 @@ import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './
 export interface Conditions {
   /** An abort ends the wait for the settings, and the tries of a call that has started. */
   readonly signal?: AbortSignal | undefined
-  /** The call and all later changes wait for this. If it rejects, so does the call. */
+  /** A promise that the call and all later changes wait for. If the promise rejects, so does the call. */
   readonly before?: Promise<unknown> | undefined
   /** Replaces `CALL_BOUND_MS`. */
   readonly boundMs?: number | undefined
@@ -26,9 +26,11 @@ export interface Conditions {
   readonly ready?: Promise<void> | undefined
   /** Runs right before the call starts. If it throws, nothing is sent. */
   readonly check?: () => void
-  /** Without them, the call concerns the whole queue. */
+  /** The ids and keys that the call concerns. Without them, the call concerns the whole queue. */
   readonly subjects?: readonly Subject[]
-  /** The call may need an id or the room that an earlier purge of another key frees. */
+  /**
+   * Whether the call must wait for an earlier purge of another key, which may free an id or room that the call needs.
+   */
   readonly waitsForPurge?: boolean
 }
 
@@ -46,7 +48,10 @@ interface QueueState {
 }
 
 interface Turn {
-  /** Both kinds keep their place in the line until they have ended. */
+  /**
+   * Marks a call that runs alone, or that searches for a key. Both kinds keep their place in the line until they have
+   * ended.
+   */
   readonly kind?: 'alone' | 'search'
   readonly subjects?: readonly Subject[] | undefined
   readonly boundMs?: number | undefined
@@ -57,8 +62,8 @@ interface Turn {
 /** A call that has not started, that runs alone, or that searches. */
 interface WaitingCall {
   readonly kind: Turn['kind']
-  isHeldUp: boolean
-  /** Absent once the call has started or failed. */
+  isBlocked: boolean
+  /** Starts the call. Absent once the call has started or failed. */
   start: (() => void) | undefined
   behind?: WaitingCall
 }
@@ -72,7 +77,10 @@ export class CallOrder {
   #last: WaitingCall | undefined
   /** How many calls wait for their `before`. */
   #preparing = 0
-  /** While the line has searches: the last of them, and the calls that may overtake them. Those calls are in the line too. */
+  /**
+   * While the line has searches: the last of them, and the calls that may overtake them. Those calls are in the line
+   * too.
+   */
   #searches: { last: WaitingCall; readonly rules: Overtaking; readonly passing: Fifo<WaitingCall> } | undefined
   #isOneAlone = false
 
@@ -102,7 +110,7 @@ export class CallOrder {
     return this.#first && this.#preparing === 0 ? this.#inTurn(READ, ready, async () => {}) : ready
   }
 
-  /** Sends a verb that takes a token. */
+  /** Sends a call that changes the store, in its turn. Its token lets the store recognise a repeat. */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
     const signal = conditions?.signal
     const ready = conditions?.ready ?? this.#queue.whenReady(signal)
@@ -123,8 +131,8 @@ export class CallOrder {
   }
 
   /**
-   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several calls, and for a
-   * verb without a token, which the store cannot put in order.
+   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several calls,
+   * and for a verb without a token, which the store cannot put in order.
    */
   alone<R>(task: (send: Send) => Promise<R>, subjects?: readonly Subject[]): Promise<R> {
     const run = async (boundMs: () => number | undefined) => {
@@ -155,7 +163,7 @@ export class CallOrder {
     return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs, signal)
   }
 
-  /** Reads again if it may have overtaken an earlier change. */
+  /** Sends a read, and repeats it if it may have overtaken an earlier change. */
   #read<R>(verb: Verb<R>, options: CallOptions): Promise<R> {
     const { last, stalls } = this.#orderedCalls
     const { request } = this.#queue
@@ -185,21 +193,22 @@ export class CallOrder {
     const { kind, boundMs: fullMs = CALL_BOUND_MS } = turn
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
-    // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
+    // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before
+    // it.
     const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? fullMs - (clock.now() - madeAt) : turn.boundMs)
     const { promise, resolve, reject } = deferred<R>()
-    const goOn = () => {
-      call.isHeldUp = false
+    const unblock = () => {
+      call.isBlocked = false
       this.#startNext()
     }
     const onEnded = () => {
       if (kind === 'alone') this.#isOneAlone = false
-      goOn()
+      unblock()
     }
     const start = () => {
       try {
         const answer = run(boundMs)
-        call.isHeldUp = kind !== undefined
+        call.isBlocked = kind !== undefined
         if (kind === 'alone') this.#isOneAlone = true
         if (kind) answer.then(onEnded, onEnded)
         answer.then(resolve, reject)
@@ -207,22 +216,22 @@ export class CallOrder {
         reject(error)
       }
     }
-    const call: WaitingCall = { kind, isHeldUp: need !== undefined, start }
-    this.#sort(call, turn)
+    const call: WaitingCall = { kind, isBlocked: need !== undefined, start }
+    this.#noteOvertaking(call, turn)
     if (this.#last) this.#last.behind = call
     this.#last = call
     this.#first ??= call
-    need?.then(goOn, (error) => {
+    need?.then(unblock, (error) => {
       call.start = undefined
       reject(error)
-      goOn()
+      unblock()
     })
     if (this.#first === call || this.#searches) this.#startNext()
     return promise
   }
 
   /** Notes whether a new call may overtake the searches before it. */
-  #sort(call: WaitingCall, { subjects, isPurge, waitsForPurge }: Turn): void {
+  #noteOvertaking(call: WaitingCall, { subjects, isPurge, waitsForPurge }: Turn): void {
     if (call.kind === 'search') {
       this.#searches ??= { last: call, rules: new Overtaking(), passing: new Fifo() }
       this.#searches.last = call
@@ -232,7 +241,7 @@ export class CallOrder {
   }
 
   #startNext(): void {
-    for (let call = this.#next(); call && !call.isHeldUp && !this.#isOneAlone; call = this.#next()) {
+    for (let call = this.#next(); call && !call.isBlocked && !this.#isOneAlone; call = this.#next()) {
       const { start } = call
       call.start = undefined
       if (start) start()
@@ -248,7 +257,7 @@ export class CallOrder {
   /** The first call of the line. While a search runs, the first call that may overtake it. */
   #next(): WaitingCall | undefined {
     const first = this.#first
-    const isSearching = first?.kind === 'search' && first.isHeldUp && !first.start
+    const isSearching = first?.kind === 'search' && first.isBlocked && !first.start
     return isSearching ? this.#searches?.passing.first : first
   }
 }

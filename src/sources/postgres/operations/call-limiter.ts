@@ -25,7 +25,7 @@ interface Semaphore {
   readonly waiters: Waiter[]
 }
 
-export class Admission {
+export class CallLimiter {
   readonly #semaphores = new Map<string, Semaphore>()
   #answers = 0
   #reportedAt = Number.NEGATIVE_INFINITY

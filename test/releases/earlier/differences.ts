@@ -263,6 +263,21 @@ export const DIFFERENCES: readonly Difference[] = [
     line: 'etcd accepts the settings and calls for keys',
   },
   {
+    tests: { '9bc5c828': ['after all messages were released', 'an error downstream > releases the unsettled message'] },
+    reason: 'The tests expect the release of a message for which an operator has thrown, which ended each new worker.',
+    line: 'An RxJS operator that throws for a delivery',
+  },
+  {
+    tests: {
+      '9bc5c828': [
+        'stops every consumer in steps, and fails their streams',
+        'does not tell a worker that a retried message is lost',
+      ],
+    },
+    reason: 'The tests expect the whole text of an error or a warning.',
+    line: 'Some texts of warnings and errors have changed',
+  },
+  {
     tests: { '9bc5c828': ['still finishes its older calls, a 502 counts'] },
     reason: 'The test expects that good messages die in an outage that the release did not recognise.',
     line: 'The success of an older call no longer blames a message',

@@ -34,8 +34,9 @@ async function measure(name: StoreName, loads: readonly Load[], share: number): 
     .map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
   for (const { fleet } of rows) {
     await fleet.start(workers)
-    // The warm-up.
-    await fleet.run({ ...README_LOAD, workers }, 2 * share)
+    // The compiler needs several seconds of work.
+    await fleet.run({ ...README_LOAD, workers })
+    await fleet.run(README_LOAD)
   }
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const [column, load] of loads.entries()) {
@@ -68,6 +69,6 @@ console.log(
   }),
 )
 for (const name of ['redis', 'postgres', 'sqlite'] as const) await measure(name, ALL_LOADS, SHARE)
-for (const name of ['memory', 'etcd'] as const) await measure(name, [README_LOAD], 2 * SHARE)
+for (const name of ['memory', 'etcd'] as const) await measure(name, [README_LOAD], 1)
 // This also ends the servers.
 process.exit()

@@ -4,14 +4,18 @@ import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.js'
 import { documentOf } from '../messages.js'
 import { buildInTemp, importFrom, LAST_RELEASE } from '../release/last.js'
 import type { Sample, Scenario } from '../scenario.js'
+import { isTrial } from '../trial.js'
 import type { Server } from './server.js'
 
-const ROUND_TRIP_MS = 50
+/** Much longer than the processor needs for 1 MB. */
+const ROUND_TRIP_MS = isTrial ? 10 : 300
 
 export function replyScenario(server: Server): Scenario {
   return {
     title: `reply: 1 MB, with round trips of ${ROUND_TRIP_MS} ms`,
     baseline: LAST_RELEASE,
+    rounds: 1,
+    isCold: true,
     contenders: [
       { name: 'millrace', run: () => countRoundTrips(server, ROOT) },
       { name: LAST_RELEASE, run: () => countRoundTrips(server, buildInTemp(LAST_RELEASE)) },

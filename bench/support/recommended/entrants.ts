@@ -95,8 +95,8 @@ async function stopAtAbort(stop: Stop, signal: AbortSignal): Promise<void> {
   await stop()
 }
 
-function withoutKeys({ enqueueAll, consume }: Pick<Store, 'enqueueAll' | 'consume'>): Client {
-  return { add: (keys, payload) => enqueueAll(keys.map(() => payload)), consume }
+function withoutKeys(store: Pick<Store, 'enqueueAll' | 'consume'>): Client {
+  return { add: (keys, payload) => store.enqueueAll(keys.map(() => payload)), consume: store.consume }
 }
 
 function onRedis(load: () => Promise<Product | undefined>): Open {

@@ -34,6 +34,15 @@ describe.each([WITH_CLOSURES[0], NEWEST])('%s', (release) => {
     for (const id of [counted, await post(), await post()]) expect(await old.ask('hold', 'jobs')).toBe(id)
   })
 
+  it("claims a large payload from today's functions, which attach it only for today's claims", async () => {
+    const { old, today } = await share()
+    const large = 'é'.repeat(50_000)
+    await today.purge({ state: 'ready' })
+    await today.enqueue(large)
+    await old.ask('call', 'jobs', 'enqueue', large)
+    expect([await old.ask('call', 'jobs', 'take'), await today.take()]).toEqual([large, large])
+  })
+
   it('makes no dead letter of a post that runs while it sets a bound', async () => {
     const { old, today, stage } = await share()
     const endPost = await stage.beginPost(today)

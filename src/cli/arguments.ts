@@ -10,7 +10,7 @@ import { MEMORY, URLS } from './store.js'
 import { readVariable } from './variables.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
-export const YES = ['-y, --yes', 'do not ask; needed where no terminal is'] as const
+export const YES = ['-y, --yes', 'do not ask; required without a terminal'] as const
 
 const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']
 
@@ -75,7 +75,7 @@ function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
   if (isUrl || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words
   if (url) return [{ text: url, kind: 'operand' }, ...words]
   if (words.filter(({ kind }) => kind !== 'option').length >= verb.registeredArguments.length) return words
-  return verb.error('error: the URL of the store is missing. Write it behind the subcommand, or set MILLRACE_URL')
+  return verb.error('error: the URL of the store is missing. Write it after the subcommand, or set MILLRACE_URL')
 }
 
 /** A shell makes an empty word of a variable that is not set. As a filter it would select everything. */
@@ -86,7 +86,7 @@ export function refuseEmpty(verb: Command): void {
     ...verb.options.map((option) => [`--${option.name()}`, verb.getOptionValue(option.attributeName())] as const),
   ]
   for (const [name, value] of given)
-    if (isEmpty(name, value)) verb.error(`error: ${name} is empty. Is a variable of the shell not set?`)
+    if (isEmpty(name, value)) verb.error(`error: ${name} is empty. Is a shell variable not set?`)
 }
 
 /**

@@ -51,7 +51,7 @@ class ArraySplitter {
   }
 
   #begin(char: string): string {
-    if (this.hasEnded) throw new Error('the input goes on behind the array')
+    if (this.hasEnded) throw new Error('the input continues after the array')
     if (char !== '[') throw new Error('with --array, the input must begin with [')
     this.#depth = 1
     return ''

@@ -26,7 +26,7 @@ The URL ${MEMORY} makes a broker to try things with. A SQLite file must exist.`,
   dead: `--requeue and --purge count, ask, and then change exactly the counted messages.
 --requeue stops and fails when the queue is full.`,
   retry: `A delayed, claimed or dead message becomes ready now. A failed run goes on at
-its failed step, or repeats its failed undos. A blocked run is replayed. Of an
+its failed step, or repeats its failed undos. A blocked run is replayed. In an
 open run, the messages of run.step and run.map become ready now, even if a
 handler works on them. The delay of a run.do stays.
 
@@ -52,9 +52,9 @@ the target, look for it in the source, and remove it.`,
 new Queue(), the next process that starts overwrites your change. A workflow
 takes --per-key, --rate and --max-running, which then count its runs.`,
   'key-limits': `Limits that you leave out stay as they are. The value none gives the key the
-number of all other keys again. A change holds for all workers and for the
+same limit as other keys again. A change holds for all workers and for the
 backlog. --rate-limit takes five seconds, and needs limitsFrom in your code.`,
-  timeline: `Without --from, the page has the open step, the failed step, or else the last.
+  timeline: `Without --from, the page shows the open step, the failed step, or the last one.
 The table shortens long values, and --json does not.`,
   failed: `--error needs the whole text of a group. --retry also takes the runs that fail
 while you read the question. It skips child runs and undone runs. A retried run

@@ -67,7 +67,7 @@ function textOf(holder: string, ofHome: RoutedGroups<Sample>['homes'][number], o
   const parts = [
     `${areRows ? 'Rows' : 'Dead letters'} of ${shellWord(home)} in ${shellWord(holder)}: ${letters.count}`,
     table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows),
-    ungrouped && `${ungrouped} more have other errors: --error chooses some.`,
+    ungrouped && `${ungrouped} more have other errors: select them with --error.`,
     sample?.details,
     nextOf(),
   ]

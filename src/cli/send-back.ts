@@ -64,7 +64,7 @@ export async function sendAll(home: Queue, from: Queue, options: SendBackOptions
   const { chosen, filter } = await choose(home, from, options, signal).finally(() => line.clear())
   const show = (result: RequeueReport, text: string): void =>
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
-  if (chosen === 0) return show({ requeued: 0, left: [] }, `${other} has no such letters of ${first}.`)
+  if (chosen === 0) return show({ requeued: 0, left: [] }, `${other} has no matching letters from ${first}.`)
   const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`
   if (!(await abortable(signal, mayGoOn(action, options)))) return
 

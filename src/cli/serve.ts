@@ -42,7 +42,7 @@ export async function serveStore(backend: Backend, options: ServeOptions, signal
   })
   if (!/^http:\/\/(127\.|\[::1])/.test(server.url))
     process.stderr.write(
-      'millrace: other machines can connect, and plain HTTP hides no key. Put a proxy with TLS in front.\n',
+      'millrace: other machines can connect, and plain HTTP exposes the key. Put a proxy with TLS in front.\n',
     )
   // No browser opens the address that stands for all addresses.
   const base = server.url.replace(/\/\/(0\.0\.0\.0|\[::]):/, '//127.0.0.1:')

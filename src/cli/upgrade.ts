@@ -56,12 +56,12 @@ function textOf({ from, to, queues }: UpgradePlan): string {
   return [
     `The upgrade converts these queues from format ${from} to format ${to}:`,
     table(['QUEUE', 'MESSAGES', 'OUTCOMES'], rows),
-    'Stop their processes first. The old release cannot use them afterwards, and only a backup leads back.',
+    'Stop their processes first. The old release cannot use them afterwards, and only a backup can undo the upgrade.',
   ].join('\n\n')
 }
 
 function resultOf({ to, renamed }: Upgraded): string {
   const ids =
-    renamed > 0 ? ` Old messages with ~old behind their id, because a newer one had taken it: ${renamed}.` : ''
+    renamed > 0 ? ` Old messages with ~old added to their id, because a newer one had taken it: ${renamed}.` : ''
   return `The store has format ${to} now.${ids}`
 }

@@ -51,8 +51,8 @@ export interface QueueStats {
   /** The part of `purgedTotal` that `retention.deadMs` and `retention.maxDead` have deleted. Absent until they delete a dead letter. */
   readonly trimmedTotal?: number
   /**
-   * The ten keys with the most ready messages, the largest first. Only keys that take turns are counted, and one ready message is no
-   * backlog. Absent if no key has a backlog. The cost does not grow with the number of keys.
+   * The ten keys with the most ready messages, the largest first. Only keys that take turns are counted, and one
+   * ready message is not a backlog. Absent if no key has a backlog. The cost does not grow with the number of keys.
    */
   readonly largestKeys?: readonly KeyBacklog[]
 }

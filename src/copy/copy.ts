@@ -82,7 +82,7 @@ export async function copyStore(
       await runPhase('copied', queues, copyQueue)
       await runPhase('compared', queues, compareQueue)
       const late = [...(await readQueues(source)).keys()].find((name) => !all.has(name))
-      if (late) throw new Error(`the source has got the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
+      if (late) throw new Error(`the source has gained the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
       for (const [name, queue] of queues) await onSide(target, name, (to) => finishQueue(to, queue))
       await clearMark(target)
       return reportOf(all, queues)

@@ -108,7 +108,10 @@ export class Gateway {
   /** Runs a request that may wait for long. Rejects at once if too many others do. */
   async asWaiter<T>(run: () => Promise<T>, maxWaiters = this.shared.options.maxWaiters): Promise<T> {
     if (this.#waiters >= maxWaiters)
-      throw new Refusal('TOO_MANY_WAITERS', `maxWaiters is ${maxWaiters}, and so many requests wait: try again later`)
+      throw new Refusal(
+        'TOO_MANY_WAITERS',
+        `maxWaiters is ${maxWaiters}, and that many requests are waiting: try again later`,
+      )
     this.#waiters += 1
     try {
       return await run()

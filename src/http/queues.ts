@@ -73,7 +73,7 @@ export class QueueFinder {
     if (returned.size < maxQueues || returned.has(name)) return
     for (const [each, queue] of returned) if (queue.deref()?.isClosed ?? true) returned.delete(each)
     if (returned.size >= maxQueues)
-      throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and so many queues are open`)
+      throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and that many queues are open`)
   }
 }
 

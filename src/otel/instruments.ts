@@ -53,16 +53,16 @@ function instrumentsOf(meter: Meter) {
       .addCallback((result) => {
         for (const lanes of lanesByQueue.values()) result.observe(lanes[field], lanes.labels)
       })
-  observeLanes('millrace.lanes.limit', 'On how many messages this process can work at once', 'all')
+  observeLanes('millrace.lanes.limit', 'How many messages this process can work on at once', 'all')
   observeLanes('millrace.lanes.busy', 'How many handlers are at work in this process', 'busy')
   return {
-    sendDuration: seconds('messaging.client.operation.duration', 'How long a call takes that stores messages'),
+    sendDuration: seconds('messaging.client.operation.duration', 'How long a call takes to store messages'),
     processDuration: seconds('messaging.process.duration', 'How long the work on a message or a batch takes'),
     stageDuration: seconds('millrace.stage.duration', 'How long one call of a stage takes'),
     waitDuration: seconds('millrace.wait.duration', 'How long a message is ready before its first delivery', WAITS),
     sent: counter('messaging.client.sent.messages', 'The messages that producers have tried to store'),
     consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
-    attempts: counter('millrace.attempts', 'The deliveries that have ended, by how', '{attempt}'),
+    attempts: counter('millrace.attempts', 'The deliveries that have ended, by outcome', '{attempt}'),
     stepFinished: counter('millrace.step.finished', 'The messages and parts that a step of a pipeline has finished'),
     stepOutcomes: counter(
       'millrace.step.outcomes',

@@ -81,7 +81,7 @@ export async function retryStep(backend: Backend, workflow: string, id: string, 
 function describeTally(tally: Tally, steps: readonly Step[]): [state: StepRetry['state'], predicate: string] {
   const rest = tally.seen >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
   if (tally.retried > 0) return ['retried', `runs again: ${count(tally.retried, 'message')}.${rest}`]
-  if (tally.woken > 0) return ['retried', `waits no longer. The next free worker makes the call.${rest}`]
+  if (tally.woken > 0) return ['retried', `is no longer waiting. The next free worker makes the call.${rest}`]
   if (tally.ready === 0 && tally.closures > 0)
     return ['waiting', 'waits for a closure. Its worker begins each attempt when it is due.']
   const isWaiting = tally.ready === 0 && (tally.seen > 0 || !steps.every(hasMessages))

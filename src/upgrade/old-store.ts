@@ -52,6 +52,6 @@ export function checkNames(queues: readonly FoundQueue[]): void {
 function blocked(queue: string, name: string, messages: string): BackendError {
   return new BackendError(
     `cannot upgrade queue ${describeValue(queue)}: ${name} is reserved now. Nothing was changed. ` +
-      `Use Millrace 0.1.0 to work off or purge ${messages}, dead letters too, and upgrade again`,
+      `Use Millrace 0.1.0 to process or purge ${messages}, dead letters too, and upgrade again`,
   )
 }

@@ -28,7 +28,7 @@ export function storeValue(
 function encodeNow(codec: Codec<unknown>, value: unknown): Uint8Array {
   const bytes = encodeBy(codec, value)
   if (ArrayBuffer.isView(bytes)) return bytes
-  throw new InvalidOptionError('WorkflowOptions.codec', codec.name, 'a codec that returns bytes, and no promise')
+  throw new InvalidOptionError('WorkflowOptions.codec', codec.name, 'a codec that returns bytes, not a promise')
 }
 
 /** Returns a copy, or the promise of an async codec. Throws if the value needs another codec. */

@@ -34,7 +34,7 @@ it('stores a value digit for digit, with its options, and once for an id', { tag
 })
 
 it.each([
-  [['q', '{secret:1}'], /^(?!.*secret).*no JSON from character 2/],
+  [['q', '{secret:1}'], /^(?!.*secret).*not valid JSON from character 2/],
   [['q', 'package.json'], /write --file package\.json/],
   [['q', '1', '--file', 'package.json'], /--file is for lines/],
   [['q', '--file', 'missing.jsonl'], /there is no file missing\.jsonl/],
@@ -92,7 +92,7 @@ it('stores the lines of a pipe in their order, with ids and keys from their fiel
 })
 
 it.each([
-  ['no JSON', '{"a":', /line 1050: it is no JSON/],
+  ['no JSON', '{"a":', /line 1050: it is not valid JSON/],
   ['too large', `"${'x'.repeat(100)}"`, /line 1050: .*maxPayloadBytes/],
 ])(
   'stops at a line that is %s, and goes on from there without loss or duplicates',
@@ -148,7 +148,9 @@ it('stores each item of an array digit for digit, and goes on behind a bad one',
   const array = (bad: string) =>
     `[\r\n {\r\n  "n": 12345678901234567890\r\n },\r\n ${bad}, [1.10, "a ]\\", b"]\r\n]\r\n`
   const { file, run, texts } = await withLines([array('1 2')])
-  expect((await run('--array')).err).toMatch(/item 2: it is no JSON.* No item from 2 on is stored.*--from-line 2\n$/)
+  expect((await run('--array')).err).toMatch(
+    /item 2: it is not valid JSON.* No item from 2 on is stored.*--from-line 2\n$/,
+  )
   writeFileSync(file, array('12'))
   expect(await run('--array', '--from-line', '2')).toEqual({ code: 0, out: 'Stored 2 in q.\n', err: '' })
   expect(await texts()).toEqual(['{"n":12345678901234567890}', '12', '[1.10,"a ]\\", b"]'])
@@ -156,7 +158,7 @@ it('stores each item of an array digit for digit, and goes on behind a bad one',
 
 it.each([
   ['[1,23', ['1'], /ends inside the array/],
-  ['[1]\n[2]', ['1'], /goes on behind the array/],
+  ['[1]\n[2]', ['1'], /continues after the array/],
   ['{"a":[1]}', [], /begin with \[/],
   ['[1,,2]', ['1'], /item 2 is missing/],
 ])('stores with --array only the whole items of %j', async (text, stored, cause) => {

@@ -42,7 +42,7 @@ const EMPTY = [
 it.each(EMPTY)('refuses an empty %s of %s', async (name, verb, ...args) => {
   const { url, queue } = await openStore()
   await bury(queue, ['a'])
-  const err = `error: ${name} is empty. Is a variable of the shell not set?\n`
+  const err = `error: ${name} is empty. Is a shell variable not set?\n`
   expect(await millrace(verb, url, ...args)).toEqual({ code: 1, out: '', err })
   expect(await queue.stats()).toMatchObject({ dead: 1, paused: false })
 })

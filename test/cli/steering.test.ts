@@ -106,7 +106,7 @@ describe('configure', () => {
     [['--max-length', '0'], /from 1, or none/],
     [['--rate', '100'], /100\/s/],
     [['[]'], /JSON object/],
-    [['{"codec":"json"}'], /only a program/],
+    [['{"codec":"json"}'], /cannot change the codec.*in a program/],
     [['{"maxDelivries":3}'], /maxDelivries/],
   ])('refuses %j', async (words, error) => {
     const { url } = await openStore()

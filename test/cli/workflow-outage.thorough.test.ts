@@ -45,7 +45,7 @@ it('retry ends the wait of one step or of a child run, and resume ends the rest'
   await order.start(null, { id: 'r' })
   const why = async () => (await millrace('why', url, 'order', 'r')).out
   await until('all wait', async () => (await why()).match(/waited out a RetryAfter/g)?.length === 3)
-  expect(await paste(await why())).toMatchObject({ code: 0, out: expect.stringContaining('waits no longer') })
+  expect(await paste(await why())).toMatchObject({ code: 0, out: expect.stringContaining('is no longer waiting') })
   await until('b has run', () => calls.length === 4)
   await millrace('retry', url, 'order', 'r', '--step', 'child')
   await until('the child has run', () => calls.length === 5)

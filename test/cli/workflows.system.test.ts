@@ -88,7 +88,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
     expect(message.out).toContain('is the next one')
     expect(run.out).toContain('Run run has not begun.')
     expect(unknown).toMatchObject({ code: 1, out: expect.stringContaining('is unknown') })
-    expect(peek).toMatchObject({ code: 1, err: expect.stringContaining('is no queue') })
+    expect(peek).toMatchObject({ code: 1, err: expect.stringContaining('is not a queue') })
     expect((await millrace('pause', url, 'shop')).err).toMatch(/there is no queue shop\. The store has: [^@]*$/)
   })
 })

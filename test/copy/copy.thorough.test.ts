@@ -177,7 +177,7 @@ describe('the comparison notices', () => {
     ['the target lacks message late', (queue) => queue.enqueue(1, { id: 'late' })],
     ['it has other pauses', (queue) => queue.pause()],
     ['it has other settings', (queue) => queue.configure({ maxDeliveries: 1 })],
-    ['has got the queue late', (_, backend) => new Queue('late', { backend }).enqueue(1)],
+    ['has gained the queue late', (_, backend) => new Queue('late', { backend }).enqueue(1)],
   ])('a source that changes meanwhile: %s', async (problem, change) => {
     const { queue, backend, target } = await openStores()
     await bury(queue, ['dead'])

@@ -40,7 +40,7 @@ it.each([
   [
     'another key',
     { steps: () => paced, perKey: {} },
-    /in rateLimit.*key that by returns.*isolateKeys/,
+    /in rateLimit.*key that the by function returns.*isolateKeys/,
     { key: 'host', isolateKeys: true },
   ],
   ['an idle branch', { steps: () => routed(slow) }, /in a branch.*forward/, { steps: () => slow, handsOn: true }],

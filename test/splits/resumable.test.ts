@@ -191,7 +191,7 @@ describe('a split that returns other items than before', () => {
       const save = worker(10)
       const { acked, requeued } = await work([flatMapPayload(() => after, { resumable }), mergeMap(save, 1)])
       expect([save.done, acked, requeued]).toEqual([after, 1, 0])
-      expect(warnings).toEqual([expect.stringContaining('has returned other items than before')])
+      expect(warnings).toEqual([expect.stringContaining('has returned different items this time')])
     }),
   )
 

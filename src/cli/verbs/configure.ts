@@ -42,7 +42,7 @@ export function addConfigure(program: Command): void {
     .option('--max-bytes <number|none>', 'the most bytes that it holds', limit)
     .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
     .option('--max-claimed <number|none>', 'the most claimed messages, in all processes', limit)
-    .option('--max-running <number|none>', 'the most runs of a workflow that have a place', limit)
+    .option('--max-running <number|none>', 'the most runs of a workflow that run at once', limit)
     .option('--per-key <number|none>', 'the most claimed messages of one key', limit)
     .option('--max-key-length <number|none>', 'the most messages of one key that it holds', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
@@ -111,7 +111,7 @@ async function configure(target: Target, json: string | undefined, options: Conf
   const before = await target.read()
   const given = json === undefined ? {} : exactOperand(json)
   if (!isGroup(given)) throw new Error('the changes must be a JSON object')
-  if ('codec' in given) throw new Error('only a program can change the codec, because only it has the new one')
+  if ('codec' in given) throw new Error('the command cannot change the codec. Call queue.configure() in a program')
   const changes = merged(given, changesOf(options))
   const isChanging = Object.keys(changes).length > 0
   if (isChanging) await target.change(changes)

@@ -22,7 +22,7 @@ const SLACK_BYTES = 1_024
 const PROGRESS_MS = { terminal: 100, log: 2_000 }
 
 const LINE_MISTAKES: readonly Mistake[] = [
-  [/^```/, 'Remove the fences of Markdown'],
+  [/^```/, 'Remove the Markdown code fences'],
   ...MISTAKES,
   [/^[{[]$|}\s*,?\s*{/, 'Put each value on a line of its own, as `jq -c .` does'],
   [/,$/, 'No comma may end a line'],
@@ -134,7 +134,7 @@ class Import {
   }
 
   #entryOf({ number, text }: Line): Entry<Encoded> {
-    if (text === undefined) throw new Error('it is no UTF-8. Save the file as UTF-8, and not compressed')
+    if (text === undefined) throw new Error('it is not valid UTF-8. Save the file as uncompressed UTF-8')
     const { envelope, idField, keyField } = this.#options
     const { value, encoded: payload } = parseLine(text, mistakesFor(this.#options))
     const id = idField === undefined ? `${this.#idPrefix}-${number}` : fieldOf(value, idField)

@@ -14,7 +14,7 @@ interface PurgeOptions extends OutputOptions {
 
 export function addPurge(program: Command): void {
   queueVerb(program, 'purge', 'delete the ready and delayed messages of a queue for good')
-    .option('--state <states>', `these instead, with commas: ${STATES.join(',')}`, moreStates)
+    .option('--state <states>', `delete these states instead: ${STATES.join(',')}`, moreStates)
     .option('--key <key>', 'only messages with this key')
     .option(...YES)
     .action((url, name, options) => onQueue(url, name, ({ queue }) => purge(queue, options)))

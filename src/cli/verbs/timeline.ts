@@ -22,8 +22,8 @@ export function addTimeline(program: Command): void {
     .argument('<workflow>')
     .argument('<id>', 'the run')
     .option('--step <name>', 'only this step, with its errors and its whole result')
-    .option('--from <number>', 'leave out so many steps', wholeNumber(0))
-    .option('--limit <number>', 'at most so many steps', wholeNumber(1), 100)
+    .option('--from <number>', 'skip this many steps', wholeNumber(0))
+    .option('--limit <number>', 'show at most this many steps', wholeNumber(1), 100)
     .action((url, given, id, options) =>
       onBackend(url, async (backend) => {
         const workflow = await workflowNamed(backend, given)

@@ -14,7 +14,7 @@ export function forecastOf(facts: Facts, trend: Trend): string {
   const keys = (stats.largestKeys ?? []).filter((each) => hasOwnPace(each, facts))
   const standing = keys.find((each) => secondsFor(each, trend) === Infinity)
   if (standing)
-    return `but the ${amount(standing.ready)} messages of key ${describeName(standing.key)} do not become fewer`
+    return `but the ${amount(standing.ready)} messages of key ${describeName(standing.key)} are not decreasing`
   const forAll = (stats.ready * trend.seconds) / (trend.finished - trend.arrived)
   // Without a limit, a key gets more lanes when the other keys have finished.
   const forKeys = stats.limited > 0 ? keys.map((each) => secondsFor(each, trend)) : []

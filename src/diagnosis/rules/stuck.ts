@@ -18,7 +18,7 @@ export function stuck(facts: Facts): Finding | undefined {
   const quiet = progress || cursor ? `and its progress has not changed for ${age(quietSince, now)}` : 'without progress'
   const more = others.length > 0 ? ` ${countIs(others.length, 'other message')} stuck too.` : ''
   const isSure = now - quietSince >= limitByOthers(facts)
-  const ifLong = isSure ? '' : ' If the work only takes long, add workers.'
+  const ifLong = isSure ? '' : ' If the work is just slow, add workers.'
   const forBacklog = holdsUpBacklog(hung, facts) ? isolationAdvice(hung, facts) + ifLong : ''
   const ifHung = isInUse('timeoutMs', facts) ? 'its time limit will end the call' : 'set a timeoutMs'
   return {

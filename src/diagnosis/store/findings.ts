@@ -15,8 +15,8 @@ const UNFINISHED_COPY: Finding = {
   code: 'paused',
   isOfStore: true,
   severity: 'alarm',
-  sentence: 'A copy to this store has not finished. Its queues may lack messages, and stay paused until it has.',
-  remedy: { text: 'Run the same millrace copy again, unless it still runs. Do not resume the queues.' },
+  sentence: 'A copy to this store has not finished. Its queues may lack messages, and stay paused until it finishes.',
+  remedy: { text: 'Run the same millrace copy again, unless it is still running. Do not resume the queues.' },
 }
 
 const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt: number }>()

@@ -58,5 +58,5 @@ export function checkSite({ headers }: Head, allowOrigins: readonly string[]): v
   const page = origin ?? referer
   const isOwnPage = page === undefined || (URL.canParse(page) && new URL(page).host === host.toLowerCase())
   if (site === undefined ? isOwnPage : site === 'same-origin' || site === 'none') return
-  throw new Refusal('FORBIDDEN', 'a page of another origin may change nothing, unless allowOrigins names it')
+  throw new Refusal('FORBIDDEN', 'a page from another origin cannot make changes unless allowOrigins names it')
 }

@@ -37,7 +37,10 @@ interface Entry {
 export function targetOf(given: string, inQuery: string | undefined): Target {
   nameRule(given, 'queue name')
   if (holdsRecords(given))
-    throw new Refusal('FORBIDDEN', `${describeValue(given)} is no queue. The routes of workflows and schedules show it`)
+    throw new Refusal(
+      'FORBIDDEN',
+      `${describeValue(given)} is not a queue. The routes of workflows and schedules show it`,
+    )
   const parts = partsOfTopic(given)
   if (parts?.group !== undefined && inQuery !== undefined)
     throw new Refusal('INVALID_OPTION', 'query.group must be left out, because the path names a group')
@@ -139,7 +142,7 @@ export class StoreQueues {
     const { maxQueues } = this.options
     if (this.#entries.size < maxQueues) return
     for (const [name, entry] of this.#entries) if (entry.users === 0) return this.#forget(name, entry)
-    throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and so many queues are in use`)
+    throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and that many queues are in use`)
   }
 
   #forget(name: string, entry: Entry): void {

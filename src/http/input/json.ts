@@ -80,7 +80,7 @@ function checkSyntax(text: string): void {
     const value = JSON.parse(text)
     if (typeof value === 'object' && !Array.isArray(value)) return
   } catch (error) {
-    problem = (error as Error).message.replace(/, (\.\.\.)?".*|^".*/s, '') || 'it is no JSON'
+    problem = (error as Error).message.replace(/, (\.\.\.)?".*|^".*/s, '') || 'it is not valid JSON'
   }
   throw new Refusal('INVALID_OPTION', `the body must be a JSON object: ${problem}${adviceOn(text, BODY_MISTAKES)}`)
 }

@@ -68,7 +68,7 @@ export function policyOperator(name: string, add: (before: Policies) => Policies
   return <V>(source: Observable<V>): BaseFlow<V> => {
     const flow = asFlow(source)
     if (flow.isHandled)
-      throw new PipelineError(`${name}() stands after the handler, where it has no effect: move it before the handler`)
+      throw new PipelineError(`${name}() comes after the handler, where it has no effect: move it before the handler`)
     const addTo = (delivery: DeliveryHandle<unknown>) =>
       delivery.with(delivery.payload, { policies: add(delivery.policies) })
     // A stage and a consumer decide on failures before their deliveries have come this far.

@@ -53,7 +53,7 @@ export function post<T>(url: string, body: object | string): Promise<T> {
 
 async function request<T>(url: string, init: RequestInit): Promise<T> {
   const headers = new Headers(init.headers)
-  if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key has only ASCII characters')
+  if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key must have only ASCII characters')
   if (key.value) headers.set('authorization', `Bearer ${key.value}`)
   const response = await fetch(new URL(url, import.meta.url), { ...init, headers, cache: 'no-store' }).catch(noAnswer)
   const skew = Date.parse(response.headers.get('date') ?? '') + 500 - Date.now()

@@ -9,7 +9,7 @@ type ReplyOf<Verb extends 'send' | 'cancel'> = Awaited<ReturnType<Workflow<unkno
 
 export const retried = (subject: string): Record<RetryReply, Label> => ({
   ready: [`${subject} was ready already, and waits for a worker. Nothing changed.`, 'warning'],
-  promoted: [`${subject} has lost its delay, and is ready now.`, 'good'],
+  promoted: [`${subject} is no longer delayed, and is ready now.`, 'good'],
   requeued: [`${subject} is requeued, and begins anew with attempt 1.`, 'good'],
   reclaimed: [`${subject} was taken from its handler, and is ready again. No attempt was counted.`, 'good'],
   ...missing(subject),
@@ -27,7 +27,7 @@ export const runCancelled = (subject: string): Record<ReplyOf<'cancel'>, Label> 
 })
 
 export const sent = (subject: string): Record<ReplyOf<'send'>, Label> => ({
-  sent: [`${subject} has got the value.`, 'good'],
+  sent: [`${subject} has received the value.`, 'good'],
   duplicate: [`${subject} has such a value already, and the first one counts. Nothing changed.`, 'warning'],
   finished: [`${subject} does not wait for this value any more. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,

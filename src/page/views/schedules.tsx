@@ -24,7 +24,7 @@ export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
   const matches = (schedule: Schedule) => isMatch(schedule, filter)
   return (
     <>
-      <Heading title="Schedules" summary="Messages and runs that begin by the clock.">
+      <Heading title="Schedules" summary="Messages and runs that start at set times.">
         <Refresh at={answer.at} />
         <SearchField label="Filter by name" value={filter} onSearch={(filter) => setFilters({ filter })} />
       </Heading>

@@ -134,7 +134,7 @@ export function serverAddressIn(text: string): ServerAddress | undefined {
 
 export function portOf(port: unknown, field?: string): number {
   if (/^\d+$/.test(String(port).trim()) && Number(port) >= 1 && Number(port) <= 65_535) return Number(port)
-  throw badTarget('has a port that is no number from 1 to 65535', field)
+  throw badTarget('has an invalid port: use 1 to 65535', field)
 }
 
 /** The parameters of a query. A name may come twice only with the same value. */

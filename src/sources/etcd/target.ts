@@ -92,7 +92,7 @@ function readUrl(text: string): Address {
   const end = rest.search(hasTls ? /\?/ : /^[?#]|\?\w+=/)
   const parameters = parametersOf(end === -1 ? '' : rest.slice(end + 1))
   if ([...parameters.keys()].some((name) => !hasTls || !['ca', 'cert', 'key'].includes(name)))
-    throw badTarget('must be etcd://HOST:PORT/PREFIX. It has no parameters, but for ca, cert and key after etcds://')
+    throw badTarget('must be etcd://HOST:PORT/PREFIX. It has no parameters except ca, cert and key after etcds://')
   const { ca, cert, key } = tlsFilesOf(parameters)
   checkTlsFiles({ ca, cert, key })
   const options = {

@@ -17,7 +17,7 @@ export const SCHEMA_PARAMETER = 'millraceSchema'
 
 const OTHER_FORMS: readonly (readonly [pattern: RegExp, form: string])[] = [
   [/^jdbc:/i, 'a URL of JDBC. Remove jdbc: from its start'],
-  [/^prisma/i, 'a URL of a proxy of Prisma. Use the direct URL of the database'],
+  [/^prisma/i, 'a Prisma proxy URL. Use the direct URL of the database'],
   [/^postgres\w*\+/i, 'a URL that names a driver. Remove the + and the driver'],
   [/[\s=]['"]?postgres(?:ql)?:\/\//i, 'a line with text before the URL'],
   [/^[\w ]+=/, 'a list of keywords and values. Write postgres://USER:PASSWORD@HOST:PORT/DATABASE'],

@@ -58,7 +58,7 @@ function meantBy(given: string): string {
   if (schemeOf(path) !== '' && /^[^:]*:\/\//.test(path))
     throw badTarget('is the URL of another store. Pass a path, or sqlite:PATH', FIELD)
   if (process.platform !== 'win32' && /^[a-z]:[\\/]/i.test(path))
-    throw badTarget('is a path of Windows, and this is another system', FIELD)
+    throw badTarget('is a Windows path, but this system is not Windows', FIELD)
   return path === MEMORY ? path : resolve(withHome(path))
 }
 
@@ -77,7 +77,7 @@ function pathOfFileUrl(url: string): string {
   try {
     return fileURLToPath(url)
   } catch {
-    throw badTarget('is no valid URL of a local file. Write file:///ABSOLUTE/PATH or file:RELATIVE/PATH', FIELD)
+    throw badTarget('is not a valid URL of a local file. Write file:///ABSOLUTE/PATH or file:RELATIVE/PATH', FIELD)
   }
 }
 

@@ -12,7 +12,7 @@ describe('handle', () => {
   it('refuses a copy of a delivery, and releases its message', () =>
     marbles(async (helpers) => {
       const [{ queue }, work] = [await numbers(helpers, 1), vi.fn()]
-      await expect(rx.lastValueFrom(handle(work)({ ...(await queue.receive()) }))).rejects.toThrow('is no delivery')
+      await expect(rx.lastValueFrom(handle(work)({ ...(await queue.receive()) }))).rejects.toThrow('is not a delivery')
       await wait(1)
       expect([work.mock.calls, queue.inspect().stats.ready]).toEqual([[], 1])
     }))

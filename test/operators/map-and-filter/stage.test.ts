@@ -240,7 +240,7 @@ describe('mapPayload with lanes', () => {
           concatMap((delivery) => delivery),
           stage,
         ),
-      ).toThrow(/stands after a handler/)
+      ).toThrow(/comes after a handler/)
       expect(seen.mostClaims).toBe(0)
     }))
 

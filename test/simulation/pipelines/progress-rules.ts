@@ -31,7 +31,7 @@ export const PROGRESS_RULES: Readonly<Record<string, Rule>> = {
 
   *'no finished part repeats without a fault or a stop'({ workers, steps, hasHung, journal }) {
     // A resumable split whose items have changed releases its message, which repeats the parts of its other splits too.
-    const hasRestarted = journal.all('warned').some(({ message }) => message.includes('other items'))
+    const hasRestarted = journal.all('warned').some(({ message }) => message.includes('different items'))
     for (const worker of hasHung || hasRestarted ? [] : workers)
       for (const claim of worker.claims) {
         const repeated = repeatedParts(claim)

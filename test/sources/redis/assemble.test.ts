@@ -27,8 +27,8 @@ describe('a script that is put together', () => {
   })
 
   it.each([
-    ['a constant', '\nreturn REDY', 'main.lua:2: REDY is no constant, variable or module'],
-    ['a variable', 'return nwo', 'main.lua:1: nwo is no constant'],
+    ['a constant', '\nreturn REDY', 'main.lua:2: REDY is not a constant, variable or module'],
+    ['a variable', 'return nwo', 'main.lua:1: nwo is not a constant'],
     ['a variable without `local`', 'count = 1', 'main.lua:1: count is no constant'],
     ['a module', 'Tool.use()', 'main.lua:1: Tool is no constant'],
     ['a function of a module', 'Tools.uses()', 'main.lua:1: no file defines Tools.uses'],

@@ -121,7 +121,7 @@ export const deploys: Record<string, Case> = {
       () => new Promise(() => {}),
       (flow) => until(() => failures.length).then(() => flow.cancel('r')),
     )
-    expect([end.state, String(failures[0]?.error)]).toEqual(['cancelled', expect.stringContaining('is no step')])
+    expect([end.state, String(failures[0]?.error)]).toEqual(['cancelled', expect.stringContaining('is not a step')])
   },
 
   async 'an ack without a report fails the step'({ task, play, backend }) {

@@ -40,7 +40,7 @@ export const PIPELINES = {
   cancelled: {
     code: 'MILLRACE_ONE_AT_A_TIME',
     text: () =>
-      'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, and may come for ever, ' +
+      'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, and may come back for ever, ' +
       'so messages now come one at a time. To limit the time of a handler, write handle(work, { timeoutMs }).',
   },
   /** A `killSignal` or the end of the grace has ended the operators. */
@@ -60,7 +60,7 @@ export const PIPELINES = {
   unsubscribed: {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>
-      `the flow was left while operators downstream of the handler were at work. Stop it with the signal of run(). ${RESULTS_LOST}`,
+      `your code has left the flow while operators downstream of the handler were at work. Stop it with the signal of run(). ${RESULTS_LOST}`,
   },
   'prefetch-off': {
     code: 'MILLRACE_PREFETCH_OFF',

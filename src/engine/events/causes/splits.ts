@@ -7,7 +7,7 @@ export const SPLITS = {
   'changed-items': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
-      'has returned other items than before, so its finished parts run again, perhaps under other indexes. ' +
+      'has returned different items this time, so its finished parts run again, perhaps under other indexes. ' +
         'If no edit of the file is the cause, give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
     ),
   },
@@ -23,7 +23,7 @@ export const SPLITS = {
   'trusted-checkpoint': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
-      'has found another item than before after its checkpoint, and trusts that checkpoint. If its file was edited, rows may be missing: ' +
+      'has found a different item after its checkpoint, and trusts that checkpoint. If its file was edited, rows may be missing: ' +
         'enqueue the file anew. If its rows change at their source, pass resumable: { by }.',
     ),
   },

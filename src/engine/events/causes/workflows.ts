@@ -37,7 +37,7 @@ export const WORKFLOWS = {
     code: 'MILLRACE_VALUE_LATE',
     text: ({ run, name }: OfStep) =>
       `run ${describeValue(run)} has given step ${describeValue(name)} a value that came too late for an earlier wait. ` +
-      "If each wait asks another question, set whenLate: 'refuse'. Otherwise set whenLate: 'keep'",
+      "If each wait asks a different question, set whenLate: 'refuse'. Otherwise set whenLate: 'keep'",
   },
   /** The retry has kept a step that began after the failure. */
   'later-step': {
@@ -68,7 +68,7 @@ export const WORKFLOWS = {
     code: 'MILLRACE_PLACE_LENT',
     text: ({ run, other, key }: { run: string; other: string; key: string | undefined }) =>
       `run ${describeValue(run)} lets run ${describeValue(other)} of its key ${describeValue(key)} go first, because the two wait for each other ` +
-      'through the children of another run. Read again what that run may change',
+      'through the children of another run. Reread any data that the other run may change',
   },
   'turns-failed': {
     code: 'MILLRACE_TURNS_FAILED',

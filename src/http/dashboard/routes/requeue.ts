@@ -69,7 +69,7 @@ async function sendBack(context: RouteContext, request: DeadRequeue, from: strin
 }
 
 async function encodeRepair(context: RouteContext, { ids, payload }: DeadRequeue): Promise<Uint8Array> {
-  if (context.hidePayloads) throw new Refusal('FORBIDDEN', 'this server hides payloads, so it changes none')
+  if (context.hidePayloads) throw new Refusal('FORBIDDEN', 'this server hides payloads, so it cannot change one')
   if (ids?.length !== 1) throw new Refusal('INVALID_OPTION', 'payload needs ids with exactly one id')
   const home = insideOf(await context.queue())
   if (home.codec?.name === 'json') return encodePayload(home, payload)

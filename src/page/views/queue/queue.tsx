@@ -80,7 +80,7 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
   if (findings.length > 0) return <Findings findings={findings} />
   return isDiagnosed ? (
     <AllClear tone="good" title="This queue is healthy.">
-      The diagnosis finds nothing that needs you.
+      The diagnosis finds nothing that needs your attention.
     </AllClear>
   ) : (
     <AllClear tone="idle" title="Checking this queue…">

@@ -98,7 +98,7 @@ class Linker {
       if (node.type !== 'Identifier' || node.isLocal !== false || this.#known.has(node.name)) continue
       if (Object.hasOwn(this.constants, node.name)) edits.push({ node, text: literalOf(this.constants[node.name]) })
       else if (!this.modules.includes(node.name))
-        throw new Error(`${where(node)}: ${node.name} is no constant, variable or module`)
+        throw new Error(`${where(node)}: ${node.name} is not a constant, variable or module`)
       else edits.push({ node, text: `${modules}.${node.name}` })
     }
     if (role === 'head') for (const name of locals) this.#known.add(name)

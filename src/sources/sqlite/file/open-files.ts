@@ -13,7 +13,7 @@ import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.js'
 import { passing } from '../errors.js'
 import { FolderStamp } from './folder-stamp.js'
 
-const BACKUP_ADVICE = 'A copy of the open files with fs leads to that: make backups with VACUUM INTO'
+const BACKUP_ADVICE = 'Copying the open files with fs can cause this: make backups with VACUUM INTO'
 
 /** The deleted index of each database that has lost one, for as long as this process may have it open. */
 const deletedIndexes = new Map<string, string>()

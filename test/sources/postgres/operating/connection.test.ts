@@ -106,7 +106,7 @@ it('the listener warns of a listenUrl that leads to another database', async () 
   listen()
   await pass(5_000)
   await pass(0)
-  await expect.poll(() => heard).toEqual([expect.stringMatching(/passes no notices on.*listenUrl/)])
+  await expect.poll(() => heard).toEqual([expect.stringMatching(/does not forward notifications.*listenUrl/)])
 })
 
 it('the listener warns of a listenUrl that the server refuses', async () => {

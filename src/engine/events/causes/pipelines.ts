@@ -40,8 +40,9 @@ export const PIPELINES = {
   cancelled: {
     code: 'MILLRACE_ONE_AT_A_TIME',
     text: () =>
-      'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, and may come back for ever, ' +
-      'so messages now come one at a time. To limit the time of a handler, write handle(work, { timeoutMs }).',
+      'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, ' +
+      'and may come back for ever, so messages now come one at a time. ' +
+      'To limit the time of a handler, write handle(work, { timeoutMs }).',
   },
   /** A `killSignal` or the end of the grace has ended the operators. */
   grace: {

@@ -1,4 +1,5 @@
 /** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be fixed. */
+import { WITH_CLOSURES } from '../versions.js'
 
 interface Difference {
   /** For each release, a part of the title of each test. The compiler also checks a skipped type test, so list its error too. */
@@ -11,6 +12,30 @@ interface Difference {
 const MERGE_OF_SOURCES = 'merge checks its sources and their options'
 const STAGE_WITHOUT_LANES = ['refuses the options {"timeoutMs":5}', 'refuses a missing branch, lanes without a number']
 const LOAD_OF_TABS = 'is the same for ten tabs that poll out of phase'
+const REWORDED = [
+  'warns of text that is no UTF-8',
+  'refuses ["q","{secret:1}"]',
+  'stops at a line that is no JSON',
+  'stores each item of an array digit for digit',
+  'only the whole items of "[1]\\n[2]"',
+  'refuses an empty <',
+  'refuses an empty --',
+  'posts values, and shows a long run page by page',
+  'refuses ["{\\"codec\\":\\"json\\"}"]',
+  'meanwhile: has got the queue late',
+  'retry ends the wait of one step or of a child run',
+  'with another key, a finding names a remedy',
+  'names an id, or gets the cause: 3',
+  'refuses a copy of a delivery, and releases its message',
+  'refuses a source with autoAck before any claim, and a place behind the handler',
+  'fails one whose key or cost is bad',
+  'warns of a listenUrl that leads to another database',
+  'that is misspelt, and names its place',
+  'with the cause: "redis://h/myapp"',
+  'with the cause: "redis://h/-1"',
+  'loses no row with ',
+  'a function that awaits no step is held',
+]
 
 export const DIFFERENCES: readonly Difference[] = [
   {
@@ -301,5 +326,10 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { '9bc5c828': ['is refused at 501 keys only if it would change them'] },
     reason: 'The test expects a refusal, which stopped a service at its deploy.',
     line: 'etcd accepts a new limit for more than 500 keys',
+  },
+  {
+    tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, REWORDED])),
+    reason: 'The tests expect the old words of a warning or an error. Codes and fields are unchanged.',
+    line: 'Some texts of warnings and errors have changed',
   },
 ]

@@ -39,6 +39,11 @@ const REWORDED = [
 
 export const DIFFERENCES: readonly Difference[] = [
   {
+    tests: { '9bc5c828': ['and get() shows it without a payload'] },
+    reason: 'The test compares the whole answer of get, which has new fields.',
+    line: '`queue.get` has new fields',
+  },
+  {
     tests: { '9bc5c828': ['a message for a queue in another slot > is refused', 'and the pipeline reports an error'] },
     reason: 'The tests expect a refusal, after which good messages ran again and died.',
     line: 'between two slots of a Redis Cluster',

@@ -66,8 +66,12 @@ export function planOperations(
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
   const hasArrivals = [...queues.values()].some((each) => each.hasArrivals)
-  const mayArriveLate = queue.claims.granted === 0 && !operations.slice(0, answers.length).some(({ caller }) => caller)
+  const mayArriveLate = isSafeWhenLate(queue, operations.slice(0, answers.length))
   return { plan, queue, hasArrivals, mayArriveLate, answers }
+}
+
+function isSafeWhenLate({ claims }: EtcdQueue, planned: readonly PendingOperation[]): boolean {
+  return claims.granted === 0 && !planned.some(({ caller }) => caller)
 }
 
 /** Returns the function that settles the promise of the operation. */

@@ -11,8 +11,8 @@ export interface PageOptions<S extends PageState = PageState> {
   readonly state: S
   /** The most messages on the page, from 1 to 100. Default 100. Large payloads make a page shorter. */
   readonly limit?: number | undefined
-  /** The `next` of the previous page. Without this option, the page is the first. */
-  readonly after?: string | undefined
+  /** The `next` of the previous page. Without this option, or with `null`, the page is the first. */
+  readonly after?: string | null | undefined
 }
 
 /** One page of the messages in a state. */

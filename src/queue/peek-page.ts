@@ -20,9 +20,9 @@ const RULES: Rules<PageOptions> = {
 }
 
 export async function peekPage<T>(queue: OpenQueue<T>, options: PageOptions): Promise<MessagePage<T>> {
-  const { state, limit = PAGE_SIZE, after } = checkOptions(options, 'peekPage', RULES, { required: ['state'] })
+  const { state, limit = PAGE_SIZE, after = null } = checkOptions(options, 'peekPage', RULES, { required: ['state'] })
   const list = `${state} ${queue.name}`
-  const page = { limit, ...(after !== undefined && { after: decodeCursor(list, after) }) }
+  const page = { limit, ...(after !== null && { after: decodeCursor(list, after) }) }
   const { items, total, next } = await readPage(queue, state, page)
   return { items, total, ...(next !== undefined && { next: encodeCursor(list, next) }) }
 }

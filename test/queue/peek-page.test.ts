@@ -108,7 +108,7 @@ it('peekPage refuses a wrong option, and names it', async () => {
     ['limit', { state: 'dead', limit: 101 }],
     ['offset', { state: 'dead', offset: 10 }],
     ['after', { state: 'ready', after: next }],
-    ...['', 'b', 10, null, [next], next.slice(0, -2)].map((after) => ['after', { state: 'dead', after }]),
+    ...['', 'b', 10, [next], next.slice(0, -2)].map((after) => ['after', { state: 'dead', after }]),
   ]
   for (const [field, options] of mistakes) await expect(queue.peekPage(options)).rejects.toThrow(`peekPage.${field}`)
   await expect(queueOn(backend).peekPage({ state: 'dead', after: next })).rejects.toThrow(InvalidOptionError)

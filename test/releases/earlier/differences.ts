@@ -31,6 +31,7 @@ const REWORDED = [
   'fails one whose key or cost is bad',
   'warns of a listenUrl that leads to another database',
   'that is misspelt, and names its place',
+  'fails for a misspelt constant',
   'with the cause: "redis://h/myapp"',
   'with the cause: "redis://h/-1"',
   'loses no row with ',

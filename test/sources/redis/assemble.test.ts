@@ -29,8 +29,8 @@ describe('a script that is put together', () => {
   it.each([
     ['a constant', '\nreturn REDY', 'main.lua:2: REDY is not a constant, variable or module'],
     ['a variable', 'return nwo', 'main.lua:1: nwo is not a constant'],
-    ['a variable without `local`', 'count = 1', 'main.lua:1: count is no constant'],
-    ['a module', 'Tool.use()', 'main.lua:1: Tool is no constant'],
+    ['a variable without `local`', 'count = 1', 'main.lua:1: count is not a constant'],
+    ['a module', 'Tool.use()', 'main.lua:1: Tool is not a constant'],
     ['a function of a module', 'Tools.uses()', 'main.lua:1: no file defines Tools.uses'],
     ['a command', `call('HGETALL', 'key')`, 'main.lua:1: access lists do not allow HGETALL'],
     ['a keyword', 'retrun 1', /^main\.lua: \[1:/],
@@ -40,12 +40,12 @@ describe('a script that is put together', () => {
 
   it('fails for a misspelt constant in a module that no call uses', () => {
     expect(() => assembled('', 'function Tools.use() return REDY end')).toThrow(
-      'store/tools.lua:1: REDY is no constant',
+      'store/tools.lua:1: REDY is not a constant',
     )
   })
 
   it('fails for a misspelt constant beside the files of the backend', { tags: 'slow' }, () => {
     const main = { name: 'main.lua', text: 'return ownQueue[READY_KEY], ownQueue[REDY_KEY]' }
-    expect(() => scriptWith(main)).toThrow('main.lua:1: REDY_KEY is no constant')
+    expect(() => scriptWith(main)).toThrow('main.lua:1: REDY_KEY is not a constant')
   })
 })

@@ -2,11 +2,12 @@
  * Describes routed letters for the subcommand dead: those that have left a queue, and those that the queue holds.
  */
 import { printable, shellWord } from '../contract/safe-text.js'
+import { payloadWarnings } from '../diagnosis/dead/advice.js'
 import type { Choice } from '../diagnosis/dead/choice.js'
 import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import { RoutedGroups } from '../diagnosis/dead/groups.js'
 import { fitsError, lineOf } from '../diagnosis/matching.js'
-import { readable } from '../diagnosis/open.js'
+import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
 import { commandLine, flagsOf, jsonOf, table } from './output.js'
 import type { OpenedQueue } from './store.js'
@@ -32,7 +33,11 @@ export async function describeRouted({ backend, queue }: OpenedQueue, options: O
     groups.add(origin, enqueuedAt, sample, printable(lineOf(origin.reason)))
     holders.set(holder, groups)
   }
-  return [...holders].flatMap(([holder, { homes }]) => homes.map((ofHome) => textOf(holder, ofHome, options)))
+  const texts: string[] = []
+  for (const [holder, { homes }] of holders)
+    for (const ofHome of homes)
+      texts.push(textOf(holder, ofHome, await exists(backend, ofHome.home).catch(() => true), options))
+  return texts
 }
 
 function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: Choice): boolean {
@@ -41,11 +46,22 @@ function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: C
   return hasError && key === letter.key && (id === letter.id || id === origin.id)
 }
 
-function detailsOf({ key, bytes }: HeldLetter): string {
-  return `${key === undefined ? '' : `Key: ${shellWord(key)}\n`}Payload: ${jsonOf(readable(bytes))}`
+function detailsOf(letter: HeldLetter): string {
+  const { holder, id, key, bytes } = letter
+  return [
+    `Id in ${shellWord(holder)}: ${shellWord(id)}`,
+    ...(key === undefined ? [] : [`Key: ${shellWord(key)}`]),
+    `Payload: ${jsonOf(readable(bytes))}`,
+    ...payloadWarnings(letter),
+  ].join('\n')
 }
 
-function textOf(holder: string, ofHome: RoutedGroups<Sample>['homes'][number], options: Options): string {
+function textOf(
+  holder: string,
+  ofHome: RoutedGroups<Sample>['homes'][number],
+  isHomeHere: boolean,
+  options: Options,
+): string {
   const { home, areRows, letters } = ofHome
   const { url, id, error, key } = options
   const { groups, ungrouped } = letters.largest()
@@ -56,8 +72,9 @@ function textOf(holder: string, ofHome: RoutedGroups<Sample>['homes'][number], o
     shellWord(each.newest.id),
     each.line ?? each.error,
   ])
+  const [homeUrl, fromUrl] = isHomeHere ? [url, []] : ['URL', ['--from-url', url]]
   const retry = (ids: string[], flags: string[]) =>
-    commandLine('retry', url, [home, ...ids], ['--from', holder, ...flags])
+    commandLine('retry', homeUrl, [home, ...ids], ['--from', holder, ...fromUrl, ...flags])
   const nextOf = (): string => {
     if (areRows) return `Next: look at the rows: ${commandLine('peek', url, [holder], flagsOf({ key }))}`
     if (id !== undefined) return `Next: send it back, also with a new --payload: ${retry([id], [])}`
@@ -69,6 +86,8 @@ function textOf(holder: string, ofHome: RoutedGroups<Sample>['homes'][number], o
     table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows),
     ungrouped && `${ungrouped} more have other errors: select them with --error.`,
     sample?.details,
+    !(isHomeHere || areRows) &&
+      `${shellWord(home)} is not in this store. Below, replace URL with the URL of its store.`,
     nextOf(),
   ]
   return parts.filter(Boolean).join('\n\n')

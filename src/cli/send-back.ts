@@ -30,8 +30,9 @@ export function onBothQueues(
     async (backend, signal) => {
       const other = fromUrl === url ? undefined : backendOf(fromUrl, false, '')
       const hint = other ? '' : '. For a queue in another store, add --from-url'
+      const homeHint = other ? '' : '. If it is in another store, name that store first, and this one as --from-url'
       try {
-        const home = await abortable(signal, openExisting(backend, name))
+        const home = await abortable(signal, openExisting(backend, name, homeHint))
         await work(home, (await abortable(signal, openExisting(other ?? backend, from, hint))).queue, signal)
       } finally {
         await other?.close()

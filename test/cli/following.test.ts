@@ -6,7 +6,7 @@ import { messagesOf, millrace, openStore, paste } from './in-process.js'
 async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
   const { url, backend } = await openStore()
   const command = (verb: string, ...words: string[]) => millrace(verb, url, ...words)
-  return { command, ...(await refuseOrders(backend, ['no zip 0', 'no zip 1', 'late\x1b[2J'], options)) }
+  return { url, command, ...(await refuseOrders(backend, ['no zip 0', 'no zip 1', 'late\x1b[2J'], options)) }
 }
 
 it.each([
@@ -45,7 +45,8 @@ it.each(['orders', 'refused'])('dead %s groups the letters, and offers the line 
 
 it.each(['--requeue', '--purge'])('dead %s names routed letters, and leaves them', async (flag) => {
   const { command, refused } = await setUp()
-  expect((await command('dead', 'orders', flag, '--yes')).out).toMatch(/^No dead letters\.\n\n.* in refused: 3/)
+  expect((await command('dead', 'orders', flag, '--yes')).out).toMatch(/^0 \w+d\. .* stay\.\n\n.* in refused: 3/)
+  expect((await command('dead', 'orders', '--id', 'order-0', flag, '--yes')).code).toBe(1)
   expect(await refused.stats()).toMatchObject({ ready: 3 })
 })
 
@@ -67,4 +68,52 @@ it('dead shows a row that was set aside, and offers no way back', async () => {
   const { out } = await command('dead', 'refused', '--error', 'no price')
   expect(out).toMatch(/^Rows of orders in refused: 1\n/)
   expect((await paste(out)).out).toContain('failed in orders as part 1 of a.csv: Error: no price')
+})
+
+it('each view of a letter warns if a schema has transformed its payload', async () => {
+  const validate = (value: unknown) => ({ value: [value] })
+  const { command, refused } = await setUp({ schema: { '~standard': { version: 1, vendor: 'test', validate } } })
+  const [letter] = await messagesOf(refused)
+  const answers = [
+    await command('dead', 'orders', '--id', 'order-0'),
+    await command('peek', 'refused'),
+    await command('why', 'refused', 'order-0'),
+    await command('why', 'refused', '--', `${letter?.id}`),
+    await paste((await command('why', 'orders', 'order-0')).out),
+  ]
+  for (const { out } of answers) expect(out).toContain("the schema's input")
+  expect((await (await setUp()).command('peek', 'refused')).out).not.toContain('schema')
+})
+
+it('cancel leads from the first id of a letter to its present id', async () => {
+  const { command, refused } = await setUp()
+  await paste((await command('cancel', 'refused', 'order-1')).out)
+  expect(await messagesOf(refused)).toMatchObject([{ key: 'c0' }, { key: 'c2' }])
+})
+
+it('peek --search and dead --id succeed for a routed letter', async () => {
+  const { command } = await setUp()
+  const { out } = await command('peek', 'refused', '--search', '"customer":"c1"', '--json')
+  expect(JSON.parse(out)).toMatchObject([{ key: 'c1' }])
+  expect((await command('dead', 'refused', '--id', 'order-1')).code).toBe(0)
+  expect((await command('dead', 'refused', '--id', 'order-9')).code).toBe(1)
+})
+
+it('dead offers the way back to another store', async () => {
+  const other = await openStore()
+  const { url, orders } = await setUp({ other: other.backend })
+  const { out } = await millrace('dead', other.url, 'refused')
+  await paste(out.replace('retry URL', `retry ${url}`), '--yes')
+  expect(await orders.stats()).toMatchObject({ ready: 3 })
+  expect((await millrace('retry', other.url, 'orders', '--from', 'refused', '--all')).err).toContain('--from-url')
+})
+
+it('retry --payload in the queue of letters names the right command, for either id', async () => {
+  const { command, orders, refused } = await setUp()
+  const [letter] = await messagesOf(refused)
+  for (const id of [`${letter?.id}`, 'order-1'])
+    await paste(
+      (await command('retry', '--payload', '7', '--', 'refused', id)).err.replace('--payload JSON', '--payload 7'),
+    )
+  expect(await messagesOf(orders)).toMatchObject(['order-0', 'order-1'].map((id) => ({ id, payload: 7 })))
 })

@@ -4,7 +4,8 @@
 import { type Command, Option } from 'commander'
 import type { Encoded } from '../../contract/codec.js'
 import { printable, shellWord } from '../../contract/safe-text.js'
-import { findMoved } from '../../diagnosis/dead/follow.js'
+import { payloadWarnings } from '../../diagnosis/dead/advice.js'
+import { findHeld, findMoved } from '../../diagnosis/dead/follow.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, RetryReply } from '../../index.js'
 import { retryInFreeRoom } from '../../queue/dead-scan.js'
@@ -123,14 +124,20 @@ async function describeMove(
   id: string,
   options: RetryOptions,
 ): Promise<string | undefined> {
+  const payload = options.payload === undefined ? [] : ['--payload', 'JSON']
+  const wayBack = (home: string, from: string) =>
+    `To take it back: ${commandLine('retry', options.url, [home, id], ['--from', from, ...payload])}`
+  const held = await findHeld(queue, id)
+  if (held) {
+    const place = `${shellWord(id)} has failed in ${shellWord(held.origin.queue)}.`
+    return [place, ...payloadWarnings(held), wayBack(held.origin.queue, queue.name)].join(' ')
+  }
   const explained = await queue.explain(id)
   if (explained.state !== 'dead-elsewhere' && explained.state !== 'unknown') return undefined
   const search = () => findMoved(backend, queue.name, ({ origin }) => origin.queue === queue.name && origin.id === id)
   const movedTo = ('movedTo' in explained ? explained.movedTo : undefined) ?? (await search())?.holder
   if (movedTo === undefined) return undefined
-  const payload = options.payload === undefined ? [] : ['--payload', 'JSON']
-  const line = commandLine('retry', options.url, [queue.name, id], ['--from', movedTo, ...payload])
-  return `${shellWord(id)} has failed, and has moved to ${shellWord(movedTo)}. To take it back: ${line}`
+  return `${shellWord(id)} has failed, and has moved to ${shellWord(movedTo)}. ${wayBack(queue.name, movedTo)}`
 }
 
 async function retryRun(backend: Backend, workflow: string, id: string, options: RetryOptions): Promise<void> {

@@ -1,12 +1,20 @@
 /**
  * The words for a routed letter, in its home and in its holder.
  */
+import type { StoredMessage } from '../../contract/driver.js'
 import type { Advice } from '../../contract/finding.js'
-import type { Origin } from '../../contract/origin.js'
+import { type Origin, TRANSFORMED_HEADER } from '../../contract/origin.js'
 import { shellWord } from '../../contract/safe-text.js'
 import { ago } from '../words.js'
 
 const SEND_BACK = 'Repair the cause, then send it back.'
+const TRANSFORMED =
+  "The payload is the output of a schema, which will run again. A new payload must be the schema's input."
+
+/** Returns one warning if a repair that copies the letter's payload would convert it twice. Otherwise none. */
+export function payloadWarnings({ headers }: Pick<StoredMessage, 'headers'>): string[] {
+  return headers?.[TRANSFORMED_HEADER] ? [TRANSFORMED] : []
+}
 
 /** `orders as order-7`, or `files as part 3 of a.csv` */
 export function placeOf({ queue, id, part }: Origin): string {

@@ -3,9 +3,10 @@
  */
 import type { Backend } from '../../contract/driver.js'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
+import type { Queue } from '../../queue.js'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
 import { openQueue } from '../open.js'
-import { findHolders } from './routed.js'
+import { findHolders, isHolder } from './routed.js'
 
 export type HeldLetter = RoutedLetter & { readonly holder: string }
 
@@ -33,5 +34,18 @@ export async function findMoved(
 ): Promise<HeldLetter | undefined> {
   for await (const letter of followLetters(backend, name))
     if (letter.origin.part === undefined && fits(letter)) return letter
+  return undefined
+}
+
+/** Finds a whole message among the letters that `queue` holds, by either of its ids. Reads no other queue. */
+export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter | undefined> {
+  const holder = openQueueOf(queue) as OpenQueue<unknown>
+  if (!(await holder.call(isHolder).catch(() => false))) return undefined
+  const fits = ({ origin, id: heldId }: RoutedLetter) =>
+    origin.queue !== queue.name && origin.part === undefined && (id === heldId || id === origin.id)
+  for await (const letters of lettersIn(holder)) {
+    const letter = letters.find(fits)
+    if (letter) return letter
+  }
   return undefined
 }

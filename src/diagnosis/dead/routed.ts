@@ -43,7 +43,7 @@ export async function findHolders(backend: Backend): Promise<string[]> {
   return holders
 }
 
-async function isHolder(driver: WholeDriver): Promise<boolean> {
+export async function isHolder(driver: WholeDriver): Promise<boolean> {
   const stats = await driver.stats()
   for (const state of LETTER_STATES) if (stats[state] > 0 && (await beginsWithLetter(driver, state))) return true
   return false

@@ -46,7 +46,8 @@ function LetterDialog(letter: Letter) {
     if (isBusy) return
     const opened = dialog.value
     setBusy(true)
-    const refusal = findMistake(text) ?? (await requeue(letter, text))
+    const json = text?.replace(/^\uFEFF/, '')
+    const refusal = findMistake(json) ?? (await requeue(letter, json))
     setBusy(false)
     if (dialog.value !== opened) return refusal && notify([refusal, 'alarm'])
     if (refusal) return setProblem(refusal)

@@ -56,7 +56,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
           <>
             {(steady.findings.length > 0 || !(answer.error || steady.routedTo)) && <Diagnosis {...steady} />}
             <RoutedTo holders={steady.routedTo ?? []} />
-            <Counters queue={queue} stats={history.stats} />
+            <Counters queue={queue} stats={history.stats} hasRouted={!!steady.routedTo} />
             <Pipelines {...history} />
             {steady.failingKeys && (
               <FailingKeys queue={queue} list={steady.failingKeys} canResume={!!steady.settings.perKey} />
@@ -89,14 +89,18 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
   )
 }
 
-function Counters({ queue, stats }: { queue: string; stats: QueueHistory['stats'] }) {
+/** A store has one counter for forwarded messages and routed dead letters, so neither counts as done. */
+function Counters({ queue, stats, hasRouted }: { queue: string; stats: QueueHistory['stats']; hasRouted: boolean }) {
   const counters = Object.entries({
     Ready: <Count value={stats.ready} />,
     Oldest: <Age ms={stats.oldestReadyAgeMs} />,
     Claimed: <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
     Dead: <DeadCount queue={queue} value={stats.dead} />,
-    Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
+    Done: <Count value={stats.ackedTotal} />,
+    ...(stats.forwardedTotal > 0 && {
+      [hasRouted ? 'Failed or moved' : 'Moved']: <Count value={stats.forwardedTotal} />,
+    }),
   })
   return (
     <dl class="card counters">

@@ -64,3 +64,35 @@ it('a backfill under a daily rate finishes after refused connections', { tags: '
     expect(await work(MINUTE, queue.source({ until: 'empty' }), downUntil(30 * SECOND))).toMatchObject({ acked: 200 })
   }),
 )
+
+describe('bad messages that get a 500 hold up no healthy job', { tags: 'slow' }, () => {
+  const AMPLE = { limit: 10_000, perMs: HOUR }
+  const DROPPING = { maxLength: 100, whenFull: 'dropOldest' }
+
+  it.each([
+    ['under dropOldest', { limits: DROPPING }, []],
+    ['under dropOldest with keys', { limits: DROPPING, perKey: {} }, []],
+    ['under an ample rate', { rate: AMPLE }, []],
+    ['under an ample rate with keys', { rate: AMPLE, perKey: {} }, []],
+    ['under an ample burst', {}, [rateLimit({ ...AMPLE, burst: 10_000 })]],
+  ])('%s', (_, options, limits) =>
+    inHours(async (helpers) => {
+      const keyOf = 'perKey' in options ? (n) => (n < 40 || n % 2 ? 'anna' : 'ben') : undefined
+      const { queue, send } = await orders(helpers, 40, options, keyOf)
+      const call = service(({ payload }) => payload < 40, FAILURES['answers 500'])
+      const working = work(MINUTE, queue.source(), call, ...limits)
+      for (const n of upTo(100)) await send(40 + n).then(() => wait(200))
+      await working
+      expect(await queue.stats()).toMatchObject({ dead: 40 })
+      for (const n of upTo(100)) expect(call.doneAt.get(40 + n)).toBeLessThan(200 * n + 3 * SECOND)
+    }),
+  )
+})
+
+it('a few messages that get a 500 again and again do not spend a daily rate', { tags: 'slow' }, () =>
+  inHours(async (helpers) => {
+    const { queue } = await orders(helpers, 35, { rate: DAILY })
+    const call = downUntil(3 * MINUTE, FAILURES['answers 500'])
+    expect(await work(5 * MINUTE, queue.source(), call)).toMatchObject({ acked: 35 })
+  }),
+)

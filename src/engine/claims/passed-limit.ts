@@ -2,6 +2,9 @@
 export interface PassedLimit {
   readonly key: string | undefined
   readonly isShared: boolean
+  /** How much of the limit the call takes, in the same unit as `burst`. */
+  readonly cost: number
+  readonly burst: number
   /** How long the limit takes to save up its `burst`. */
   readonly burstMs: number
   /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */

@@ -32,7 +32,6 @@ export interface RateCharge extends PassedLimit {
   readonly quota: () => Quota
   /** The operator has paid for the first call. */
   readonly isPrepaid: boolean
-  readonly cost: number
   /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
   costOf: ((members: Deliveries) => number | undefined) | undefined
   payer: object | undefined

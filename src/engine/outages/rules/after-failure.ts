@@ -19,8 +19,8 @@ import {
 
 /** A key whose calls may have effects waits for this share of its outage, so that a day has a few hundred probes. */
 const SHARE_OF_OUTAGE = 0.01
-/** All probes together get this share of a step's lanes. */
-const SHARE_OF_LANES = 0.1
+/** All probes together get this share of a step's lanes, and a search gets this share of a long quota. */
+export const SHARE_FOR_PROBES = 0.1
 /** A quick probe takes next to no lane, but still costs the store two writes. */
 const MIN_SLOT_MS = 250
 
@@ -202,6 +202,6 @@ export function probesAsKey({ hasKey, service }: { readonly hasKey: boolean; rea
 function budgetWaitMs(facts: FailureFacts): number {
   if (!facts.othersSucceed) return 0
   const { failingMs } = probesAsKey(facts) ? facts.service : facts.message
-  const slotMs = Math.max(MIN_SLOT_MS, facts.callMs / (SHARE_OF_LANES * facts.lanes))
+  const slotMs = Math.max(MIN_SLOT_MS, facts.callMs / (SHARE_FOR_PROBES * facts.lanes))
   return Math.min(facts.otherProbes * slotMs, 2 * failingMs)
 }

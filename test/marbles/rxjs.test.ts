@@ -141,7 +141,7 @@ describe('an error downstream', () => {
       const queue = testQueue('a', undefined, { onWarning() {} })
 
       expectObservable(queue.source({ graceMs: 3 }).pipe(map(fail))).toBe(results, undefined, new Error('no'))
-      await frames(1_000)
+      await frames(1_003)
       expect(await takeRest(queue)).toEqual(['a 2 2'])
     }))
 

@@ -27,4 +27,7 @@ export interface Outlet {
   watch(onChange: () => void): () => void
 }
 
+/** Asks whether an error gets past all RxJS operators downstream. See `../rxjs/uncaught.ts`. */
+export type AskIfUncaught = (answer: (isUncaught: boolean) => void) => void
+
 export const NO_BORDER: Border = { tail: undefined, outlet: undefined, isOperator: false, onClosed: undefined }

@@ -12,7 +12,7 @@ export interface Offer {
     onBegan(offer: Offer): void
     onHandlerBegan(offer: Offer, subscriber: Subscriber<unknown>): void
     onHandlerEnded(isCancelled: boolean): void
-    onThrown(offer: Offer, deliveries: Deliveries, error: unknown): Promise<void>
+    onThrown(offer: Offer, deliveries: Deliveries, error: unknown): void
   }
 }
 

@@ -11,6 +11,7 @@
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
 import { captureContext } from '../../contract/background.js'
 import { chainOf, join, type Link, scopeOf, subscribeIn } from './subscribers.js'
+import { userSubscribers } from './uncaught.js'
 import { isOpen, newestLeafOf, watchTeardowns } from './wiring.js'
 
 type AnyFlow = { readonly isHandled: boolean }
@@ -128,8 +129,10 @@ export function onFlowBuilt(flow: AnyFlow): void {
 }
 
 /** Records that a flow feeds the Observable that is subscribing now, through an RxJS operator. */
-export function onChainedSubscriber(): void {
-  current?.onFed()
+export function onChainedSubscriber(subscriber: Link): void {
+  if (current) current.onFed()
+  // `forEach` brings a subscriber of its own.
+  else userSubscribers.add(subscriber)
 }
 
 /** Subscribes a plain observer to a flow: as the input of an operator, as a candidate, or as a sink of its own. */
@@ -143,6 +146,7 @@ export function subscribeObserver<T>(
   const operator = passesValues ? operatorOn(flow, observer) : undefined
   return new Observable<T>((input) => {
     if (operator) return operator.addInput(input, () => subscribe(input))
+    userSubscribers.add(input)
     const candidate = passesValues && observer.complete ? current?.addCandidate(flow, input) : undefined
     return subscribeApart(candidate, () => subscribe(input))
   }).subscribe(observer)

@@ -110,6 +110,19 @@ describe.each([
   )
 })
 
+it.each(['run', 'runWorker', 'consume', 'drain', 'collect'])('%s shows where a signal belongs', (sink) =>
+  marbles(({ testQueue }) =>
+    expect(millrace[sink](AbortSignal.abort(), testQueue(''), work)).rejects.toThrow('{ signal })'),
+  ),
+)
+
+it('the first warning for the filter of RxJS names that of Millrace', async () => {
+  const onlyA = rx.filter(({ id }) => id === 'a')
+  const ackLater = rx.tap(({ ack }) => work().then(() => ack()))
+  const [first] = await warningsOf((queue) => subscribeFor(100, queue.source().pipe(onlyA, ackLater)))
+  expect(first.message).toContain('filter from millrace')
+})
+
 it('a close under a running worker says to stop the worker first', async () => {
   const backend = memoryBackend()
   const working = new Queue('q', { backend }).runWorker(work, { handleSignals: false })

@@ -1,5 +1,21 @@
 /** An RxJS operator upstream of the handler throws for one message. */
-import { batch, deadLetter, filter, handle, mapPayload, mergeMap, pipe, run, runWorker } from 'millrace'
+import {
+  batch,
+  broadcast,
+  concatMap,
+  deadLetter,
+  filter,
+  handle,
+  mapParts,
+  mapPayload,
+  merge,
+  mergeMap,
+  Outage,
+  pipe,
+  route,
+  run,
+  runWorker,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -10,6 +26,7 @@ const userOf = ({ payload }) => payload.user.id
 const check = rx.tap(userOf)
 const lanes = mergeMap(work, 4)
 const inRxjs = rx.mergeMap(handle(work), 4)
+const byHand = rx.mergeMap(({ ack }) => ack())
 const subscribe = (flow) => flow.forEach(() => {})
 
 /** Restarts a worker after each error. The sixth of its twelve messages has no user. */
@@ -26,9 +43,17 @@ it.each([
   ['tap', [check, lanes]],
   ['tap under runWorker', [check, lanes], { sink: (flow) => runWorker(flow, { handleSignals: false }) }],
   ['tap with a subscriber', [check, lanes], { sink: subscribe }],
-  ['tap before handle', [check, inRxjs], { sink: subscribe }],
+  ['tap before handle', [check, inRxjs]],
   ['tap without a grace', [check, lanes], { graceMs: 0 }],
   ['tap before handle, without a grace', [check, inRxjs], { graceMs: 0 }],
+  ['tap, with an operator downstream of the handler', [check, lanes, rx.tap(() => {})]],
+  ['tap before a catchError that throws', [check, rx.catchError(() => userOf({ payload: {} })), lanes]],
+  ['tap before share', [check, rx.share(), lanes]],
+  ['tap before merge', [check, (flow) => merge([flow]), lanes], { sink: subscribe }],
+  ['tap in a route', [route(() => 'a', { a: rx.pipe(check, lanes) })], { sink: subscribe }],
+  ['tap in a broadcast', [broadcast([rx.pipe(check, lanes), lanes])], { sink: subscribe }],
+  ['tap in mapParts', [mapParts((payload) => [payload], check), lanes], { sink: subscribe }],
+  ['tap before an ack by hand', [check, byHand], { credit: 1 }],
   ['tap after delay', [rx.delay(5), check, lanes]],
   ['tap after share', [rx.share(), check, lanes]],
   ['tap after a filter', [filter(() => true, { otherwise: 'ack' }), check, lanes]],
@@ -47,11 +72,64 @@ it.each([
   }),
 )
 
-it('the attempt counts although retry() catches the error', () =>
+it.each([
+  ['before handle', [check, inRxjs], subscribe],
+  ['before an ack by hand', [check, byHand], subscribe],
+  ['in a route with an operator downstream', [route(() => 'a', { a: rx.pipe(check, lanes) }), rx.map(String)], run],
+  ['in a broadcast with an operator downstream', [broadcast([rx.pipe(check, lanes), lanes]), rx.map(String)], run],
+])('a throw %s makes a dead letter, although the source stops first', (_, operators, sink) =>
   marbles(async (helpers) => {
-    const { stats, errors } = await restarts(helpers, [check, rx.retry(20), lanes])
-    expect([stats, errors]).toMatchObject([{ ready: 0, dead: 1 }, []])
-  }))
+    const { stats } = await restarts(helpers, operators, { sink, graceMs: 50 })
+    expect(stats).toMatchObject({ ready: 0, delayed: 0, claimed: 0, dead: 1 })
+  }),
+)
+
+const again = rx.retry({ delay: 1_000 })
+
+it.each([
+  ['upstream of the handler', [again, lanes]],
+  ['downstream of the handler', [lanes, again]],
+  ['downstream of a stage', [mapPayload(String, { concurrency: 2 }), lanes, again]],
+  ['downstream of handle', [inRxjs, again]],
+  ['downstream of share', [rx.share(), inRxjs, again]],
+])('a retry %s costs no attempt, and a message that keeps returning causes a warning', async (_, operators) => {
+  for (const sink of [run, subscribe])
+    await marbles(async (helpers) => {
+      let throws = 0
+      const guard = rx.tap(({ payload }) => {
+        if (!payload.user && ++throws < 15) throw new Outage('down')
+      })
+      const { stats, errors, warnings } = await restarts(helpers, [guard, ...operators], { sink, graceMs: 5 })
+      expect([stats, errors, throws]).toMatchObject([{ ready: 0, dead: 0 }, [], 15])
+      expect(warnings).toContain('MILLRACE_STALLED:uncounted-error')
+    })
+})
+
+it.each([
+  ['upstream', (handler) => [rx.retry(), handler]],
+  ['downstream', (handler) => [handler, rx.retry()]],
+])('a retry %s of the handler keeps the order', (_, around) =>
+  marbles(async ({ testQueue }) => {
+    let [calls, done] = [0, '']
+    const guard = rx.tap(() => ++calls === 2 && userOf({ payload: {} }))
+    const handler = concatMap(({ id }) => {
+      done += id
+    })
+    await run(pipe(testQueue('(abc)').source({ until: 'idle' }), guard, ...around(handler)))
+    expect(done).toBe('abc')
+  }),
+)
+
+it.each([
+  ['catchError', rx.catchError(() => rx.EMPTY)],
+  ['retry', rx.retry()],
+])('a throw that %s catches in a side branch costs no attempt', (_, recover) =>
+  marbles(async (helpers) => {
+    const beside = rx.connect((all) => rx.merge(all.pipe(check, rx.ignoreElements(), recover), all))
+    const { stats, warnings } = await restarts(helpers, [beside, lanes])
+    expect([stats, warnings]).toMatchObject([{ ready: 0, dead: 0 }, []])
+  }),
+)
 
 it('the policies upstream of the operator decide', () =>
   marbles(async (helpers) => {
@@ -60,13 +138,20 @@ it('the policies upstream of the operator decide', () =>
     expect([errors.length, await to.size()]).toEqual([1, 1])
   }))
 
-it('a catchError may settle the delivery itself', () =>
+const refuse = rx.mergeMap((each) => (each.payload.user ? [each] : rx.throwError(() => each)))
+const ackLater = ({ ack }) => wait(5).then(() => ack())
+const catchWith = (settle) => rx.catchError((each, source) => rx.from(settle(each)).pipe(rx.mergeMap(() => source)))
+
+it.each([
+  ['a catchError', [catchWith(({ ack }) => ack()), lanes]],
+  ['an async catchError', [catchWith(ackLater), lanes]],
+  ['a subscriber that acks by hand', [byHand], { credit: 1, sink: (flow) => subscribe(flow).catch(ackLater) }],
+])('%s may settle the delivery itself', (_, operators, options = {}) =>
   marbles(async (helpers) => {
-    const refuse = rx.mergeMap((each) => (each.payload.user ? [each] : rx.throwError(() => each)))
-    const drop = rx.catchError((each, again) => rx.from(each.ack()).pipe(rx.mergeMap(() => again)))
-    const { stats, warnings } = await restarts(helpers, [refuse, drop, lanes])
-    expect([stats, warnings]).toMatchObject([{ ready: 0, dead: 0 }, []])
-  }))
+    const { stats, warnings } = await restarts(helpers, [refuse, ...operators], options)
+    expect([stats, warnings]).toMatchObject([{ claimed: 0, delayed: 0, dead: 0 }, []])
+  }),
+)
 
 const broken = rx.throwError(() => new Error('no'))
 

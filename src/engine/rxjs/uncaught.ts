@@ -1,0 +1,26 @@
+/**
+ * Tells whether an error ends the whole stream, or whether an operator such as `catchError` or `retry` catches it.
+ *
+ * An error crosses RxJS operators at once, but lanes pass it on only after their work. So each subscription to a flow
+ * waits for its own end, and then asks the part of the pipeline downstream.
+ */
+import type { AskIfUncaught } from '../consumer/border.js'
+import type { Scope } from '../consumer/scope.js'
+import { type Link, observesCompletion } from './subscribers.js'
+import { hasFailed } from './wiring.js'
+
+/** The subscribers that user code has made with the `subscribe` of a flow. */
+export const userSubscribers = new WeakSet<Link>()
+
+/**
+ * Answers during the unsubscribe of the chain. So a caught message is back in its queue before `retry` subscribes
+ * again, and keeps its place. `scope` is the scope of the chain's sink.
+ */
+export function askIfUncaught(chain: readonly Link[], scope: Scope): AskIfUncaught {
+  const root = chain.at(-1) as Link
+  // Another root may be the input of a `share`, which hides the operators that catch the error.
+  const isFinal = userSubscribers.has(root) || !observesCompletion(root)
+  const isAlone = chain.length === 1 && !scope.askIfUncaught
+  const ask: AskIfUncaught = scope.askIfUncaught ?? ((answer) => answer(isFinal && (isAlone || hasFailed(root))))
+  return isAlone ? ask : (answer) => chain[0]?.add(() => ask(answer))
+}

@@ -295,7 +295,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     tests: { '9bc5c828': ['after all messages were released', 'an error downstream > releases the unsettled message'] },
-    reason: 'The tests expect the release of a message for which an operator has thrown, which ended each new worker.',
+    reason: 'The tests expect the release of a message after an uncaught throw, which ended each new worker.',
     line: 'An RxJS operator that throws for a delivery',
   },
   {

@@ -26,8 +26,8 @@ export const PIPELINES = {
   'no-handle': {
     code: 'MILLRACE_ONE_AT_A_TIME',
     text: () =>
-      'an RxJS operator acks nothing, and gets one message at a time. Import mergeMap or concatMap from millrace, ' +
-      'or use handle(work). To drop messages, import filter from millrace. ' +
+      'an RxJS operator acks nothing, and gets one message at a time. Import mergeMap or concatMap from millrace ' +
+      'instead of rxjs, or use handle(work). To drop messages, import filter from millrace. ' +
       'If your code acks every message, give the source a credit.',
   },
   /** `switchMap` has cancelled a handler for the next message. */

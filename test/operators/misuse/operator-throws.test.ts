@@ -73,11 +73,14 @@ it.each([
 )
 
 it.each([
+  ['in mapParts with an operator downstream', [mapParts((payload) => [payload], check), lanes, rx.map(String)], run],
+  ['before merge with an operator downstream', [check, (flow) => merge([flow]), lanes, rx.map(String)], run],
+  ['before a batch with an operator downstream', [check, batch({ size: 2, withinMs: 5 }), lanes, rx.map(String)], run],
   ['before handle', [check, inRxjs], subscribe],
   ['before an ack by hand', [check, byHand], subscribe],
   ['in a route with an operator downstream', [route(() => 'a', { a: rx.pipe(check, lanes) }), rx.map(String)], run],
   ['in a broadcast with an operator downstream', [broadcast([rx.pipe(check, lanes), lanes]), rx.map(String)], run],
-])('a throw %s makes a dead letter, although the source stops first', (_, operators, sink) =>
+])('a throw %s makes a dead letter, although the decision comes late', (_, operators, sink) =>
   marbles(async (helpers) => {
     const { stats } = await restarts(helpers, operators, { sink, graceMs: 50 })
     expect(stats).toMatchObject({ ready: 0, delayed: 0, claimed: 0, dead: 1 })

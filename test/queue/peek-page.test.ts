@@ -101,7 +101,7 @@ it('Redis shows a requested cancel also among more claims than get() searches', 
 it('peekPage refuses a wrong option, and names it', async () => {
   const { queue, backend } = memoryQueue()
   await put(queue, 'dead', [...'ab'])
-  const { next } = await queue.peekPage({ state: 'dead', limit: 1 })
+  const { next } = await queue.peekPage({ state: 'dead', limit: 1, after: null })
   const mistakes = [
     ['state', undefined],
     ['state', { state: 'failed' }],

@@ -3,8 +3,8 @@
  */
 import type { Backend } from '../../contract/driver.js'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
-import type { Queue } from '../../queue.js'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
+import type { Queue } from '../../queue.js'
 import { openQueue } from '../open.js'
 import { findHolders, isHolder } from './routed.js'
 

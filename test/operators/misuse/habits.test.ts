@@ -112,7 +112,7 @@ describe.each([
 
 it.each(['run', 'runWorker', 'consume', 'drain', 'collect'])('%s shows where a signal belongs', (sink) =>
   marbles(({ testQueue }) =>
-    expect(millrace[sink](AbortSignal.abort(), testQueue(''), work)).rejects.toThrow('{ signal })'),
+    expect(Reflect.get(millrace, sink)(AbortSignal.abort(), testQueue(''), work)).rejects.toThrow('{ signal })'),
   ),
 )
 

@@ -6,7 +6,8 @@ interface Execution {
   reply?: Promise<unknown>
   /** The request has changed nothing, so a repeat has to run. */
   isLost: boolean
-  readonly caller: Caller | undefined
+  /** Present until the request has ended. A kept reply must not keep its caller's queue from being collected. */
+  caller: Caller | undefined
 }
 
 interface Session {
@@ -41,9 +42,15 @@ export class ReplyCache {
       after === undefined || after < floor ? undefined : checkBehind(replies[after - floor]?.[0], execution),
     )
     execution.reply = reply
-    reply.catch((error) => {
-      if (error instanceof BackendUnavailableError) execution.isLost = true
-    })
+    reply.then(
+      () => {
+        execution.caller = undefined
+      },
+      (error) => {
+        execution.caller = undefined
+        execution.isLost ||= error instanceof BackendUnavailableError
+      },
+    )
     return reply
   }
 

@@ -1,5 +1,5 @@
 /** The warnings that belong to no queue. A process gets each of them once. */
-import { mergeMap, Queue } from 'millrace'
+import { mergeMap } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
@@ -22,12 +22,19 @@ it('an operator in the TestScheduler of RxJS names marbles', async () => {
   expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_TEST_SCHEDULER: .*marbles\(\)/)])
 })
 
-it('a call that takes no signal says so, and does its work', async () => {
+it.each([
+  ['purge', 1],
+  ['size', 1],
+  ['stats', expect.objectContaining({ ready: 1 })],
+])('%s takes no signal, says so once, and does its work', async (call, answer) => {
+  vi.resetModules()
+  const [{ Queue }, { memoryBackend }] = [await import('millrace'), await import('millrace/memory')]
   const warnings = recordWarnings()
   await using queue = new Queue('q', { backend: memoryBackend() })
   await queue.enqueue('a')
-  expect([await queue.purge(AbortSignal.abort()), await queue.purge(AbortSignal.abort())]).toEqual([1, 0])
-  expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_ERROR: purge .*abortable/)])
+  expect(await queue[call](AbortSignal.abort())).toEqual(answer)
+  await queue[call](AbortSignal.abort())
+  expect(warnings()).toEqual([expect.stringMatching(`^MILLRACE_ERROR: ${call} .*abortable`)])
 })
 
 it('the fake timers of the manual skip a delay, and cause no warning', async () => {

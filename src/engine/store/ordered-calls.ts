@@ -41,10 +41,8 @@ export class OrderedCalls {
    */
   async whenEnded(boundMs = CALL_BOUND_MS, last = this.last): Promise<void> {
     const { clock, hints } = this.context
-    const answers: Promise<unknown>[] = []
-    for (let change = last; change; change = change.before) answers.push(change.answer)
     let hasEnded = false
-    const ended = Promise.allSettled(answers).then(() => {
+    const ended = untilEnded(last).then(() => {
       hasEnded = true
     })
     if (!this.#hasLongWaits) return await ended
@@ -56,6 +54,11 @@ export class OrderedCalls {
   }
 }
 
+/** Waits for a change and for all changes before it. Only a change that gives up can end before those. */
+async function untilEnded(last: OrderedCall<unknown> | undefined): Promise<void> {
+  for (let change = last; change; change = change.before) await change.answer.catch(() => {})
+}
+
 class OrderedCall<T> extends StoreCall<T> {
   static override readonly specimen: unknown = new this(new OrderedCalls(NO_CONTEXT), async () => {}, 0)
   readonly #orderedCalls: OrderedCalls
@@ -63,6 +66,7 @@ class OrderedCall<T> extends StoreCall<T> {
   #behind: OrderedCall<unknown> | undefined
   /** The last try named a change before it, and may have failed only for that reason. */
   #wasBehind = false
+  #isSuspended = false
 
   constructor(orderedCalls: OrderedCalls, verb: Verb<T>, boundMs: number) {
     super(orderedCalls.context, verb, boundMs)
@@ -77,14 +81,24 @@ class OrderedCall<T> extends StoreCall<T> {
   }
 
   override send(): void {
+    if (this.#before && this.#orderedCalls.isStalled) this.suspend()
+    else this.#sendNow()
+  }
+
+  #sendNow(): void {
     const before = this.#before
     this.#wasBehind = before !== undefined
+    this.#isSuspended = false
     if (!before) super.send()
-    else if (this.#orderedCalls.isStalled) this.suspend()
     else {
       const { session, seq, floor } = this.token
       super.send({ session, seq, floor, after: before.token.seq })
     }
+  }
+
+  protected override suspend(): void {
+    this.#isSuspended = true
+    super.suspend()
   }
 
   protected override resend(): void {
@@ -110,7 +124,21 @@ class OrderedCall<T> extends StoreCall<T> {
     else if (!this.signal?.aborted) orderedCalls.gaveUpAt = orderedCalls.context.clock.now()
     if (before || !orderedCalls.isStalled) return
     orderedCalls.isStalled = !isAnswered && behind !== undefined
-    for (let next = behind; next; next = orderedCalls.isStalled ? undefined : next.#behind) next.send()
+    if (orderedCalls.isStalled) this.#sendTwo()
+    else for (let next = behind; next; next = next.#behind) next.send()
+  }
+
+  /**
+   * Sends the first two changes that wait, in place of one that has given up. Behind a backlog of callers with a
+   * timeout, the first change is always about to give up. So single tries would never get their answer in time.
+   */
+  #sendTwo(): void {
+    let count = 0
+    for (let next = this.#behind; next && count < 2; next = next.#behind) {
+      if (!next.#isSuspended) continue
+      next.#sendNow()
+      count += 1
+    }
   }
 
   #stall(): void {

@@ -6,8 +6,9 @@ interface Execution {
   reply?: Promise<unknown>
   /** The request has changed nothing, so a repeat has to run. */
   isLost: boolean
-  /** Present until the request has ended. A kept reply must not keep its caller's queue from being collected. */
-  caller: Caller | undefined
+  caller: Pick<Caller, 'aborted'> | undefined
+  /** The request that must run first. `null` if that request has never arrived. */
+  after: Execution | null | undefined
 }
 
 interface Session {
@@ -15,6 +16,8 @@ interface Session {
   /** The replies to request `floor` and to those behind it. A request may have parts, each with a reply of its own. */
   replies: (Execution | undefined)[][]
 }
+
+const GIVEN_UP = { aborted: true }
 
 /** Remembers replies, so that a repeated request gets the first reply and does not run again. */
 export class ReplyCache {
@@ -35,20 +38,18 @@ export class ReplyCache {
     replies[index] = parts
     const known = parts[part]
     if (known && !known.isLost) return known.reply as Promise<T>
-    const execution: Execution = { isLost: false, caller: current.caller }
+    const after =
+      token.after === undefined || token.after < floor ? undefined : (replies[token.after - floor]?.[0] ?? null)
+    const execution: Execution = { isLost: false, caller: current.caller, after }
     parts[part] = execution
-    const { after } = token
-    const reply = run(
-      after === undefined || after < floor ? undefined : checkBehind(replies[after - floor]?.[0], execution),
-    )
+    const reply = run(after === undefined ? undefined : () => checkOrder(execution))
     execution.reply = reply
     reply.then(
-      () => {
-        execution.caller = undefined
-      },
+      () => unlink(execution),
       (error) => {
-        execution.caller = undefined
         execution.isLost ||= error instanceof BackendUnavailableError
+        if (execution.caller?.aborted) execution.caller = GIVEN_UP
+        else unlink(execution)
       },
     )
     return reply
@@ -68,12 +69,18 @@ export class ReplyCache {
   }
 }
 
-function checkBehind(earlier: Execution | undefined, execution: Execution): () => void {
-  return () => {
-    // A request that was dropped for its caller has not checked the one before it.
-    if (earlier && !earlier.isLost && !earlier.caller?.aborted) return
-    // Set at once, because the next request may run in the same transaction.
-    execution.isLost = true
-    throw new BackendUnavailableError('an earlier request has not reached the store')
-  }
+/** Lets a kept reply hold neither its caller's queue nor a chain of earlier requests in memory. */
+function unlink(execution: Execution): void {
+  execution.caller = undefined
+  execution.after = undefined
+}
+
+/** Throws if a request before this one was lost. A request whose caller has given up need not run, and does not count. */
+function checkOrder(execution: Execution): void {
+  let earlier = execution.after
+  while (earlier?.caller?.aborted) earlier = earlier.after
+  if (earlier !== null && !earlier?.isLost) return
+  // Set at once, because the next request may run in the same transaction.
+  execution.isLost = true
+  throw new BackendUnavailableError('an earlier request has not reached the store')
 }

@@ -14,6 +14,8 @@ import { type Pending, Plan } from './plan.js'
 export interface Batch {
   readonly queue: string
   readonly operations: readonly Pending[]
+  /** Whether the call must not be sent any more, because callers have given up. */
+  readonly isWithdrawn: () => boolean
   /** The rows to load. */
   readonly wanted: Map<string, Wants>
   /** The tokens of the claims that callers have acked in transactions that are still open. */

@@ -17,14 +17,16 @@ describe('the finding of a queue with routed letters', () => {
     }),
   )
 
-  it(
-    'still misses a worker that has been there',
+  it.each([
+    ['acked', (letter) => letter.ack()],
+    ['forwarded', (letter, orders) => letter.forward(orders, letter.payload)],
+  ])('still misses a worker that has %s a letter', (_, settle) =>
     inVirtualTime(async () => {
-      const { refused } = await refuseOrders(memoryBackend(), ['late', 'no zip'])
-      await (await refused.receive())?.ack()
+      const { orders, refused } = await refuseOrders(memoryBackend(), ['late', 'no zip'])
+      await settle(await refused.receive(), orders)
       const sentence = expect.stringMatching(/^No worker .* Cause: Error: no zip$/)
       expect(await refused.diagnose()).toMatchObject([{ code: 'no-consumer', sentence }])
-    }),
+    })(),
   )
 
   it(

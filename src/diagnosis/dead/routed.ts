@@ -21,12 +21,9 @@ export function originIn(queue: string, { headers }: Pick<StoredMessage, 'header
   return origin?.queue === queue ? undefined : origin
 }
 
-/**
- * Whether a consumer has worked on a queue. A holder without one only keeps its letters for people. Forwards do not
- * tell, because a letter that was sent back counts as one.
- */
-export function hasHadConsumer({ claimed, delayed, dead, ackedTotal }: QueueStats): boolean {
-  return claimed + delayed + dead + ackedTotal > 0
+/** Whether a consumer has worked on a queue. A holder without one only keeps its letters for people. */
+export function hasHadConsumer({ claimed, delayed, dead, ackedTotal, forwardedTotal }: QueueStats): boolean {
+  return claimed + delayed + dead + ackedTotal + forwardedTotal > 0
 }
 
 export async function beginsWithLetter(driver: WholeDriver, state: LetterState): Promise<boolean> {

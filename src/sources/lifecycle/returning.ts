@@ -36,7 +36,7 @@ function takeFrom(queue: QueueStore, from: QueueStore, { id, enqueuedAt, message
   if (letter?.enqueuedAt !== enqueuedAt || (letter.ending && letter.state !== 'dead')) return 'gone'
   if (letter.state === 'claimed') return 'claimed'
   if (enqueueInFreeRoom(queue, message) === 'duplicate') return 'duplicate'
-  from.drop(letter, 'forwarded')
+  from.drop(letter, 'cancelled')
   return 'returned'
 }
 

@@ -23,7 +23,7 @@ local function take_from(queue, returning, from)
   if state ~= 'returned' then return state, refusal end
   if letter.kind == DEAD then call('ZREM', from[DEAD_KEY], letter.id)
   else QueueStore.detach(from, letter) end
-  QueueStore.drop(from, letter, 'forwarded')
+  QueueStore.drop(from, letter, 'cancelled')
   return state
 end
 

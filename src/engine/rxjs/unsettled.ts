@@ -14,14 +14,17 @@ interface Departure {
   readonly isEmitting: boolean
   /** A lane, a loop or `handle` takes the deliveries. */
   readonly hasReaders: boolean
+  /** How the last settled delivery of this subscription has ended. */
+  readonly lastEnd: HeldClaim['endedAs']
 }
 
 /** Call it during the unsubscribe. */
-export function warnIfLeftBehind(held: HeldClaim, { tail, isEmitting, hasReaders }: Departure): void {
+export function warnIfLeftBehind(held: HeldClaim, { tail, isEmitting, hasReaders, lastEnd }: Departure): void {
   const chain = tail instanceof OperatorTail ? tail.chain : []
-  // In front of a handler, a good message may just have waited while another error came.
-  const isSuspect = !hasReaders || (hasReturnedOften(held) && !held.claim.outage)
+  // A good message may just have waited while another error came: in front of a handler, or after a failure by hand.
+  const mayBeGood = hasReaders || (lastEnd !== undefined && lastEnd !== 'acked')
+  const isSuspect = !mayBeGood || (hasReturnedOften(held) && !held.claim.outage)
   if (chain.some(hasFailed)) {
     if (isSuspect) warnAtRelease(held, 'uncounted-error')
-  } else if (isEmitting && !hasReaders && hasReachedEnd(chain)) warnAtRelease(held, 'left-unsettled')
+  } else if (isEmitting && !hasReaders && !lastEnd && hasReachedEnd(chain)) warnAtRelease(held, 'left-unsettled')
 }

@@ -62,6 +62,21 @@ describe('a subscription that ends', () => {
         ),
     ],
     ['deliveries in a buffer', (queue) => subscribeFor(5, queue.source({ credit: 3 }).pipe(rx.bufferTime(50)))],
+    [
+      'acks by hand, and an unsubscribe in the observer',
+      (queue) => {
+        const subscription = queue
+          .source({ credit: 1 })
+          .subscribe((each) => (each.id === 'c' ? subscription.unsubscribe() : each.ack()))
+      },
+    ],
+    [
+      'an error after a requeue by hand',
+      (queue) => {
+        const giveUp = rx.concatMap((each) => each.requeue().then(() => Promise.reject(new Error('fatal'))))
+        return rx.lastValueFrom(queue.source({ credit: 3 }).pipe(giveUp)).catch(() => {})
+      },
+    ],
   ])('causes no warning with %s', async (_, program) => {
     expect(await warningsOf(program)).toEqual([])
   })

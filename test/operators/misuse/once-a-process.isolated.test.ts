@@ -1,5 +1,5 @@
 /** The warnings that belong to no queue. A process gets each of them once. */
-import { mergeMap } from 'millrace'
+import { handle, mergeMap } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
@@ -17,6 +17,12 @@ it('an operator in the TestScheduler of RxJS names marbles', async () => {
   const subscribe = (source) => void source.pipe(rx.map(String), mergeMap(String, 2)).subscribe()
   await marbles(() => subscribe(rx.timer(1)))
   subscribe(rx.of(1))
+  new TestScheduler(() => {}).run(
+    ({ cold }) =>
+      void cold('a')
+        .pipe(rx.mergeMap(handle(rx.of)))
+        .subscribe(),
+  )
   expect(warnings()).toEqual([])
   for (const marble of ['a|', 'b|']) new TestScheduler(() => {}).run(({ cold }) => subscribe(cold(marble)))
   expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_TEST_SCHEDULER: .*marbles\(\)/)])

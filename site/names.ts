@@ -25,13 +25,13 @@ export function meaningsIn(pages: readonly ReferencePage[]): Meanings {
   return Object.fromEntries([...meanings].map(([text, addresses]) => [text, [...addresses]]))
 }
 
-/** The address of a piece of code such as `queue.work()` or `perKey: { … }`, on a page with this Markdown. */
-export function addressOf(meanings: Meanings, text: string, page: string): string | undefined {
+/** The address of a piece of code such as `queue.work()` or `perKey: { … }`, on a page about these `topics`. */
+export function addressOf(meanings: Meanings, text: string, topics: readonly string[]): string | undefined {
   const name = text.replace(/^new /, '').replace(/(\(.*\)|<.*>|: .*)$/, '')
   const all = Object.hasOwn(meanings, name) ? (meanings[name] ?? []) : []
   // Two entries may export one type.
   if (/^[A-Z]/.test(name)) return all[0]
-  const near = all.filter((address) => isNear(address, page))
+  const near = all.filter((address) => topics.some((file) => address.includes(`/api/${file}.md`)))
   // A plain word, such as `ready` or `run`, is mostly a state or a variable. So it must be an option, and nothing else.
   if (/^[a-z]+$/.test(text)) return all.every(isOption) ? (theOnly(all) ?? theOnly(near)) : undefined
   return theOnly(all) ?? theOnly(all.filter(isExport)) ?? theOnly(near) ?? theOnly(near.filter(isOption))
@@ -53,8 +53,12 @@ function isOption(address: string): boolean {
   return /Options?\.\w+$/.test(address)
 }
 
-/** A page whose programs import a subpath speaks of that subpath. Any other page speaks of the root. */
-function isNear(address: string, page: string): boolean {
-  const subpaths = page.match(/(?<=^# millrace\/|from 'millrace\/)(workflow|http|broker|driver)\b/gm)
-  return (subpaths ?? ['queues', 'pipelines']).some((file) => address.includes(`/api/${file}.md`))
+/**
+ * Names the files of the reference that a page is about. A page whose programs import a subpath speaks of that subpath.
+ * Any other page speaks of the root.
+ */
+export function topicsOf(markdown: string): readonly string[] {
+  const imports = markdown.matchAll(/(?:^# |from ')millrace\/(workflow|http|broker|driver)\b/gm)
+  const subpaths = [...imports].map(([, subpath]) => subpath as string)
+  return subpaths.length > 0 ? subpaths : ['queues', 'pipelines']
 }

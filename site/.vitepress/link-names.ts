@@ -1,6 +1,6 @@
 /** Rules for the Markdown renderer. They link the names in backticks, and the types in a signature, to the reference. */
 import type { MarkdownRenderer } from 'vitepress'
-import { addressOf, type Meanings } from '../names.js'
+import { addressOf, type Meanings, topicsOf } from '../names.js'
 
 type Token = ReturnType<MarkdownRenderer['parse']>[number]
 
@@ -9,6 +9,7 @@ export function linkNames(markdown: MarkdownRenderer, meanings: Meanings): void 
   const { fence } = renderer.rules
 
   markdown.core.ruler.push('link-names', ({ tokens, src, Token }) => {
+    const topics = topicsOf(src)
     const link = (token: Token, href: string | undefined): Token[] =>
       href
         ? [
@@ -27,7 +28,7 @@ export function linkNames(markdown: MarkdownRenderer, meanings: Meanings): void 
       let isInLink = false
       block.children = block.children.flatMap((token) => {
         if (token.tag === 'a') isInLink = token.nesting === 1
-        return token.type === 'code_inline' && !isInLink ? link(token, addressOf(meanings, token.content, src)) : token
+        return token.type === 'code_inline' && !isInLink ? link(token, addressOf(meanings, token.content, topics)) : token
       })
     }
   })

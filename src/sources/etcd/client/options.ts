@@ -15,8 +15,9 @@ const CHANNEL = {
   'grpc.keepalive_time_ms': 6_000,
   'grpc.keepalive_timeout_ms': 3_000,
   'grpc.max_receive_message_length': -1,
-  // With the default window, etcd waits for a round trip after each 64 KiB of a reply.
-  'grpc-node.flow_control_window': 16 * 1024 * 1024,
+  // With the default window, etcd waits for a round trip after each 64 KiB of a reply. With a larger one than this, the
+  // answer to a keepalive could wait too long behind the replies on a slow link, and gRPC would drop the connection.
+  'grpc-node.flow_control_window': 1024 * 1024,
   'grpc.initial_reconnect_backoff_ms': 50,
   'grpc.min_reconnect_backoff_ms': 50,
   'grpc.max_reconnect_backoff_ms': 1_000,

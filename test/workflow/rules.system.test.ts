@@ -3,6 +3,7 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
+import pg from 'pg'
 import { afterAll, describe, expect, it } from 'vitest'
 import { freshPath } from '../sources/sqlite/rig.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
@@ -16,9 +17,12 @@ ignoreStalls()
 
 const [server, cluster, postgres] = await Promise.all([startRedis(), startCluster(), startPostgres()])
 const client = new Cluster([...cluster.nodes])
+// The cases share their connections, because each new connection compiles the schema's functions anew.
+const pool = new pg.Pool({ connectionString: postgres.url, idleTimeoutMillis: 0 }).on('error', () => {})
 
 afterAll(async () => {
   client.disconnect()
+  await pool.end()
   await Promise.all([server.stop(), cluster.stop(), postgres.stop()])
 })
 
@@ -27,7 +31,7 @@ describe('workflows in SQLite', () => {
 })
 
 describe('workflows on PostgreSQL', () => {
-  for (const [title, test] of CASES) it(title, () => on(postgresBackend(postgres.url), test))
+  for (const [title, test] of CASES) it(title, () => on(postgresBackend(pool), test))
 })
 
 describe('workflows on Redis', () => {

@@ -28,7 +28,8 @@ export function linkNames(markdown: MarkdownRenderer, meanings: Meanings): void 
       let isInLink = false
       block.children = block.children.flatMap((token) => {
         if (token.tag === 'a') isInLink = token.nesting === 1
-        return token.type === 'code_inline' && !isInLink ? link(token, addressOf(meanings, token.content, topics)) : token
+        if (token.type !== 'code_inline' || isInLink) return token
+        return link(token, addressOf(meanings, token.content, topics))
       })
     }
   })

@@ -40,9 +40,27 @@ const REWORDED = [
 
 export const DIFFERENCES: readonly Difference[] = [
   {
-    tests: { '9bc5c828': ['and get() shows it without a payload'] },
-    reason: 'The test compares the whole answer of get, which has new fields.',
+    tests: {
+      '9bc5c828': [
+        'and get() shows it without a payload',
+        'get() follows a message from its enqueue to its dead letter',
+        'get() shows the outcome of a message that has ended',
+        'get() finds the payload and the attempts in the history',
+        'explain() says how a message ended',
+      ],
+    },
+    reason: 'The tests compare the whole answer of get or explain, which have new fields.',
     line: '`queue.get` has new fields',
+  },
+  {
+    tests: { '9bc5c828': ['`perKey` and `ageing` exclude each other'] },
+    reason: 'The test expects the refusal of a pair that now works.',
+    line: 'Upgrade all processes before you combine `ageing` with `perKey`',
+  },
+  {
+    tests: { '9bc5c828': ['a queue that another version has written > is refused by'] },
+    reason: 'The tests expect that the error names 5 as the highest format of Redis, which is now 6.',
+    line: 'Upgrade all processes before you combine `ageing` with `perKey`',
   },
   {
     tests: { '9bc5c828': ['a message for a queue in another slot > is refused', 'and the pipeline reports an error'] },

@@ -3,9 +3,9 @@ import { BackendUnavailableError, type Queue, type QueueOptions } from 'millrace
 import { first, Subject } from 'rxjs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Finished } from '../../support/rig.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import type { Direction, Tap } from '../../support/servers/proxied-connection.js'
 import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 import { STORES } from './stores.js'
@@ -40,9 +40,12 @@ async function wire(
   const backend = store.backend(network.port)
   const neighbour = rig.queue(backend, { onWarning() {} })
   const queue = rig.queue(backend, { leaseMs: LEASE_MS, onWarning() {}, ...options })
+  const direct = rig.queueAt(server, {}, queue.name)
+  // On a slow machine, a first call may run out of time while the store makes its tables.
+  await until('the store answers', () => direct.stats().then(Boolean, () => false))
   return {
     queue,
-    direct: rig.queueAt(server, {}, queue.name),
+    direct,
     network,
     holdAt: (text, direction) =>
       requests.pipe(first((chunk) => chunk.includes(text))).forEach(() => {
@@ -73,7 +76,7 @@ export type Scenario = (open: (options?: Partial<QueueOptions<string>>) => Promi
 export function testOnEachStore(scenarios: ReadonlyMap<string, Scenario>): void {
   const cleanUps: (() => Promise<unknown>)[] = []
   const finished: Finished = (work) => void cleanUps.unshift(work)
-  ignoreStalls()
+  ignorePostgresStalls()
   afterAll(async () => {
     for (const cleanUp of cleanUps) await cleanUp()
   })
@@ -81,11 +84,14 @@ export function testOnEachStore(scenarios: ReadonlyMap<string, Scenario>): void 
     const plays = new Map<string, Promise<void>>()
     beforeAll(async () => {
       const server = await new OutageRig(store, finished).server()
-      for (const [title, play] of scenarios)
-        plays.set(
-          title,
-          play((options) => wire(store, server, finished, options)),
-        )
+      let opened: Promise<unknown> = Promise.resolve()
+      // The clients connect one after the other. A burst of them could keep a slow server from answering in time.
+      const open = (options?: Partial<QueueOptions<string>>) => {
+        const opening = opened.then(() => wire(store, server, finished, options))
+        opened = opening.catch(() => {})
+        return opening
+      }
+      for (const [title, play] of scenarios) plays.set(title, play(open))
       void Promise.allSettled(plays.values())
     })
     it.for([...scenarios.keys()])('%s', (title) => plays.get(title))

@@ -7,7 +7,7 @@ import type { Store } from '../../outages/store.js'
 import { hasListener } from './rig.js'
 
 export const POSTGRES: Store<PostgresServer> = {
-  start: () => startPostgres(),
+  start: () => startPostgres({ settings: { max_connections: 300 } }),
   backend: (port) => postgresBackend(postgresUrl({ port })),
   // One channel has the hints of all queues.
   listensTo: (_, server) => hasListener(server),

@@ -5,7 +5,8 @@ import { expectOrdersToOutlast } from './orders.system.js'
 import { HOUR, MINUTE } from './shop.js'
 
 const program = await bundled(new URL('children/backlog.ts', import.meta.url))
-const LONG = { timeout: 20 * MINUTE }
+/** The 10,000 runs take a quarter of an hour on a slow core. */
+const LONG = { timeout: HOUR }
 
 function playBacklog(runs: number) {
   type Result = Record<'done' | 'workerBytes' | 'callsPerRun' | 'lateMin', number>

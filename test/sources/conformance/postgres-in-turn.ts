@@ -2,10 +2,8 @@ import { postgresSchema } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll } from 'vitest'
 import { startPostgres } from '../../support/servers/postgres/server.js'
-import { postgresConformance } from './postgres.js'
+import { postgresConformance, TABLES } from './postgres.js'
 import type { Filter } from './runner.js'
-
-const TABLES = ['queues', 'queue_states', 'messages', 'key_queues', 'history', 'inbox', 'bookings']
 
 /** Runs scenarios one after the other. They share a pool and two schemas, because a connection compiles each function anew. */
 export async function postgresInTurn(filter: Filter): Promise<void> {

@@ -1,16 +1,30 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { postgresSchema } from 'millrace/postgres'
-import { afterAll } from 'vitest'
+import { afterAll, aroundEach } from 'vitest'
 import { startPostgres } from '../../support/servers/postgres/server.js'
-import { postgresConformance } from './postgres.js'
+import { postgresConformance, TABLES } from './postgres.js'
 import { WAITING } from './runner.js'
 
 const server = await startPostgres({ settings: { max_connections: 300, autovacuum: 'off' } })
 afterAll(() => server.stop())
+
+// Creating a schema takes longer than most scenarios. So a scenario that has ended passes its schemas on.
+const free: string[] = []
+const schemasOfScenario = new AsyncLocalStorage<string[]>()
 let count = 0
 
+afterAll(() => schemasOfScenario.disable())
+aroundEach(async (runScenario) => {
+  const schemas: string[] = []
+  await schemasOfScenario.run(schemas, runScenario)
+  free.push(...schemas)
+})
+
 async function emptySchema() {
-  const schema = `t${count++}`
-  await server.query(postgresSchema(schema))
+  const used = free.shift()
+  const schema = used ?? `t${count++}`
+  await server.query(used ? `TRUNCATE ${TABLES.map((table) => `${schema}.${table}`)}` : postgresSchema(schema))
+  schemasOfScenario.getStore().push(schema)
   return schema
 }
 

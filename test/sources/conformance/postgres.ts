@@ -4,6 +4,9 @@ import type pg from 'pg'
 import type { PostgresServer } from '../../support/servers/postgres/server.js'
 import { type Filter, runConformance } from './runner.js'
 
+/** The tables that a scenario fills. */
+export const TABLES = ['queues', 'queue_states', 'messages', 'key_queues', 'key_limits', 'history', 'inbox', 'bookings']
+
 /** Runs the conformance suite on a server. `emptySchema` makes the store of one scenario, and returns its name. */
 export function postgresConformance(
   server: PostgresServer,

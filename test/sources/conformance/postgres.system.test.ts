@@ -8,7 +8,7 @@ import { WAITING } from './runner.js'
 const server = await startPostgres({ settings: { max_connections: 300, autovacuum: 'off' } })
 afterAll(() => server.stop())
 
-// Creating a schema takes longer than most scenarios. So a scenario that has ended passes its schemas on.
+// Emptying a schema costs less than creating one. So a scenario that has ended passes its schemas on.
 const free: string[] = []
 const schemasOfScenario = new AsyncLocalStorage<string[]>()
 let count = 0

@@ -16,9 +16,9 @@ export const ETCD: Store<EtcdServer> = {
   },
   connectionsForCalls: [1],
   load: 100,
-  // The client makes up to 150 tries. etcd3 opens a new channel after each failed try, and gRPC connects a channel up to
+  // The client makes about 120 tries. etcd3 opens a new channel after each failed try, and gRPC connects a channel up to
   // twice. Channels that overlap share a connection, so the count swings between 40 and twice the tries.
-  maxConnectsInOutage: 300,
+  maxConnectsInOutage: 250,
   givesUpMs: [5_000, 12_000],
   withinMs: {
     closingInOutage: 8_800,

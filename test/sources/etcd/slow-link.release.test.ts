@@ -1,6 +1,5 @@
 /** The answer to a keepalive waits behind the replies that are on their way. gRPC drops a connection if that takes 3 s. */
 import { consume } from 'millrace'
-import { etcdBackend } from 'millrace/etcd'
 import { expect, it } from 'vitest'
 import { startSlowLink } from '../../support/servers/slow-link.js'
 import { startRig, urlOf } from './rig.js'
@@ -11,7 +10,7 @@ it('a worker gets 7 MB of messages from etcd over a link of 600 kB a second, eac
   const near = rig.queue(rig.backend(server.url))
   for (let count = 0; count < 8; count += 1) await near.enqueue('x'.repeat(900_000))
   const link = await rig.use(startSlowLink(server.port, 600))
-  const far = rig.queue(etcdBackend({ hosts: urlOf(link) }), {}, near.name)
+  const far = rig.queue(rig.backend(urlOf(link)), {}, near.name)
   const attempts: number[] = []
 
   const source = far.source({ until: 'empty', signal: AbortSignal.timeout(120_000) })

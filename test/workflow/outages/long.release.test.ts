@@ -5,8 +5,7 @@ import { expectOrdersToOutlast } from './orders.system.js'
 import { HOUR, MINUTE } from './shop.js'
 
 const program = await bundled(new URL('children/backlog.ts', import.meta.url))
-/** The 10,000 runs take a quarter of an hour on a slow core. */
-const LONG = { timeout: HOUR }
+const LONG = { timeout: 20 * MINUTE }
 
 function playBacklog(runs: number) {
   type Result = Record<'done' | 'workerBytes' | 'callsPerRun' | 'lateMin', number>

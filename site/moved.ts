@@ -44,6 +44,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/node-streams#coroutines-of-abort-controller-x': 'manual/coroutines',
   'manual/outages': 'manual/failures#a-service-that-is-down',
   'manual/performance#failures': 'manual/performance#postgresql',
+  'manual/plans#older-workers': 'manual/upgrading',
   'manual/recipes#a-401-or-a-bad-deploy': 'manual/failures#a-401-or-a-bad-deploy',
   'manual/recipes#a-long-outage-on-rabbitmq': 'manual/rabbitmq#long-waits-and-outages',
   'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',

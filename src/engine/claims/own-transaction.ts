@@ -22,7 +22,8 @@ import { AckWatch } from './ack-watch.js'
 import { ackCommand } from './ack-with.js'
 import { ACK, forClaim, withNotes } from './commands.js'
 import type { AnyQueue } from './context.js'
-import { type FailedDelivery, fail } from './failure.js'
+import { fail } from './failure.js'
+import type { FailedDelivery } from './policies.js'
 import type { StoreClaim } from './store-claim.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {

@@ -10,9 +10,10 @@
  */
 import { RELEASE } from '../claims/commands.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
-import { type Decision, fail, isOutage } from '../claims/failure.js'
+import { fail } from '../claims/failure.js'
 import { isFresh } from '../claims/lost-work.js'
 import { PartClaim } from '../claims/part-claim.js'
+import { type Decision, isOutage } from '../claims/policies.js'
 import type { RefusedCall } from '../cooldowns/rules.js'
 import type { LaneTimer } from '../events/meter.js'
 import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'

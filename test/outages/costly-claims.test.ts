@@ -1,4 +1,4 @@
-/** A short outage spends no daily quota, and does not make `'dropOldest'` refuse messages. */
+/** A short outage spends no daily quota, and does not make `'dropOldest'` refuse messages. A roomy limit slows no job. */
 import { mergeMap, pipe, rateLimit, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
@@ -96,3 +96,45 @@ it('a few messages that get a 500 again and again do not spend a daily rate', { 
     expect(await work(5 * MINUTE, queue.source(), call)).toMatchObject({ acked: 35 })
   }),
 )
+
+const unavailable = () => Promise.reject(Object.assign(new Error('Service Unavailable'), { status: 503 }))
+const dropping = (limits) => ({ limits: { ...limits, whenFull: 'dropOldest' } })
+
+describe('behind 503s', { tags: 'slow' }, () => {
+  it.each([
+    ['dropOldest at a million', dropping({ maxLength: 1_000_000 }), []],
+    ['dropOldest at a gigabyte', dropping({ maxBytes: 2 ** 30 }), []],
+    ['dropOldest at a million for each key', { ...dropping({}), perKey: { maxLength: 1_000_000 } }, []],
+    ['10,000 an hour', { rate: { limit: 10_000, perMs: HOUR } }, []],
+    ['10,000 an hour for each key', { rate: { limit: 10_000, perMs: HOUR, perKey: true } }, []],
+    ['a burst of 100,000 a day', {}, [rateLimit({ limit: 100_000, perMs: 24 * HOUR, burst: 100_000 })]],
+  ])('twenty healthy jobs pass 200 refused ones within 5 s under %s', (title, options, limits) =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 220, options, title.endsWith('key') ? () => 'anna' : undefined)
+      const call = service(({ payload }) => payload < 200, unavailable)
+      expect(await work(5 * SECOND, queue.source(), call, ...limits)).toMatchObject({ acked: 20 })
+    }),
+  )
+
+  it.each([
+    ['a day', 24 * HOUR],
+    ['an hour', HOUR],
+  ])('ten workers leave most of the quota of %s', (_, perMs) =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 1_800, { rate: { limit: 4_000, perMs } })
+      const call = downUntil(20 * SECOND, unavailable)
+      await Promise.all(upTo(10).map(() => work(MINUTE, queue.source(), call)))
+      expect(call.doneAt.size).toBe(1_800)
+      expect(call.failures).toBeLessThan(2_000)
+    }),
+  )
+
+  it('dropOldest with only maxBytes accepts each new message', () =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 0, dropping({ maxBytes: 50_000 }))
+      const working = work(MINUTE, queue.source(), downUntil(HOUR, unavailable))
+      for (const _ of upTo(120)) await queue.enqueue('x'.repeat(998)).then(() => wait(500))
+      await working
+      expect(await queue.stats()).toMatchObject({ enqueuedTotal: 120, droppedTotal: 70 })
+    }))
+})

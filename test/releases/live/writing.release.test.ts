@@ -12,6 +12,7 @@ import {
   WITH_KEY_LIMITS,
   WITH_MARKS,
   WITH_OUTAGES,
+  WITH_RECEIPTS,
   WITH_SPLITS,
   WITH_TURNS,
 } from '../versions.js'
@@ -93,6 +94,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ),
   ...Object.fromEntries(
     WITH_KEY_LIMITS.map((release) => [`${release}-plans`, (store) => write(release, store, ['fillPlans'])]),
+  ),
+  ...Object.fromEntries(
+    WITH_RECEIPTS.map((release) => [`${release}-letters`, (store) => write(release, store, ['fillLetters'])]),
   ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {

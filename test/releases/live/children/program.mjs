@@ -9,6 +9,7 @@ import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillImports } from './fill-imports.js'
+import { fillLetters } from './fill-letters.js'
 import { fillMarks } from './fill-marks.js'
 import { fillOutages } from './fill-outages.js'
 import { fillPlans, fillRunOutages } from './fill-plans.js'
@@ -26,7 +27,8 @@ const { Queue, bytes } = millrace
 const [, kind, rest] = /^(\w+):(.*)$/.exec(url)
 const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
 const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
-const backend = factory({ sqlite: rest, redis: url, postgres: url, etcd: { hosts, prefix } }[kind])
+const connect = () => factory({ sqlite: rest, redis: url, postgres: url, etcd: { hosts, prefix } }[kind])
+const backend = connect()
 
 /** A lease that outlasts each test. */
 const LONG_MS = 600_000
@@ -199,6 +201,8 @@ const tasks = {
   fillOutages: () => fillOutages(millrace, backend),
 
   fillMarks: () => fillMarks(millrace, backend),
+
+  fillLetters: () => fillLetters(millrace, backend, connect()),
 
   async fillPlans() {
     await fillPlans(millrace, backend)

@@ -22,6 +22,7 @@ let users = 0
 let ticks: NodeJS.Timeout | undefined
 let readAt = 0
 let offsetMs = 0
+let heldAt: number | undefined
 
 /** Switches this process to steady time, until the result is called. A child program calls this first. Not for fake timers. */
 export function keepSteadyTime(): () => void {
@@ -47,10 +48,36 @@ export function keepSteadyTime(): () => void {
 /** Moves steady time forward at once, for all tests that run. The timers that become due fire in the next tick. */
 export function skip(ms: number): void {
   offsetMs += ms
+  if (heldAt !== undefined) heldAt += ms
   for (const { fireIfDue } of pending.values()) setImmediate(fireIfDue)
 }
 
+/** Runs work while only `skip` moves steady time, for all tests that run. So no timer fires because the machine is slow. */
+export async function holdingTime<T>(work: () => Promise<T>): Promise<T> {
+  heldAt = now()
+  try {
+    return await work()
+  } finally {
+    readAt = native.now()
+    offsetMs = heldAt - readAt
+    heldAt = undefined
+  }
+}
+
+/** Moves held time in small steps until the work has ended. Between two steps, local sockets report what has happened. */
+export async function skipDuring<T>(work: Promise<T>): Promise<T> {
+  let hasEnded = false
+  const end = () => (hasEnded = true)
+  work.then(end, end)
+  while (!hasEnded) {
+    skip(10)
+    await new Promise((resolve) => native.setTimeout(resolve, 1))
+  }
+  return work
+}
+
 function now(): number {
+  if (heldAt !== undefined) return heldAt
   const before = readAt
   readAt = native.now()
   offsetMs -= Math.max(0, readAt - before - MAX_STEP_MS)

@@ -38,17 +38,25 @@ function mostAtOnce(lines: readonly string[], counts: (run: string) => boolean):
 }
 
 describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
-  it(`with ${BACKLOG} queued runs of one key, the run of another key begins among the next few`, () =>
-    on(empty(kind).backend(), async ({ flow, deploy, log, note }) => {
+  it(`with ${BACKLOG} queued runs of one key, the run of another key begins among the next two`, () =>
+    on(empty(kind).backend(), async ({ flow, deploy, log }) => {
       const order = flow(undefined, { limits: { maxRunning: 4 }, checkMs: 60_000 })
       for (const _ of range(BACKLOG / 500)) await Promise.all(range(500).map(() => order.start(null, { key: 'large' })))
-      deploy(order, (run) => run.do('work', note(run.id)))
-      await until(() => log.length >= 8)
+      // The test ends one run at a time, so a slow run lets no other run pass.
+      const held: (() => void)[] = []
+      const hold = (id: string) => () => new Promise<void>((end) => held.push(end) && log.push(id))
+      deploy(order, (run) => run.do('work', hold(run.id)), { drainMs: 0, graceMs: 0 })
+      async function letNextBegin() {
+        await until(() => held.length === 4)
+        held.shift()?.()
+        await until(() => held.length === 4)
+      }
+      for (const _ of range(4)) await letNextBegin()
       await order.start(null, { id: 'r', key: 'small' })
-      const before = log.length
-      await order.outcome('r')
-      // Four runs may have a place already, and one more has the turn before it. A slow one may let a few more pass.
-      expect(log.indexOf('r') - before).toBeLessThan(12)
+      // The large key may have the turn before the small one.
+      for (const _ of range(2)) await letNextBegin()
+      expect(log.slice(8)).toContain('r')
+      for (const end of held) end()
     }))
 
   it(

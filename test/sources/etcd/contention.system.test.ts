@@ -1,7 +1,6 @@
 /** Many consumers of one queue, each with a client of its own, like separate processes. */
 import { mergeMap, pipe, type Queue, run } from 'millrace'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { WaitList } from '../../../src/sources/etcd/wait-list.js'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { Effects } from '../../support/rig.js'
 import { scaled } from '../../support/scale.js'
@@ -11,7 +10,7 @@ import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { isTxn, lostIn, Rig } from './rig.js'
+import { lostIn, Rig } from './rig.js'
 
 ignoreStalls()
 
@@ -78,24 +77,18 @@ async function fill(producer: Queue<string>, ids: readonly string[]): Promise<vo
 }
 
 describe('eight consumers of one queue', () => {
-  it.each([1, 10, 100])(
-    'with %i handlers each handle each message once, in at most 2.5 transactions',
-    async (lanes) => {
-      const { proxy, producer, queues } = await rivals()
-      const count = scaled({ 1: 200, 10: 400, 100: 600 }[lanes] ?? 0)
-      await fill(producer, idsOf(count))
-      const effects = await share(queues, count, lanes)
-      expect(effects.doubled).toEqual([])
-      expect(proxy.count(isTxn) / count).toBeLessThan(2.5)
-      await expectStats(producer, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0, dead: 0 })
-    },
-  )
+  // `npm run bench -- etcd rivals` counts the requests that their races cost.
+  it.each([1, 10, 100])('with %i handlers each handle each message once', async (lanes) => {
+    const { producer, queues } = await rivals()
+    const count = scaled({ 1: 200, 10: 400, 100: 600 }[lanes] ?? 0)
+    await fill(producer, idsOf(count))
+    const effects = await share(queues, count, lanes)
+    expect(effects.doubled).toEqual([])
+    await expectStats(producer, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0, dead: 0 })
+  })
 
-  it('that wait get each message once, and do not all try to claim it', async () => {
-    // A turn lasts 0.1 s at most. A stall of etcd would end all turns, and the consumers would rightly race.
-    vi.spyOn(WaitList.prototype, 'turnMs', 'get').mockReturnValue(2_000)
-    const { proxy, producer, queues } = await rivals()
-    // Enough messages that the first calls of each consumer hardly count.
+  it('that wait all wake, and get each message once', async () => {
+    const { producer, queues } = await rivals()
     const ids = idsOf(scaled(120))
     // One quick consumer could keep up with the producer. So each stays busy until all others have woken.
     let started = 0
@@ -106,7 +99,6 @@ describe('eight consumers of one queue', () => {
     for (const id of ids) await producer.enqueue(id, { id })
     const effects = await sharing
     expect(effects.doubled).toEqual([])
-    expect(proxy.count(isTxn) / ids.length).toBeLessThan(6)
     await expectStats(producer, { ackedTotal: ids.length, ready: 0, claimed: 0 })
   })
 })

@@ -1,6 +1,7 @@
 /** etcd, as the outage suite sees it. */
 import { etcdBackend } from 'millrace/etcd'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
+import { Member } from '../../../src/sources/etcd/client/member.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import type { Store } from '../outages/store.js'
 import { leaseStates, urlOf } from './rig.js'
@@ -16,9 +17,12 @@ export const ETCD: Store<EtcdServer> = {
   },
   connectionsForCalls: [1],
   load: 100,
-  // The client makes about 120 tries. etcd3 opens a new channel after each failed try, and gRPC connects a channel up to
-  // twice. Channels that overlap share a connection, so the count swings between 40 and twice the tries.
-  maxConnectsInOutage: 250,
+  // The connections say little: gRPC connects a channel up to twice, and channels that overlap share a connection.
+  countTries() {
+    const send = vi.spyOn(Member.prototype, 'send')
+    return () => send.mock.calls.length
+  },
+  maxTriesInOutage: 150,
   givesUpMs: [5_000, 12_000],
   withinMs: {
     closingInOutage: 8_800,

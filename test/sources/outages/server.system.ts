@@ -2,17 +2,18 @@
 import { mergeMap, pipe, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { pause, timed } from '../../support/real-time.js'
+import { pause } from '../../support/real-time.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { skip } from '../../support/steady-time.js'
+import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
 /** Registers the tests, each with a server of its own. */
 export function describeServerOutages<S extends Server>(store: Store<S>): void {
-  describe.concurrent('a server that is down for 10 s', () => {
+  // Both tests run alone, because they move the time of the whole process.
+  describe('a server that is down for 10 s', () => {
     ignoreStalls()
 
     it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
@@ -35,19 +36,20 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
       await until('both listen', () => store.listensTo(2, server))
 
       await server.kill()
-      const made = relay.made
-      const outage = timed(() => pause(9_000))
-      const size = queues[0].size().catch(nameOf)
       const reported = (count: number) => waiting.every(({ events }) => connects(events).length === count)
-      await until('each source reports the outage', () => reported(1))
-      // `receive` does not report an empty queue.
-      expect(await queues[0].receive({ timeoutMs: 700 }).catch(nameOf)).toBe('BackendUnavailableError')
-      cancel.abort()
-      expect(await cancelled.ended).toBe('AbortError')
-      const outageMs = await outage
-      // On a slow machine the pause ends late, and the client has had more time for its tries.
-      expect((relay.made - made) / outageMs).toBeLessThan(store.maxConnectsInOutage / 9_000)
-      expect(await size).toBe('BackendUnavailableError')
+      async function sitOutOutage() {
+        const countTries = store.countTries(relay)
+        const triesIn9s = pause(9_000).then(countTries)
+        const size = queues[0].size().catch(nameOf)
+        await until('each source reports the outage', () => reported(1))
+        // `receive` does not report an empty queue.
+        expect(await queues[0].receive({ timeoutMs: 700 }).catch(nameOf)).toBe('BackendUnavailableError')
+        cancel.abort()
+        expect(await cancelled.ended).toBe('AbortError')
+        expect(await triesIn9s).toSatisfy((count) => count > 0 && count < store.maxTriesInOutage)
+        expect(await size).toBe('BackendUnavailableError')
+      }
+      await holdingTime(() => skipDuring(sitOutOutage()))
       const tries = relay.made
       const enqueued = queues[0].enqueue('while down', { id: 'd' }).catch(nameOf)
       await until('the client has tried again', () => relay.made > tries)
@@ -67,7 +69,6 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
     })
   })
 
-  // Runs alone, because it moves the time of the whole process.
   describe('closing', () => {
     ignoreStalls()
 

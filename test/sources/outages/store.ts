@@ -26,8 +26,10 @@ export interface Store<S extends Server = Server> {
   readonly connectionsForCalls: readonly number[]
   /** How many messages keep the backend busy for about a second. */
   readonly load: number
-  /** A client with five consumers tries less often than this to connect to a server that is down for 9 s. */
-  readonly maxConnectsInOutage: number
+  /** Begins to count the tries of our own code to reach a server that is down. Returns the function that reads the count. */
+  countTries(relay: { readonly made: number }): () => number
+  /** A client with five consumers makes fewer tries than this while its server is down for 9 s. */
+  readonly maxTriesInOutage: number
   /** A call to a dead server rejects between these two times. */
   readonly givesUpMs: readonly [number, number]
   /** The longest time that each of these may take. */
@@ -35,6 +37,12 @@ export interface Store<S extends Server = Server> {
     readonly closingInOutage: number
     readonly lastTimerAfterClose: number
   }
+}
+
+/** Counts the tries of a backend that opens one connection for each try. */
+export function countConnections(relay: { readonly made: number }): () => number {
+  const before = relay.made
+  return () => relay.made - before
 }
 
 /** A rig that gives each queue a client of its own, as in a separate process. */

@@ -12,6 +12,7 @@ import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { isClaim } from '../etcd/rig.js'
@@ -84,7 +85,8 @@ it.for(STORES)(
   },
 )
 
-describe.concurrent('in an outage', () => {
+// These tests run alone, because they move the time of the whole process.
+describe('in an outage, while only the test moves the time', () => {
   it.for(STORES)(
     'on %s, a server that is down before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s',
     async ([, store], { onTestFinished }) => {
@@ -92,22 +94,28 @@ describe.concurrent('in an outage', () => {
       const server = await rig.server()
       await server.kill()
       const queue = rig.queueAt(server)
-      const call = () => timed(() => expect(queue.enqueue('a')).rejects.toThrow(BackendUnavailableError))
-      const calling = call()
-      const cancel = new AbortController()
-      const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
-      await until('the source reports the outage', () => cancelled.events.length > 0)
-      // A later call shares the deadline of the first one, so it may give up sooner.
-      const joining = call()
-      // `receive` keeps its own timeout.
-      const receiving = timed(() => expect(queue.receive({ timeoutMs: 700 })).rejects.toThrow(BackendUnavailableError))
-      cancel.abort()
-      expect(await timed(async () => expect(await cancelled.ended).toBe('AbortError'))).toBeLessThan(5_500)
-      expect(await receiving).toBeLessThan(5_000)
-      const callMs = await calling
-      expect(callMs).toBeGreaterThan(store.givesUpMs[0])
-      expect(Math.max(callMs, await joining)).toBeLessThan(store.givesUpMs[1])
-      expect(await Promise.race([waiting.ended, pause(100).then(() => 'waits')])).toBe('waits')
+      async function sitOutOutage() {
+        const call = () => timed(() => expect(queue.enqueue('a')).rejects.toThrow(BackendUnavailableError))
+        const calling = call()
+        const cancel = new AbortController()
+        const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
+        await until('the source reports the outage', () => cancelled.events.length > 0)
+        // A later call shares the deadline of the first one, so it may give up sooner.
+        const joining = call()
+        // `receive` keeps its own timeout.
+        const receiving = timed(() =>
+          expect(queue.receive({ timeoutMs: 700 })).rejects.toThrow(BackendUnavailableError),
+        )
+        cancel.abort()
+        expect(await timed(async () => expect(await cancelled.ended).toBe('AbortError'))).toBeLessThan(5_500)
+        expect(await receiving).toBeLessThan(5_000)
+        const callMs = await calling
+        expect(callMs).toBeGreaterThan(store.givesUpMs[0])
+        expect(Math.max(callMs, await joining)).toBeLessThan(store.givesUpMs[1])
+        expect(await Promise.race([waiting.ended, pause(100).then(() => 'waits')])).toBe('waits')
+        return waiting
+      }
+      const waiting = await holdingTime(() => skipDuring(sitOutOutage()))
       await server.restart()
       await queue.enqueue('b', { id: 'b' })
       await until('it has come', () => waiting.seen.length > 0)
@@ -128,20 +136,24 @@ describe.concurrent('in an outage', () => {
       await Promise.all([working, dying].map((queue) => queue.enqueue('a', { id: 'a' })))
       await Promise.all([working, dying].map((queue) => queue.receive()))
       await idle.stats()
+      const onServer = rig.queueAt(server, {}, dying.name)
+      await onServer.stats()
       // The server runs the release of the closing queue, and dies before the reply arrives.
       network.silence()
-      const onServer = rig.queueAt(server, {}, dying.name)
-      const closingMs = timed(async () => {
-        expect(await dying.close({ graceMs: 300 })).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })
+      const tookMs = await holdingTime(async () => {
+        const closingMs = timed(async () => {
+          expect(await dying.close({ graceMs: 300 })).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })
+        })
+        // Time moves at the pace of the server.
+        while ((await onServer.stats()).ready === 0) skip(10)
+        await server.kill()
+        network.resetAll()
+        const idleMs = timed(() => idle.close({ graceMs: 300 }))
+        const workingMs = timed(async () => {
+          expect(await working.close({ graceMs: 300 })).toMatchObject({ released: 0, abandoned: 1 })
+        })
+        return skipDuring(Promise.all([closingMs, idleMs, workingMs]))
       })
-      await until('the release has arrived', async () => (await onServer.stats()).ready === 1)
-      await server.kill()
-      network.resetAll()
-      const tookMs = await Promise.all([
-        closingMs,
-        timed(() => idle.close({ graceMs: 300 })),
-        timed(async () => expect(await working.close({ graceMs: 300 })).toMatchObject({ released: 0, abandoned: 1 })),
-      ])
       for (const ms of tookMs) expect(ms).toBeLessThan(store.withinMs.closingInOutage)
       expect(await waiting.ended).toBe('ClosedError')
       await server.restart()
@@ -149,7 +161,9 @@ describe.concurrent('in an outage', () => {
       await expectStats(onServer, { ready: 1, claimed: 0, enqueuedTotal: 1 })
     },
   )
+})
 
+describe.concurrent('in an outage', () => {
   it.for(STORES)(
     'on %s, a cancel without replies settles in time and reports the unreleased messages, whose leases then end',
     async ([name, store], { onTestFinished }) => {

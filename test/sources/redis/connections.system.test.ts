@@ -5,6 +5,7 @@ import { pause, timed } from '../../support/real-time.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { holdingTime } from '../../support/steady-time.js'
 import { until } from '../../support/wait.js'
 import { skipBeside } from './harness.js'
 import { isScript, Rig } from './rig.js'
@@ -53,11 +54,17 @@ describe('waiting', () => {
 
     // One message for each queue. A hint wakes one of its sources, not all.
     const quiet = claims()
-    await Promise.all(queues.map((queue) => queue.enqueue('a')))
-    await until('all have come', () => seen.length === 20)
-    await pause(300)
+    // No poll falls due meanwhile, so only hints cause claims.
+    const calls = await holdingTime(async () => {
+      await Promise.all(queues.map((queue) => queue.enqueue('a')))
+      for (let last = -1; seen.length < 20 || last < claims(); ) {
+        last = claims()
+        for (let turn = 0; turn < 5; turn += 1) await server.command('PING')
+      }
+      return claims() - quiet
+    })
     // A source whose claim is filled wakes the next one, so a message costs a few claims. The other sources keep waiting.
-    expect(claims() - quiet).toBeLessThanOrEqual(20 * 5)
+    expect(calls).toBeLessThanOrEqual(20 * 5)
     await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
     await until('no connection stays', () => proxy.connections === 0)
   })

@@ -3,7 +3,7 @@ import { redisBackend } from 'millrace/redis'
 import { expect } from 'vitest'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { connects } from '../../support/traffic.js'
-import type { Store } from '../outages/store.js'
+import { countConnections, type Store } from '../outages/store.js'
 import { urlOf } from './rig.js'
 
 const channelsOf = async (server: RedisServer) => (await server.command('PUBSUB', 'CHANNELS')) as string[]
@@ -19,7 +19,8 @@ export const REDIS: Store<RedisServer> = {
   },
   connectionsForCalls: [1],
   load: 500,
-  maxConnectsInOutage: 60,
+  countTries: countConnections,
+  maxTriesInOutage: 60,
   givesUpMs: [9_000, 11_500],
   withinMs: {
     closingInOutage: 7_000,

@@ -1,16 +1,8 @@
 /** A queue of a hundred thousand messages. */
 import { statSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import type { Loaded } from './children/load.js'
-import { backendOn, Client, connect, expectWhole, freshPath } from './rig.js'
-
-const load = await bundled(new URL('./children/load.ts', import.meta.url))
-
-function quantile(sorted: readonly number[], share: number): number {
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] as number
-}
+import { tick } from '../../support/wait.js'
+import { backendOn, Client, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 async function fill(client: Client, count: number): Promise<void> {
   for (let from = 0; from < count; from += 5_000) {
@@ -25,27 +17,28 @@ async function fill(client: Client, count: number): Promise<void> {
   }
 }
 
-/** With fewer messages, the gaps would measure the compiler's warm-up. */
-const HANDLED = 10_000
-
-async function workOn(depth: number): Promise<Loaded> {
+// `npm run bench -- sqlite turns` measures how long a turn takes.
+it('work on a deep queue lets the event loop turn, and the numbers stay right', async () => {
   const path = freshPath()
-  await fill(new Client(backendOn(path), 'deep'), depth)
-  const child = new Child<Loaded>(load, [path, `${HANDLED}`])
-  const loaded = await child.hear()
-  await child.end()
-  expect(loaded.stats.claimed).toBe(0)
+  await fill(new Client(backendOn(path), 'deep'), 100_000)
+  const queue = queueOn(backendOn(path), {}, 'deep')
+  const source = queue.source({ credit: 64 })
+  let [handled, mostInTurn] = [0, 0]
+  source.subscribe((delivery) => {
+    handled += 1
+    void delivery.ack()
+  })
+  const producing = (async () => {
+    while (handled < 10_000) await queue.enqueue('another')
+  })()
+  for (let before = 0; handled < 10_000; before = handled) {
+    await tick()
+    mostInTurn = Math.max(mostInTurn, handled - before)
+  }
+  await Promise.all([producing, source.stop()])
+  expect(mostInTurn).toBeLessThanOrEqual(64)
+  expect((await queue.stats()).claimed).toBe(0)
   expectWhole(connect(path))
-  return loaded
-}
-
-it('work on a deep queue does not block the event loop, and the numbers stay right', async () => {
-  const [{ gaps }, short] = await Promise.all([workOn(100_000), workOn(HANDLED)])
-  // The source has a credit of 64, and one turn must handle no more.
-  expect(gaps.length).toBeGreaterThan(HANDLED / 64)
-  // The usual turn takes 2 to 5 ms on a slow machine, so only a ratio says whether the depth matters.
-  expect(quantile(gaps, 0.5)).toBeLessThan(3 * quantile(short.gaps, 0.5))
-  expect(quantile(gaps, 0.99)).toBeLessThan(60)
 })
 
 it('a file does not grow with the number of messages that it has handled', async () => {

@@ -1,31 +1,25 @@
-/** The cost of the wait for a message, and the events that end it. `npm run bench -- waking` measures how soon. */
+/** The events that end the wait for a message. The benches `waking` and `sqlite idle` measure how soon, and at what cost. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
 import { until } from '../../support/wait.js'
-import type { Idle } from './children/idle.js'
 import { backendOn, clientOn, freshPath, queueOn } from './rig.js'
 
-const idle = await bundled(new URL('./children/idle.ts', import.meta.url))
-
-it('waiting costs next to nothing, also while others write', async () => {
+it('the commits of another connection to another queue send no hint', async () => {
   const path = freshPath()
-  const other = queueOn(backendOn(path), {}, 'other')
-  await other.stats()
-  const child = new Child<Idle>(idle, [path])
-  await child.hear()
-  child.tell(2_000)
-  const quiet = await child.hear((said) => said.kind === 'cost')
-  child.said.length = 0
-  child.tell(2_000)
-  for (let costs = false; !costs; costs = child.said.length > 0) await other.enqueue('not for you')
-  const busy = await child.hear((said) => said.kind === 'cost')
-  if (quiet.kind !== 'cost' || busy.kind !== 'cost') throw new Error('not measured')
-  // On an idle machine this is 0.02.
-  expect(quiet.cpu).toBeLessThan(0.1)
-  expect(busy.cpu).toBeLessThan(0.2)
+  const [here, elsewhere, other] = [clientOn(path), clientOn(path), queueOn(backendOn(path), {}, 'other')]
+  await here.enqueue('first')
+  const kinds: string[] = []
+  const hints = here.driver.arrivals().subscribe(({ kind }) => kinds.push(kind))
+  onTestFinished(() => hints.unsubscribe())
+  await until('the first poll has read the queue', () => kinds.length > 0)
+  kinds.length = 0
+  for (let count = 0; count < 200; count += 1) await other.enqueue('not for you')
+  // A transaction reads the changes of other connections, as a poll does.
+  await here.stats()
+  expect(kinds).toEqual([])
+  await elsewhere.enqueue('a')
+  await until('a commit to this queue sends a hint', () => kinds.includes('ready'))
 })
 
 // Only Linux is known to report each write to a file.

@@ -3,7 +3,7 @@ import { postgresBackend } from 'millrace/postgres'
 import { expect } from 'vitest'
 import { type PostgresServer, postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { connects } from '../../../support/traffic.js'
-import type { Store } from '../../outages/store.js'
+import { countConnections, type Store } from '../../outages/store.js'
 import { hasListener } from './rig.js'
 
 export const POSTGRES: Store<PostgresServer> = {
@@ -17,7 +17,8 @@ export const POSTGRES: Store<PostgresServer> = {
   },
   connectionsForCalls: [1, 2],
   load: 200,
-  maxConnectsInOutage: 120,
+  countTries: countConnections,
+  maxTriesInOutage: 120,
   givesUpMs: [9_000, 11_500],
   withinMs: {
     closingInOutage: 8_000,

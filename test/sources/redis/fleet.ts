@@ -1,5 +1,5 @@
 /** The cases of many idle workers on one queue. They run on a single server, on a cluster and behind Sentinel. */
-import type { Backend, ConsumeOptions, Queue, QueueOptions } from 'millrace'
+import { type Backend, type ConsumeOptions, merge, mergeMap, pipe, type Queue, type QueueOptions, run } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
 import { BehaviorSubject, tap } from 'rxjs'
 import { expect, it, onTestFinished } from 'vitest'
@@ -7,7 +7,7 @@ import type { ClaimReply, Hint } from '../../../src/contract/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { withoutPoll } from '../../support/rig.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { gate, until } from '../../support/wait.js'
+import { gate, tick, until } from '../../support/wait.js'
 import { backendOn, queueOn } from './harness.js'
 
 const HOUR_MS = 3_600_000
@@ -22,8 +22,7 @@ class Listener extends DriverClient {
     return this.hints.some((hint) => hint.kind === kind)
   }
 
-  wait(max = 1): Promise<ClaimReply> {
-    const { signal } = this.stop
+  wait(max = 1, { signal } = this.stop): Promise<ClaimReply> {
     return this.driver.claim({ token: this.token(), max, leaseMs: HOUR_MS, take: false, consumer: 'c', signal })
   }
 }
@@ -70,6 +69,26 @@ export class Fleet {
       await isWaiting.promise
     }
     return this
+  }
+
+  /** Adds a worker without a poll, which merges the fleet's queue with an empty one. Its sources share the lanes. */
+  async addMerge(lanes: number): Promise<this> {
+    const isWaiting = gate()
+    const backend = withoutPoll(backendOn(this.target))
+    const queue = queueOn(this.#counted(backend, isWaiting.open), {}, this.producer.name)
+    const stop = new AbortController()
+    const handler = mergeMap(({ payload }) => void this.handled.push(payload), lanes)
+    const working = run(pipe(merge([queueOn(backend).source(), queue.source()]), handler), { signal: stop.signal })
+    onTestFinished(async () => void (await Promise.all([stop.abort(), working])))
+    await isWaiting.promise
+    return this
+  }
+
+  /** Counts the claims of the workers during a hundred round trips. A busy loop sends about one claim for each. */
+  async claimsAtRest(): Promise<number> {
+    const before = this.claims
+    for (let trip = 0; trip < 100; trip += 1) await this.producer.stats()
+    return this.claims - before
   }
 
   /** For each listener, the kinds of its hints since the last call. A cancel marks the end, because hints keep their order. */
@@ -169,6 +188,55 @@ export function fleetCases(target: RedisTarget, serverOf: Fleet['serverOf']): vo
     fleet.listeners[0].stop.abort()
     await fleet.listeners[0].stats()
     expect((await fleet.takeHints())[1]).toBe('ready')
+  })
+
+  it('wakes only the next waiter if the chosen one has no lane', async () => {
+    const fleet = await newFleet().addListeners(2)
+    const [first] = fleet.listeners
+    first.driver.stopWaiting(first.stop.signal)
+    await tick()
+    await first.stats()
+    await fleet.producer.enqueue('a')
+    expect(await fleet.takeHints()).toEqual(['', 'ready'])
+  })
+
+  it.each([
+    ['at once', () => undefined, ['ready', 'due']],
+    ['right behind its call to leave', tick, ['due', 'ready']],
+  ])('lists a waiter that has lost its lane, and claims again %s', async (_, pause, hints) => {
+    const fleet = await newFleet().addListeners(2)
+    const [first] = fleet.listeners
+    first.driver.stopWaiting(first.stop.signal)
+    await pause()
+    await first.wait()
+    await tick()
+    await first.stats()
+    await fleet.producer.enqueue('a')
+    expect(await fleet.takeHints()).toEqual(hints)
+  })
+
+  it('wakes a driver for a consumer that has claimed before the subscription, when the other has no lane', async () => {
+    const fleet = await newFleet().addListeners(1)
+    const late = new Listener(backendOn(target), fleet.producer.name)
+    await Promise.all([late.wait(1, new AbortController()), until('it has subscribed', () => late.has('up'))])
+    await late.wait()
+    late.driver.stopWaiting(late.stop.signal)
+    await tick()
+    await late.stats()
+    fleet.listeners.unshift(late)
+    await fleet.takeHints()
+    await fleet.producer.enqueue('a')
+    expect(await fleet.takeHints()).toEqual(['ready', 'due'])
+  })
+
+  it.each([1, 8])('lets two idle merges with %i lanes rest, and wakes them without a poll', async (lanes) => {
+    const fleet = await (await newFleet().addMerge(lanes)).addMerge(lanes)
+    expect(await fleet.claimsAtRest()).toBeLessThan(10)
+    for (let count = 1; count <= 20; count += 1) {
+      await fleet.producer.enqueue('a')
+      await fleet.untilHandled(count)
+    }
+    expect(await fleet.claimsAtRest()).toBeLessThan(10)
   })
 
   it('wakes a waiter whose full claim takes it off the list, because it may have other consumers', async () => {

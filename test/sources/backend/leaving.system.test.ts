@@ -10,18 +10,35 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { startCluster } from '../../support/servers/redis-cluster.js'
+import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 
 const leaving = await bundled(new URL('children/leaving.ts', import.meta.url))
-const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres()])
+const servers = await Promise.all([startRedis(), startCluster(), startSentinel(), startEtcd(), startPostgres()])
+const [redis, cluster, sentinel, etcd, postgres] = servers
 const folder = mkdtempSync(join(tmpdir(), 'millrace-leaving-'))
 afterAll(async () => {
-  await Promise.all([redis.stop(), etcd.stop(), postgres.stop()])
+  await Promise.all(servers.map((server) => server.stop()))
   rmSync(folder, { recursive: true, force: true })
 })
 
-const TARGETS = { sqlite: join(folder, 'queues.db'), redis: redis.url, etcd: etcd.url, postgres: postgres.url }
-const DEEDS = ['enqueues', 'handles a message', 'waits for a message', 'waits for an outcome']
+const TARGETS = {
+  sqlite: join(folder, 'queues.db'),
+  redis: redis.url,
+  'a Redis cluster': `redis+cluster://${cluster.nodes.map(({ host, port }) => `${host}:${port}`)}`,
+  'Redis behind Sentinel': JSON.stringify(sentinel.options),
+  etcd: etcd.url,
+  postgres: postgres.url,
+}
+const DEEDS = [
+  'enqueues',
+  'handles a message',
+  'polls once',
+  'waits twice',
+  'waits for a message',
+  'waits for an outcome',
+]
 
 it.each(Object.entries(TARGETS).flatMap(([name, target]) => DEEDS.map((deed) => [name, deed, target])))(
   'on %s, a program that %s ends by itself without closing the queue',

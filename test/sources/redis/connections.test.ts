@@ -1,8 +1,9 @@
 /** A backend closes each connection that it opens. */
-import { run } from 'millrace'
+import { type Queue, run } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { startProxy } from '../../support/servers/proxy.js'
+import { withoutPoll } from '../../support/rig.js'
+import { named, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
@@ -49,6 +50,68 @@ it('forty idle queues with their workers, and twenty schedules, need two connect
   expect(proxy.connections).toBe(2)
   stop.abort()
   await Promise.all(workers)
+})
+
+describe('the connection for hints', () => {
+  /** Fulfils when a call has listened to the hints of a queue, and has ended. */
+  async function afterOneCall() {
+    const rig = freshRig()
+    const proxy = await rig.use(startProxy(server.port))
+    const { backend, clock } = backendByHand(proxy.url)
+    const queue = rig.queue(withoutPoll(backend))
+    const producer = rig.queue(rig.backend(server.url), {}, queue.name)
+    const receiveLateMessage = async () => {
+      proxy.forget()
+      const receiving = queue.receive()
+      await until('it subscribes', () => proxy.count(named('subscribe')) === 2)
+      await producer.enqueue('a')
+      expect(await (await receiving).ack()).toBe('settled')
+      await until('it unsubscribes', () => proxy.count(named('unsubscribe')) === 2)
+    }
+    await receiveLateMessage()
+    return { proxy, clock, queue, receiveLateMessage }
+  }
+
+  it.each<[string, (queue: Queue<string>) => Promise<unknown>]>([
+    ['receive', async (queue) => Promise.all([queue.enqueue('a'), (await queue.receive()).ack()])],
+    ['tryReceive', (queue) => queue.tryReceive()],
+    ['outcome', (queue) => queue.outcome('late', { timeoutMs: 1 }).catch(() => {})],
+  ])('serves a whole loop of %s', async (_, call) => {
+    const rig = freshRig()
+    let made = 0
+    const proxy = await rig.use(startTcpProxy(() => ++made && server.port))
+    const queue = rig.queue(backendByHand(`redis://127.0.0.1:${proxy.port}`).backend)
+    await queue.enqueue('a', { id: 'late', delayMs: 3_600_000 })
+    for (let count = 0; count < 50; count += 1) await call(queue)
+    expect(made).toBe(2)
+  })
+
+  it('wakes the next call, and stays open while that call waits', async () => {
+    const { proxy, clock, queue, receiveLateMessage } = await afterOneCall()
+    clock.advance(4_999)
+    await receiveLateMessage()
+    const receiving = queue.receive()
+    await queue.stats()
+    expect(clock.delays).not.toContain(10_000)
+    await queue.enqueue('b')
+    expect(await receiving).toMatchObject({ payload: 'b' })
+    expect(Math.max(...proxy.commands.map(({ connection }) => connection))).toBe(2)
+  })
+
+  it('closes 10 s after the last call, and the next call connects again', async () => {
+    const { proxy, clock, receiveLateMessage } = await afterOneCall()
+    expect([proxy.connections, clock.delays.at(-1)]).toEqual([2, 10_000])
+    clock.advance(10_000)
+    await until('only the connection for calls stays', () => proxy.connections === 1)
+    await receiveLateMessage()
+  })
+
+  it('is made anew by the next call, if it was lost in between', async () => {
+    const { proxy, clock, receiveLateMessage } = await afterOneCall()
+    await server.command('CLIENT', 'KILL', 'TYPE', 'normal')
+    await until('both connections have ended', () => proxy.connections === 0 && !clock.delays.includes(5_000))
+    await receiveLateMessage()
+  })
 })
 
 describe('closing', () => {

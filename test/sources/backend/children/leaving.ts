@@ -11,6 +11,8 @@ keepSteadyTime()
 const BACKENDS: Readonly<Record<string, (target: string) => Backend>> = {
   sqlite: sqliteBackend,
   redis: redisBackend,
+  'a Redis cluster': redisBackend,
+  'Redis behind Sentinel': (options) => redisBackend(JSON.parse(options)),
   etcd: (hosts) => etcdBackend({ hosts }),
   postgres: postgresBackend,
 }
@@ -20,6 +22,10 @@ const DEEDS: Readonly<Record<string, (queue: Queue<string>) => Promise<unknown>>
   'handles a message': async (queue) => {
     await queue.enqueue('a')
     await (await queue.receive())?.ack()
+  },
+  'polls once': (queue) => queue.tryReceive(),
+  'waits twice': async (queue) => {
+    for (const _ of [1, 2]) await queue.receive({ signal: AbortSignal.timeout(300) }).catch(() => {})
   },
   'waits for a message': async (queue) => {
     await queue.receive({ signal: AbortSignal.timeout(300) }).catch(() => {})
@@ -37,9 +43,9 @@ await DEEDS[deed]?.(new Queue<string>(deed, { backend }))
 process.send?.('done')
 process.disconnect()
 
-// A leftover timer or connection would keep the program alive for a minute or more. Ticks are counted, so a stall is one tick.
+// A leftover timer or connection would keep the program alive for ten seconds or more. Ticks are counted, so a stall is one tick.
 let ticks = 0
 setInterval(() => {
   ticks += 1
-  if (ticks === 100) throw new Error(`still alive because of ${process.getActiveResourcesInfo()}`)
+  if (ticks === 80) throw new Error(`still alive because of ${process.getActiveResourcesInfo()}`)
 }, 100).unref()

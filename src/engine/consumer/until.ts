@@ -1,11 +1,19 @@
 /**
  * Ends a source when its queue is empty: the option `until`, and the sink `drain`.
+ *
+ * No hint says that another consumer has settled the last message. So a source that waits for its end polls, and the
+ * pause between two polls grows with the wait.
  */
 import type { ClaimReply, QueueStats } from '../../contract/driver.js'
 import { isBroker } from '../claims/context.js'
 import type { Context } from '../claims/store-claim.js'
+import { POLL_MS } from '../store/hints.js'
 import type { ClaimCalls } from './claim-calls.js'
 import type { Drain } from './drain.js'
+
+const MIN_POLL_MS = 200
+/** The pause is this share of the wait so far. So a source ends late by at most this share, or by `MIN_POLL_MS`. */
+const POLL_SHARE = 1 / 8
 
 export interface Ending {
   /** Ends the source together with the others of this drain. */
@@ -22,6 +30,9 @@ export class Until {
   /** The consumer held a message when the last claim went out. */
   #wasBusy = false
   #leavesRetries = false
+  #waitsSince: number | undefined
+  /** At the last look, the queue held no message but those that consumers have claimed. */
+  #hadOnlyClaims = false
 
   constructor(
     readonly context: Context,
@@ -38,6 +49,24 @@ export class Until {
   /** The source would end if its queue were empty. */
   get isWatching(): boolean {
     return this.context.options.until !== undefined && !this.calls.isBusy
+  }
+
+  /** Returns the pause before the next poll, or `undefined` if the source does not wait for its end. */
+  nextPollMs(): number | undefined {
+    if (!this.isWatching) return undefined
+    const { queue, workload } = this.context
+    const now = queue.clock.now()
+    this.#waitsSince ??= now
+    const mayEndInMs =
+      workload.expectsReturnsUntil > now ? workload.expectsReturnsUntil - now : Number.POSITIVE_INFINITY
+    const pauseMs = Math.max(MIN_POLL_MS, Math.min((now - this.#waitsSince) * POLL_SHARE, mayEndInMs))
+    // The pause varies. Otherwise one of two consumers always claims first, also what its filter sends back to the other.
+    return Math.min(POLL_MS, pauseMs * (1 - queue.clock.random() / 2))
+  }
+
+  /** Makes the pauses short again, because the end may be near. */
+  restartWait(): void {
+    this.#waitsSince = undefined
   }
 
   onClaim(): void {
@@ -66,6 +95,9 @@ export class Until {
 
   async #isEmpty(): Promise<boolean> {
     const { ready, delayed, claimed } = await this.#readStats()
+    const hasOnlyClaims = ready + delayed === 0
+    if (hasOnlyClaims && !this.#hadOnlyClaims) this.restartWait()
+    this.#hadOnlyClaims = hasOnlyClaims
     return !this.calls.isBusy && ready + (this.context.options.until === 'idle' ? delayed + claimed : 0) === 0
   }
 

@@ -7,9 +7,6 @@ import type { Clock, Timer } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { AnyQueue } from '../claims/context.js'
 
-/** How soon a source with `until` claims again. No hint tells it that another consumer has settled its last message. */
-const POLL_MS = 200
-
 export class Waiter {
   #resumed: Deferred<void> | undefined
   #hasUnusedHint = false
@@ -55,12 +52,12 @@ export class Waiter {
     this.#leave()
   }
 
-  async untilHint({ polls }: { readonly polls: boolean }): Promise<void> {
+  /** Waits for a hint, or for `pollMs` at most. */
+  async untilHint(pollMs: number | undefined): Promise<void> {
     const { hints, clock } = this.queue
     this.#resumed = deferred()
     hints.waiting.set(this, hints.count)
-    // The wait varies. Otherwise one of two consumers always claims first, also what its filter sends back to the other.
-    if (polls) this.#timer = clock.after(POLL_MS * (1 - clock.random() / 2), () => this.wake())
+    if (pollMs !== undefined) this.#timer = clock.after(pollMs, () => this.wake())
     await this.#resumed.promise
     this.#leave()
   }

@@ -5,10 +5,8 @@ import { on, once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+import { manifest, ROOT } from '../package/run.js'
 
 /** Each takes some milliseconds, so that a signal comes long before the last one. */
 function folderOf(count: number): string {
@@ -52,6 +50,10 @@ function countsIn(output: string): readonly number[] {
 }
 
 describe.skipIf(process.platform === 'win32')('the demo', () => {
+  it.each(['demo', 'demo:operate'])('%s runs without the command tsx, which kills a busy program at Ctrl-C', (name) => {
+    expect(manifest.scripts[name]).toMatch(/ && node --import tsx demo\/\S+$/)
+  })
+
   it('handles every file, shows its steps and the poison message, and starts anew after that', async () => {
     const folder = folderOf(20)
     for (let run = 1; run <= 2; run += 1) {
@@ -73,6 +75,7 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
     expect(dead).toBe(1)
     expect(left).toBeGreaterThan(0)
     expect(done + left).toBe(500)
+    expect(stopped.output).toMatch(/^Stopped\. [1-9]\d* claimed files went back to the queue, and 0 stay claimed\.$/m)
 
     const killed = await startAndSignal(folder, 'SIGKILL')
     expect(killed.output).toContain(`Going on: ${done} were done before.`)

@@ -1,8 +1,8 @@
 /** Checks that a sweep finds each kind of loss. */
-import { collect, mergeMap, pipe, type QueueSource, type QueueStats } from 'millrace'
+import { collect, deadLetter, InvalidOptionError, mergeMap, pipe, type QueueSource, type QueueStats } from 'millrace'
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { finalize, NEVER } from 'rxjs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { StoredMessage } from '../../src/contract/driver.js'
 import { type Findings, verify } from '../../src/testing/sweep-checks.js'
 import { takes } from '../marbles/handlers.js'
@@ -157,5 +157,49 @@ describe('a sweep', () => {
       },
     })
     await expect(forgetful).rejects.toThrow('no timer is left')
+  })
+})
+
+describe('a sweep whose scenario fails message b', () => {
+  const failB = mergeMap(({ id }) => (id === 'b' ? Promise.reject(new Error('bad')) : undefined), 1)
+  const failing = { arrivals: 'ab', frames: 2, ways: ['stop'], scenario: (source) => pipe(source, failB) } as const
+  const mayFail = (id: string) => id === 'b'
+
+  /** The kinds of the warnings that the process gets. */
+  async function printedBy(changes: object): Promise<string[]> {
+    const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+    onTestFinished(() => emitWarning.mockRestore())
+    await cancelSweep({ ...failing, mayFail, ...changes })
+    return emitWarning.mock.calls.map(([{ kind }]) => kind)
+  }
+
+  it('shows the option that allows the failure', async () => {
+    await expect(cancelSweep({ ...failing, options: { onWarning() {} } })).rejects.toThrow(
+      "mayFail: (id) => id === 'b'",
+    )
+  })
+
+  it.each([
+    ['mayFail', ['b']],
+    ['mayFail', true],
+    ['handle', 'ack'],
+    ['scenario', undefined],
+    ['ways', ['abort']],
+  ])('names the field if %s is %j', async (field, value) => {
+    const error = await cancelSweep({ ...failing, mayFail, [field]: value }).catch((error) => error)
+    expect(error).toBeInstanceOf(InvalidOptionError)
+    expect(error.message).toContain(`cancelSweep.${field}`)
+  })
+
+  it.each([
+    ['a retry', failing.scenario],
+    ['a dead letter', (source) => pipe(source, deadLetter({ when: () => true }), failB)],
+  ])('prints no warning for %s that mayFail allows', async (_, scenario) => {
+    expect(await printedBy({ scenario })).toEqual([])
+  })
+
+  it('prints another warning once, and not for each run', async () => {
+    const scenario = (source) => pipe(source, deadLetter({ when: () => Promise.reject(new Error('typo')) }), failB)
+    expect(await printedBy({ scenario })).toEqual(['MILLRACE_ERROR:callback'])
   })
 })

@@ -46,7 +46,7 @@ export class EarlyFlush {
     this.schedule()
   }
 
-  /** Even without a pause it sets a timer, for the messages that are on their way here. */
+  /** Schedules a flush if no more messages can come. Always uses a timer, so that messages in transit can join. */
   schedule(): void {
     if ((this.#timer && !this.#isDelayed) || !this.#mustFlush) return
     const waitMs = areEnding(this.claimants) ? 0 : Math.max(0, this.#probedAt + this.#pauseMs - this.clock.now())

@@ -109,12 +109,12 @@ describe('the table of the operators of RxJS', () => {
   })
 
   it.each([
-    ['filter', /use the filter of millrace/],
-    ['partition', /For partition, use route/],
-    ['map', /For map and scan, use mapPayload/],
+    ['filter', /Import mergeMap and filter from millrace/],
+    ['partition', /docs\/manual\/rxjs\.md/],
+    ['map', /docs\/manual\/rxjs\.md/],
     ['share', /Use broadcast/],
     ['timeout', /^(?!.*switchMap).*timeoutMs/],
-  ])('the warning for %s names what to take', async (name, advice) => {
+  ])('the warning for %s names what to take, or the table', async (name, advice) => {
     expect((await play(HABITS[name])).warnings[0]).toMatch(advice)
   })
 

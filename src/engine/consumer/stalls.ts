@@ -6,6 +6,7 @@
 import type { Timer } from '../../contract/clock.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Context } from '../claims/store-claim.js'
+import type { Reader } from '../events/causes/handlers.js'
 
 /** How soon the first settlement should follow the first value that a pipeline emits. */
 const FIRST_SETTLEMENT_MS = 500
@@ -22,12 +23,12 @@ export class StallWatch {
   ) {}
 
   check(now: number, silentMs = this.context.options.leaseMs): void {
-    const { workload, reporter } = this.context
+    const { workload } = this.context
     if (!workload.isOpen || this.hasHandlers() || now - this.#quietSince < silentMs) return
     const oldest = workload.claims.find(({ isLeftAlone }) => isLeftAlone)
     if (!oldest) return
     this.#reportedAt = now
-    reporter.emit({ type: 'stalled', oldestUnsettledId: oldest.claim.id })
+    this.#report(oldest)
   }
 
   /** User code has passed a message on without settling it. If its flow settles nothing soon, the stall is reported early. */
@@ -46,7 +47,7 @@ export class StallWatch {
     if (held.reporter !== reporter || this.#skipped?.held.isHeld || !workload.isOpen) return
     this.#skipped?.timer.stop()
     const report = (): void => {
-      if (held.isLeftAlone) reporter.emit({ type: 'stalled', oldestUnsettledId: held.claim.id })
+      if (held.isLeftAlone) this.#report(held)
     }
     this.#skipped = { held, timer: queue.clock.after(FIRST_SETTLEMENT_MS, report) }
   }
@@ -54,6 +55,17 @@ export class StallWatch {
   stop(): void {
     this.#skipped?.timer.stop()
     this.#firstSettlement?.stop()
+  }
+
+  #report(held: HeldClaim): void {
+    const { id } = held.claim
+    const reader = this.#readerOf(held)
+    this.context.reporter.emit({ type: 'stalled', oldestUnsettledId: id }, ['unsettled', { id, reader }])
+  }
+
+  #readerOf(held: HeldClaim): Reader {
+    if (this.context.options.isSingle) return 'receive'
+    return held.isLeftByLoop ? 'loop' : 'pipeline'
   }
 
   get #quietSince(): number {

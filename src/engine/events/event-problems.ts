@@ -23,8 +23,6 @@ export function problemIn(event: OwnEvent): Problem | undefined {
       return [event.why]
     case 'held-back':
       return event.why === 'unsettled' ? ['credit', event] : [event.why]
-    case 'stalled':
-      return ['unsettled', { id: event.oldestUnsettledId }]
     case 'stuck':
       return ['no-progress', event]
     case 'gap':

@@ -82,9 +82,9 @@ describe('a subscription that ends', () => {
   })
 })
 
-it('an operator that waits for a second delivery gets a warning that names credit', async () => {
+it('an operator that waits for a second delivery gets a warning that names the page on RxJS', async () => {
   const program = (queue) => subscribeFor(45_000, queue.source().pipe(rx.take(2), rx.toArray()))
-  expect(await warningsOf(program)).toMatchObject(saying(/toArray.*credit/))
+  expect(await warningsOf(program)).toMatchObject(saying(/docs\/manual\/rxjs\.md/))
 })
 
 describe('the warning of a typo shows its frames', () => {

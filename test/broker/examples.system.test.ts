@@ -57,7 +57,7 @@ it('moves a job of BullMQ with its id, and with its name in the payload, as the 
   const oldQueue = new BullQueue('jobs', { connection: redis })
   await using jobs = new Queue('jobs', { backend: memoryBackend() })
   await oldQueue.add('mail', { row: 7 }, { jobId: 'welcome' })
-  await programOf({ page: 'manual/coming-from', from: 'await moveJobs(' })({ moveJobs, oldQueue, jobs })
+  await programOf({ page: 'manual/from-bullmq', from: 'await moveJobs(' })({ moveJobs, oldQueue, jobs })
   expect(await jobs.get('welcome')).toMatchObject({ state: 'ready', payload: { kind: 'mail', row: 7 } })
   await oldQueue.close()
 })

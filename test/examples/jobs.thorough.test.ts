@@ -115,7 +115,7 @@ it.each(Object.entries({ mail: 12, report: 1, video: 3 }))('the hook hears of a 
 it('the worker of step 1 lets a silent job of three hours finish, also after a stop', () =>
   inHours(async () => {
     const [calls, within] = [[], '$; return { jobs, worker, stop }']
-    const start = programOf({ page: 'manual/coming-from', from: 'const ATTEMPTS', until: 'process.once', within })
+    const start = programOf({ page: 'manual/from-bullmq', from: 'const ATTEMPTS', until: 'process.once', within })
     const perform = () => calls.push(now()) && wait(3 * HOUR)
     const { jobs, worker, stop } = await start({ backend: memoryBackend(), perform })
     await jobs.enqueue({ kind: 'pdf' })

@@ -10,13 +10,13 @@ import { onTestFinished } from 'vitest'
 import { BullQueue, BullWorker, UnrecoverableError } from '../../broker/clients/bullmq.js'
 import { programOf } from '../recipes/excerpt.js'
 
-export const PAGE = 'manual/coming-from'
-const excerpt = (from: string, until: string | undefined, result: string) =>
-  programOf({ page: PAGE, from, until, within: `$; return ${result}` })
+export const NAMES_PAGE = 'manual/bullmq-names'
+const excerpt = (from: string, until: string, result: string) =>
+  programOf({ page: 'manual/from-bullmq', from, until, within: `$; return ${result}` })
 const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
 const makeRunJob = excerpt('async function runJob', 'function isFinal', 'runJob')
 const startWorker = excerpt('function isFinal', 'process.once', '{ worker, stop }')
-const performAndAck = excerpt('const result = await perform', undefined, 'undefined')
+const performAndAck = programOf({ page: NAMES_PAGE, from: 'const result = await perform' })
 
 const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
 const BACKOFF = { type: 'exponential', delay: 60_000 }

@@ -2,9 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { until } from '../../support/wait.js'
-import { PAGE } from './applications.js'
 
-const PAGE_TEXT = readFileSync(new URL(`../../../docs/${PAGE}.md`, import.meta.url), 'utf8').replaceAll(/\s+/g, ' ')
+const PAGE_TEXT = ['bullmq', 'pg-boss', 'graphile-worker']
+  .map((library) => readFileSync(new URL(`../../../docs/manual/from-${library}.md`, import.meta.url), 'utf8'))
+  .join(' ')
+  .replaceAll(/\s+/g, ' ')
 
 export const succeed = () => {}
 export const fail = () => Promise.reject(new Error('no'))

@@ -1,5 +1,5 @@
 /**
- * Runs each program on real pg-boss or graphile-worker, and on Millrace with the options that `coming-from.md` prints.
+ * Runs each program on real pg-boss or graphile-worker, and on Millrace with the options that the manual prints.
  * Both must give the same calls, unless that page names the difference.
  */
 import { once } from 'node:events'

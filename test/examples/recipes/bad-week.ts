@@ -11,6 +11,8 @@ const RESTART_MS = 200
 const OUTAGE_MS = 10_000
 const CALLS_BEFORE_OUTAGE = 4
 
+const countOpen = ({ ready, delayed, claimed }) => ready + delayed + claimed
+
 export type Week = ReturnType<typeof badWeek>
 
 export function badWeek({ testQueue }: MarbleHelpers, queueOptions: object = {}) {
@@ -59,8 +61,7 @@ export function badWeek({ testQueue }: MarbleHelpers, queueOptions: object = {})
     state = 'after'
     stopsAtCall = calls + 2
     const requeued = await requeue()
-    for (let seconds = 0; seconds < 60 && (await queue.size()) + queue.inspect().stats.claimed > 0; seconds += 1)
-      await wait(1_000)
+    for (let seconds = 0; seconds < 60 && countOpen(await queue.stats()) > 0; seconds += 1) await wait(1_000)
     state = 'over'
     worker.abort()
     await working

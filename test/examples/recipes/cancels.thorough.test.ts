@@ -21,10 +21,10 @@ const CANCELLED: Record<string, Recipe> = {
     names: (week, helpers) => ({ ...coroutines(week, helpers), untilAbort }),
   },
   'a fetch': {
-    page: 'manual/failures',
-    from: 'await orders.runWorker(async ({ payload, signal })',
+    page: 'manual/outages',
+    from: 'await orders.runWorker(async ({ payload, attempt, signal })',
     queue: 'orders',
-    names: ({ call }) => ({ url: '', fetch: (_, { signal }) => abortable(signal, call()).then(() => ({ ok: true })) }),
+    names: ({ call }) => ({ post: ({ signal }) => abortable(signal, call()).then(() => ({ ok: true })) }),
   },
   'a pool of threads': {
     page: 'manual/recipes',

@@ -147,7 +147,7 @@ export const RECIPES: Record<string, Recipe> = {
     left: 10,
   },
   'a handler that acks before its hook': {
-    page: 'manual/coming-from',
+    page: 'manual/bullmq-names',
     from: 'const result = await perform(delivery)',
     within: 'await run(pipe(queue.source(), mergeMap(async (delivery) => { $ }, 2)), { signal })',
     queue: 'jobs',
@@ -204,8 +204,8 @@ export const RECIPES: Record<string, Recipe> = {
     names: ({ call, handler }) => ({ enrich: (row) => call().then(() => row), save: handler }),
   },
   'a swap of tables after the last row': {
-    page: 'manual/rxjs',
-    from: 'const { stopped } = await drain',
+    page: 'manual/consuming',
+    from: 'const { stopped } = await runWorker',
     queue: 'rows',
     names: ({ handler, effects }) => ({
       save: handler,

@@ -10,8 +10,8 @@ import { stopAt, upTo } from '../../support/pipelines.js'
 import { programOf } from './excerpt.js'
 
 const TROUBLE_MS = 600_000
-const unauthorised = programOf({ page: 'manual/failures', from: 'if (response.status === 401)' })
-const sdk = programOf({ page: 'manual/failures', from: 'await openai.' })
+const unauthorised = programOf({ page: 'manual/outages', from: 'if (response.status === 401)' })
+const sdk = programOf({ page: 'manual/outages', from: 'await openai.' })
 const produce = programOf({ page: 'manual/recipes', from: 'const enqueue =' })
 
 /** Runs a worker on a message of one attempt, whose service fails for ten minutes. Fulfils with the instants of the calls. */

@@ -12,6 +12,10 @@ interface Difference {
 const MERGE_OF_SOURCES = 'merge checks its sources and their options'
 const STAGE_WITHOUT_LANES = ['refuses the options {"timeoutMs":5}', 'refuses a missing branch, lanes without a number']
 const LOAD_OF_TABS = 'is the same for ten tabs that poll out of phase'
+const CURES_OF_A_STALL = [
+  ...['filter', 'partition', 'map'].map((name) => `the warning for ${name} names what to take`),
+  'waits for a second delivery gets a warning that names credit',
+]
 const REWORDED = [
   'warns of text that is no UTF-8',
   'refuses ["q","{secret:1}"]',
@@ -50,22 +54,22 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests compare the whole answer of get or explain, which have new fields.',
-    line: '`queue.get` has new fields',
+    line: 'Answers gain fields',
   },
   {
     tests: { '9bc5c828': ['`perKey` and `ageing` exclude each other'] },
     reason: 'The test expects the refusal of a pair that now works.',
-    line: 'Upgrade all processes before you combine `ageing` with `perKey`',
+    line: 'accept an input that an earlier one refused',
   },
   {
     tests: { '9bc5c828': ['a queue that another version has written > is refused by'] },
     reason: 'The tests expect that the error names 5 as the highest format of Redis, which is now 6.',
-    line: 'Upgrade all processes before you combine `ageing` with `perKey`',
+    line: 'gets a `StoreVersionError` on Redis and etcd',
   },
   {
     tests: { '9bc5c828': ['a message for a queue in another slot > is refused', 'and the pipeline reports an error'] },
     reason: 'The tests expect a refusal, after which good messages ran again and died.',
-    line: 'between two slots of a Redis Cluster',
+    line: 'accept an input that an earlier one refused',
   },
   {
     tests: { '9bc5c828': ['a file that dies at max goes to the queue of deadLetter'] },
@@ -112,17 +116,17 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { '137cf761': ['goes to the next wait, and only once', 'while no worker runs, leaves {"result":"yes"'] },
     reason: 'The test allows no warning. The late value still goes to the next wait, but the worker now warns of it.',
-    line: 'give two new warnings, and the results stay the same',
+    line: 'Each version adds warnings',
   },
   {
     tests: { '55cebfad': [LOAD_OF_TABS], '137cf761': [LOAD_OF_TABS] },
     reason: 'The test counts the calls to the store, and the dashboard now also looks for the mark of a copy.',
-    line: 'one more read',
+    line: 'a few more reads',
   },
   {
     tests: { '55cebfad': ['finds a run whose record moves', 'reads names, runs and steps, and stores nothing'] },
     reason: 'The test names the calls to the driver. A listing of runs now uses the optional verb findHeads.',
-    line: 'makes other calls to a driver',
+    line: 'a few more reads',
   },
   {
     tests: Object.fromEntries(
@@ -132,12 +136,12 @@ export const DIFFERENCES: readonly Difference[] = [
       ]),
     ),
     reason: 'The test counts the calls to the driver. The runs in an outage have their own part of the index.',
-    line: 'A listing of open runs makes one more request',
+    line: 'a few more reads',
   },
   {
     tests: { '55cebfad': ['uses five more keys for limits on claims'] },
     reason: 'The test lists the keys of a queue on Redis, and the format has grown by two.',
-    line: 'has two more keys',
+    line: 'may use more keys under its prefix',
   },
   {
     tests: {
@@ -166,7 +170,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { a25fca29: ['keeps a split message while the lanes pause, and gives it back uncounted'] },
     reason: 'The test allows no warning, but the finished parts of that message must run again.',
-    line: 'warns when a split message is released',
+    line: 'Each version adds warnings',
   },
   {
     tests: { a25fca29: ['the warning with an array of promises'] },
@@ -176,7 +180,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { '45f73e93': ['after a retry in place that finds the limit used up by its own failed call'] },
     reason: 'The test expects a poison message to circle for ever, with a warning. It now uses up its attempts.',
-    line: 'whose retry in place always met a `RetryAfter`',
+    line: 'whose retry in place always meets a `RetryAfter`',
   },
   {
     tests: { '45f73e93': ['fails all members with one call if the function returns [1]'] },
@@ -209,7 +213,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect the warning to advise a bulkhead.',
-    line: 'Some texts have changed',
+    line: 'Some texts of warnings and errors have changed',
   },
   {
     tests: { b358e522: ['a key is named > if it fills a bulkhead'] },
@@ -219,7 +223,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { b358e522: ['near the bound > '] },
     reason: 'The tests expect parts to wait although they fit into the queue.',
-    line: 'stores the parts that fit',
+    line: 'at the bound of its target',
   },
   {
     tests: { d6b27d38: [', all rows run again', 'whose work changes its rows at their source'] },
@@ -235,12 +239,12 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect the words of a warning or an error. Codes and fields are unchanged.',
-    line: 'Texts say "handler"',
+    line: 'Some texts of warnings and errors have changed',
   },
   {
     tests: { d6b27d38: ['the rows of a file as they were, also late in the file'] },
     reason: 'The tests allow no warning. The saved rows are the same.',
-    line: 'a-step-that-changes-its-payload), and warns',
+    line: 'notices changes in the nested fields',
   },
   {
     tests: { d6b27d38: ['with two workers, the remedy in a'] },
@@ -259,12 +263,12 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { d6b27d38: ['with a stage upstream of the service, waits out a long outage in its store'] },
     reason: 'The test names the place where a file waits. That file now keeps its finished stages in its lanes.',
-    line: 'may stay in the worker',
+    line: 'may stay in its worker',
   },
   {
     tests: { d6b27d38: ['uses more keys for limits on claims'] },
     reason: 'The test lists the keys of a queue on Redis, and the format has grown by one.',
-    line: 'On Redis, a queue may have one more key',
+    line: 'may use more keys under its prefix',
   },
   {
     tests: { d4b738d4: ['waits out a short outage without repeating the stage upstream'] },
@@ -274,12 +278,12 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { d4b738d4: ['wait for maxMs if no other message shows that the service is up'] },
     reason: 'The test reads the first warning of a queue with one attempt.',
-    line: 'for a repeat despite `maxDeliveries: 1`',
+    line: 'Each version adds warnings',
   },
   {
     tests: { d4b738d4: ['the error names route.by'] },
     reason: 'The test expects the refusal of a text, which now names a field.',
-    line: '`route` accepts a text',
+    line: 'accept an input that an earlier one refused',
   },
   {
     tests: {
@@ -293,7 +297,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect a backlog to stay untried, which also held back the healthy jobs in that backlog.',
-    line: 'Each message of the backlog may get one call',
+    line: 'each message of the backlog may get one call',
   },
   {
     tests: { d4b738d4: ['makes room in a full look-ahead', 'warns when that key fills the look-ahead'] },
@@ -309,7 +313,7 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { d4b738d4: ['etcd refuses a resumable split', 'on etcd > finds the pause of a key'] },
     reason:
       'The first test expects a refusal. The release skipped the second on etcd, where a queue without limits still has no cooldown.',
-    line: 'etcd accepts the settings and calls for keys',
+    line: 'accept an input that an earlier one refused',
   },
   {
     tests: { '9bc5c828': ['after all messages were released', 'an error downstream > releases the unsettled message'] },
@@ -344,16 +348,21 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { '9bc5c828': [LOAD_OF_TABS] },
     reason: 'The test counts each request of the dashboard, which now looks for routed letters.',
-    line: 'one or two more reads of a queue',
+    line: 'a few more reads',
   },
   {
     tests: { '9bc5c828': ['is refused at 501 keys only if it would change them'] },
     reason: 'The test expects a refusal, which stopped a service at its deploy.',
-    line: 'etcd accepts a new limit for more than 500 keys',
+    line: 'accept an input that an earlier one refused',
   },
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, REWORDED])),
     reason: 'The tests expect the old words of a warning or an error. Codes and fields are unchanged.',
+    line: 'Some texts of warnings and errors have changed',
+  },
+  {
+    tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, CURES_OF_A_STALL])),
+    reason: 'The tests expect a warning to list each cure. It now names the likeliest, and the page for the others.',
     line: 'Some texts of warnings and errors have changed',
   },
 ]

@@ -3,7 +3,7 @@
  *
  * Only new messages count. A quicker worker may win all of those, and leave only the probes of failing keys to a healthy one.
  */
-import type { StepDetails } from '../contract/report.js'
+import type { StepDetails, StepReport } from '../contract/report.js'
 import { onlyFails, type WorkerState } from '../engine/reports/worker-state.js'
 
 /** Workers notice the start and the end of an outage at different reports. */
@@ -21,13 +21,16 @@ export interface BrokenWorker {
 }
 
 interface Reported {
+  readonly steps: readonly StepReport[]
   readonly details: readonly StepDetails[]
   readonly worker?: WorkerState
 }
 
 /** All reports must have the same steps. */
 export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] {
-  const healthy = reports.flatMap(({ worker, details }) => (worker && !worker.isFailing ? { ...worker, details } : []))
+  const healthy = reports.flatMap((report) =>
+    report.worker && !report.worker.isFailing ? { ...report.worker, details: countsOf(report) } : [],
+  )
   return reports.flatMap(({ worker, details }) => {
     const index = details.findLastIndex(onlyFails)
     const step = details[index]
@@ -38,6 +41,13 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
     const isBroken = chance < MAX_CHANCE && reportedAt - failedAt <= MAX_SILENCE_MS
     return isBroken ? { name, since, error: step.lastError ?? '' } : []
   })
+}
+
+/** The counts of a quiet worker cover only the end of its rest. Its rates also show the successes before that. */
+function countsOf({ steps, details }: Reported): StepDetails[] {
+  return details.map((step, index) =>
+    step.succeeded + step.failed + step.refused === 0 && steps[index]?.perSecond ? { ...step, succeeded: 1 } : step,
+  )
 }
 
 /** Adds one failure, because a few successes do not prove that no call fails. */

@@ -11,6 +11,8 @@ export interface Plan {
   readonly backlog?: Readonly<Record<string, number>>
   readonly traffic: Readonly<Record<string, number>>
   readonly workers: number
+  /** How many further queues the process of the workers reads. They stay empty. */
+  readonly otherQueues?: number
   readonly lanes: number
   readonly sink: 'run' | 'runWorker'
   readonly publishReports?: boolean
@@ -48,7 +50,12 @@ export class Deployment {
     await Promise.all(this.#working)
     this.#stop = new AbortController()
     this.plan = { ...this.plan, ...changes }
-    this.#working = upTo(this.plan.workers).map(() => this.#work())
+    const { workers, otherQueues = 0 } = this.plan
+    this.#working = upTo(workers).map(() => this.#work())
+    for (const n of upTo(workers > 0 ? otherQueues : 0)) {
+      const other = new Queue(`other-${n}`, { backend: this.backend })
+      this.#working.push(other.runWorker(() => {}, { signal: this.#stop.signal, handleSignals: false }))
+    }
   }
 
   /** A full queue refuses messages, and the producers give those up. */

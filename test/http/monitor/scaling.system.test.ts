@@ -1,6 +1,6 @@
 /** Real pipelines run in virtual time. promtool evaluates `scaling.yml` on their scraped metrics, and the test scales as KEDA would. */
 import { adaptive, batch, bulkhead, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
 import {
   type Deployment,
@@ -18,12 +18,18 @@ const SCRAPES = 20
 /** No multiple of the producers' second, so the scrapes see all phases of the traffic. */
 const SCRAPE_MS = 15_130
 
+async function scrape(monitor: Deployment['monitor'], count = SCRAPES): Promise<string[]> {
+  const scrapes: string[] = []
+  for (const _ of upTo(count)) scrapes.push((await Promise.all([metricsOf(monitor), wait(SCRAPE_MS)]))[0].text)
+  return scrapes
+}
+
 /** Scrapes for five minutes. Fulfils with the last values of the two rules. */
 async function wantedBy({ monitor }: Deployment): Promise<ReturnType<typeof evaluateRules>> {
-  const scrapes: string[] = []
-  for (const _ of upTo(SCRAPES)) scrapes.push((await Promise.all([metricsOf(monitor), wait(SCRAPE_MS)]))[0].text)
-  return evaluateRules(scrapes, SCRAPE_MS)
+  return evaluateRules(await scrape(monitor), SCRAPE_MS)
 }
+
+const ofJobs = (text: string) => text.replaceAll(/^.*queue="other-.*$/gm, '')
 
 const WORKER = { sink: 'runWorker' } as const
 const BATCHES = { upstream: () => [batch({ size: 50, withinMs: 20_000 })], lanes: 1 }
@@ -60,6 +66,33 @@ it.each<[string, Partial<Plan>]>([
     expect((await wantedBy(deployment)).workers).toBeOneOf([3, 4])
   }),
 )
+
+describe('quiet workers, which publish once a minute,', () => {
+  const QUIET = { ...WORKER, workers: 3, otherQueues: 12, traffic: { none: 1 }, call: taking(50) }
+
+  it('are in each scrape, raise no alert, and are wanted', () =>
+    withDeployment(QUIET, async ({ monitor }) => {
+      await wait(6_000)
+      const scrapes = await scrape(monitor, 2 * SCRAPES)
+      for (const text of scrapes) expect(text).toMatch(/^millrace_queue_busy_workers\{queue="jobs"\} 0\.0[1-9]/m)
+      expect(evaluateRules(scrapes.map(ofJobs), SCRAPE_MS)).toMatchObject({ alerts: [], workers: 1 })
+    }))
+
+  it('get help when their load grows', () =>
+    withDeployment(
+      { ...QUIET, workers: 1, call: ({ payload }) => wait(payload < 20 ? 50 : 8_000) },
+      async ({ monitor }) =>
+        expect(evaluateRules((await scrape(monitor)).map(ofJobs), SCRAPE_MS).workers).toBeOneOf([4, 5]),
+    ))
+
+  it('raise the alert of a queue without workers when they have gone', () =>
+    withDeployment(QUIET, async (deployment) => {
+      await wait(70_000)
+      await deployment.deploy({ workers: 0 })
+      const scrapes = await scrape(deployment.monitor, 2 * SCRAPES)
+      expect(evaluateRules(scrapes.map(ofJobs), SCRAPE_MS).alerts).toContain('MillraceNoConsumer')
+    }))
+})
 
 const fromMessage20 = (trouble) => (each) => ([each].flat()[0].payload < 20 ? wait(200) : trouble(each))
 

@@ -1,5 +1,6 @@
 /**
- * Runs the conformance suite on the oldest and the newest version of each server that `docs/manual/backends.md` supports.
+ * Runs the conformance suite on the oldest and the newest version of each server that `docs/manual/backends.md` supports,
+ * and on versions with a known fault.
  *
  *     npm run conformance:versions             # all of them
  *     npm run conformance:versions -- valkey   # those whose name contains this text
@@ -19,6 +20,8 @@ const SERVERS: Readonly<Record<string, Install>> = {
   'oldest postgres': fromConda('postgresql=13', 'postgres'),
   'newest postgres': fromConda('postgresql', 'postgres'),
   'oldest redis': fromConda('redis-server=6.2', 'redis-server'),
+  // It writes a round Lua number with an exponent, and then refuses that text as an integer.
+  'redis 7.2.4': fromConda('redis-server=7.2.4', 'redis-server'),
   'newest redis': fromConda('redis-server', 'redis-server'),
   'newest valkey': fromConda('valkey-server', 'valkey-server'),
   'oldest etcd': fromConda('etcd=3.4', 'etcd'),
@@ -68,7 +71,7 @@ try {
   // The tests run PostgreSQL as another user if this one is root.
   chmodSync(parent, 0o755)
   const binaries = chosen.map(([name, install], index) => {
-    console.log(`installing the ${name}`)
+    console.log(`installing: ${name}`)
     const folder = join(parent, String(index))
     mkdirSync(folder)
     return install(folder)

@@ -10,7 +10,7 @@
  *   fast-path.lua   the plain enqueue, claim and ack
  *   lifecycle/      the rules of a message's life. Files and functions have the names of their twins in `sources/lifecycle`
  *   store/          the parts that only Redis needs. Begin with `verbs.lua` and `wire.lua`
- *   assemble.ts     puts them together, and checks each name
+ *   assemble.ts     puts them together, checks each name, and formats the integers of commands
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { assemble, type LuaFile } from './lua/assemble.js'

@@ -8,7 +8,7 @@ function assembled(text: string, module = 'function Tools.use() end'): string {
     modules: [{ name: 'store/tools.lua', text: module }],
     main: { name: 'main.lua', text },
     constants: { READY: 3, NAMES: ['a', 'b'], LIMITS: { max: null } },
-    commands: { HGET: 2 },
+    commands: { HGET: 2, PEXPIRE: 2, ZRANGE: 3, ZRANGEBYSCORE: 3, SET: 2 },
   })
 }
 
@@ -24,6 +24,19 @@ describe('a script that is put together', () => {
     'local READY = 1 return READY',
   ])('keeps a string, a field or a variable that has the name of a constant: %j', (text) => {
     expect(assembled(`${text} -- Says READY, or REDY.`).endsWith(`\n${text} `)).toBe(true)
+  })
+
+  it.each([
+    [`call('PEXPIRE', now, READY)`, `call('PEXPIRE', now, ('%d'):format(3))`],
+    [`redis.pcall('PEXPIRE', now, (now + 1) * 2)`, `redis.pcall('PEXPIRE', now, ('%d'):format((now + 1) * 2))`],
+    [`call('ZRANGE', now, '0', now)`, `call('ZRANGE', now, '0', ('%d'):format(now))`],
+    [`call('SET', now, now, 'PX', now)`, `call('SET', now, now, 'PX', ('%d'):format(now))`],
+    [
+      `call('ZRANGEBYSCORE', now, 0.5, now, 'LIMIT', 0, now)`,
+      `call('ZRANGEBYSCORE', now, 0.5, now, 'LIMIT', ('%d'):format(0), ('%d'):format(now))`,
+    ],
+  ])('formats the integers of a command, and no other argument: %s', (text, formatted) => {
+    expect(assembled(text).split('\n').at(-1)).toBe(formatted)
   })
 
   it.each([

@@ -3,7 +3,7 @@
  */
 import { IDLE_MS, MAX_FULL_MS, SETTLED_MS, SLOTS_IN_WINDOW, TOLERANCE } from '../../lifecycle/bookings.js'
 
-/** Redis refuses an expiry that Lua writes with an exponent. */
+/** Redis accepts no expiry that is much longer. */
 const MAX_KEEP_MS = 1e13
 
 export const BOOK_SOURCE = `
@@ -53,7 +53,8 @@ end
 if next(request) then
   local busy_until = math.max(now, due_at, cools_until)
   for _, permit in ipairs(permits) do busy_until = math.max(busy_until, permit[UNTIL]) end
-  local keep_ms = math.min(math.ceil(busy_until + per_ms + ${IDLE_MS} - now), ${MAX_KEEP_MS})
+  -- As text, because Redis 7.2.4 would write a round number with an exponent, and then refuse it.
+  local keep_ms = string.format('%d', math.min(math.ceil(busy_until + per_ms + ${IDLE_MS} - now), ${MAX_KEEP_MS}))
   -- A server without memory refuses a script if its first write needs memory. The calls that would free some wait for this one.
   redis.call('UNLINK', KEYS[1])
   redis.call('SET', KEYS[1], cmsgpack.pack(now, limit, per_ms, due_at, full_until, cools_until, permits), 'PX', keep_ms)

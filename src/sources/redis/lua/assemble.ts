@@ -3,13 +3,15 @@
  *
  * Throws for each name that the script could not use: a misspelt constant, variable or function of a module, and a command
  * that access lists do not allow. Redis would raise that error in the middle of an operation, and undo nothing.
+ * For the same reason it formats each integer that a command gets: see `integer-arguments.ts`.
  *
  * A module is a file whose functions others call by its name: `upkeep.lua` defines `Upkeep.sweep`. Lua creates each function
  * anew in each call of the script, which costs as much as a small command. So a call runs the file of a module only when it
  * uses one of its functions.
  */
 import { basename } from 'node:path'
-import luaparse, { type Identifier, type Node } from 'luaparse'
+import luaparse, { type CallExpression, type Identifier, type Node } from 'luaparse'
+import { integerArgumentsOf, textOf } from './integer-arguments.js'
 
 export interface LuaFile {
   readonly name: string
@@ -68,8 +70,9 @@ type Parsed<T> = T & { readonly range: readonly [number, number]; readonly isLoc
 /** The file and the line of a node. */
 type Where = (node: Parsed<Node>) => string
 
+/** Replaces a range of a file. An empty range inserts the text. */
 interface Edit {
-  readonly node: Parsed<Node>
+  readonly range: readonly [number, number]
   readonly text: string
 }
 
@@ -88,18 +91,19 @@ class Linker {
   /** The text of a file with the values of its constants, and without comments, because each server would store them. */
   link(file: LuaFile, role: 'head' | 'module' | 'main'): string {
     const { nodes, locals } = parse(file)
-    const edits: Edit[] = []
+    const edits = nodes.flatMap((node) => (isCommand(node) ? integerArgumentsOf(node).flatMap(asInteger) : []))
     const modules = role === 'module' ? 'modules' : 'load_modules()'
     const where: Where = ({ range }) => `${file.name}:${file.text.slice(0, range[0]).split('\n').length}`
     for (const node of nodes) {
+      const { range } = node
       this.#checkUse(node, where)
-      if (node.type === 'Comment') edits.push({ node, text: '' })
+      if (node.type === 'Comment') edits.push({ range, text: '' })
       // The parser decides on `isLocal` for variables, and not for the names of fields.
       if (node.type !== 'Identifier' || node.isLocal !== false || this.#known.has(node.name)) continue
-      if (Object.hasOwn(this.constants, node.name)) edits.push({ node, text: literalOf(this.constants[node.name]) })
+      if (Object.hasOwn(this.constants, node.name)) edits.push({ range, text: literalOf(this.constants[node.name]) })
       else if (!this.modules.includes(node.name))
         throw new Error(`${where(node)}: ${node.name} is not a constant, variable or module`)
-      else edits.push({ node, text: `${modules}.${node.name}` })
+      else edits.push({ range, text: `${modules}.${node.name}` })
     }
     if (role === 'head') for (const name of locals) this.#known.add(name)
     return edited(file.text, edits)
@@ -122,8 +126,7 @@ class Linker {
     const used = this.#functionIn(node)
     if (used) this.#used.set(used, () => where(node))
     if (node.type !== 'CallExpression' || node.base.type !== 'Identifier' || node.base.name !== 'call') return
-    const [first] = node.arguments
-    const command = first?.type === 'StringLiteral' ? first.raw.slice(1, -1) : 'a command without a fixed name'
+    const command = textOf(node.arguments[0]) ?? 'a command without a fixed name'
     // `TIME` takes no key, and comes before the first write.
     if (command !== 'TIME' && !this.commands.includes(command))
       throw new Error(`${where(node)}: access lists do not allow ${command}`)
@@ -133,6 +136,23 @@ class Linker {
     if (node.type !== 'MemberExpression' || node.base.type !== 'Identifier') return undefined
     return this.modules.includes(node.base.name) ? `${node.base.name}.${node.identifier.name}` : undefined
   }
+}
+
+/** Whether a node calls `call` or `redis.pcall`. */
+function isCommand(node: Node): node is CallExpression {
+  if (node.type !== 'CallExpression') return false
+  const { base } = node
+  if (base.type === 'MemberExpression') return base.identifier.name === 'pcall'
+  return base.type === 'Identifier' && base.name === 'call'
+}
+
+/** Wraps an expression, so that it becomes the digits of its whole part. */
+function asInteger(node: Node): Edit[] {
+  const [start, end] = (node as Parsed<Node>).range
+  return [
+    { range: [start, start], text: "('%d'):format(" },
+    { range: [end, end], text: ')' },
+  ]
 }
 
 /** All nodes of a file, and the local names at its top level. */
@@ -159,9 +179,9 @@ function parse({ name, text }: LuaFile): { readonly nodes: Parsed<Node>[]; reado
 function edited(text: string, edits: readonly Edit[]): string {
   let result = ''
   let from = 0
-  for (const edit of edits.toSorted((one, other) => one.node.range[0] - other.node.range[0])) {
-    result += text.slice(from, edit.node.range[0]) + edit.text
-    from = edit.node.range[1]
+  for (const edit of edits.toSorted((one, other) => one.range[0] - other.range[0] || one.range[1] - other.range[1])) {
+    result += text.slice(from, edit.range[0]) + edit.text
+    from = edit.range[1]
   }
   return result + text.slice(from)
 }

@@ -39,7 +39,7 @@ function History.save(queue)
   call('HSET', history.key, 'range', cmsgpack.pack(history.first, history.last, history.lastEndedAt))
   local counted = history.counted
   if counted then call('HSET', history.key, 'counted', cmsgpack.pack(counted.first, counted.last, counted.bytes)) end
-  call('PEXPIREAT', history.key, field_of(math.min(history.lastEndedAt + history.keepMs + HISTORY_EXPIRY_MARGIN_MS, MAX_EXPIRY_MS)))
+  call('PEXPIREAT', history.key, math.min(history.lastEndedAt + history.keepMs + HISTORY_EXPIRY_MARGIN_MS, MAX_EXPIRY_MS))
 end
 
 local function is_kept(history, number, endedAt)

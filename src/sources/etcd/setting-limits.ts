@@ -2,7 +2,7 @@
  * Refuses the settings that etcd cannot store in one transaction. The head has all counts, so a refusal needs no further read.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { DRAIN_FIRST, hasKeyQueues } from '../../contract/checks.js'
+import { drainFirst, hasKeyQueues } from '../../contract/checks.js'
 import { UnsupportedError } from '../../contract/errors.js'
 import type { Rate, SharedSettings } from '../../contract/settings.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
@@ -21,7 +21,7 @@ export function checkNewSettings({ settings, counters, length }: QueueStore, key
   const refuseAbove = (count: number, setting: string, what: string): void => {
     if (count <= MAX_MOVED) return
     const rule = `etcd changes the ${setting} of a queue only while at most ${MAX_MOVED} ${what}`
-    throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${DRAIN_FIRST}`)
+    throw new UnsupportedError('etcd', setting, `${rule}, but this queue has ${count}. ${drainFirst(setting)}`)
   }
   const keySetting = isDeepStrictEqual(settings.perKey, next.perKey) ? 'rate' : 'perKey'
   if (Boolean(settings.ageing) !== Boolean(next.ageing)) refuseAbove(counters.ready, 'ageing', 'messages are ready')

@@ -1,7 +1,7 @@
 /**
  * Turns the refusals of the script into errors.
  */
-import { DRAIN_FIRST, keyWithoutKeyQueue } from '../../../contract/checks.js'
+import { drainFirst, keyWithoutKeyQueue } from '../../../contract/checks.js'
 import {
   BackendError,
   BackendUnavailableError,
@@ -54,11 +54,8 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
         : new StoreVersionError('the Redis server', number('version'), KEY_AGEING_VERSION)
     case 'order': {
       const why = `${number('count')} messages or keys wait: the redis backend arranges at most ${number('max')}`
-      return new UnsupportedError(
-        'redis',
-        text('setting'),
-        `${text('setting')} cannot change while ${why}. ${DRAIN_FIRST}`,
-      )
+      const setting = text('setting')
+      return new UnsupportedError('redis', setting, `${setting} cannot change while ${why}. ${drainFirst(setting)}`)
     }
     case 'key':
       return keyWithoutKeyQueue(text('key'))

@@ -77,6 +77,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/limits#where-the-message-waits': 'manual/outages#a-service-that-says-later',
   'manual/many-tenants#a-split': 'manual/many-tenants#many-tenants',
   'manual/many-tenants#a-worker': 'manual/many-tenants#many-tenants',
+  'manual/many-tenants#find-the-tenant-that-blocks': 'manual/many-tenants#many-tenants',
   'manual/many-tenants#what-each-setting-protects': 'manual/many-tenants#keys',
   'manual/node-streams#coroutines-of-abort-controller-x': 'manual/coroutines',
   'manual/performance#failures': 'manual/performance#postgresql',

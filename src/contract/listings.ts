@@ -218,7 +218,13 @@ export type StoredOutcome =
  * - `'unknown'`: the queue never had it, it was purged, or `retention` is over.
  */
 export type Explanation<Progress = unknown> =
-  | (Tried<Progress> & { readonly state: 'paused' | 'ready'; readonly ahead: number; readonly hasMoreAhead?: true })
+  | (Tried<Progress> & {
+      readonly state: 'paused' | 'ready'
+      readonly ahead: number
+      readonly hasMoreAhead?: true
+      /** In a queue with `ageing` and keys: other keys have their turn first, however urgent this message is. */
+      readonly waitsForNextRound?: true
+    })
   | (Tried<Progress> & {
       readonly state: 'limited'
       readonly ahead: number

@@ -38,6 +38,21 @@ it('offers no action for a message that waits its turn, has ended or is unknown'
   ])
 })
 
+it('says that the keys take turns, and which key waits for the next round', async () => {
+  const { queue, adviceOn } = open({ perKey: {}, ageing: { stepMs: 3_600_000 } })
+  await queue.enqueueAll(['a1', 'a2', 'b1', 'b2'].map((id) => ({ id, payload: id, key: id[0], priority: 5 })))
+  await (await queue.tryReceive())?.ack()
+  await queue.enqueue('code', { id: 'code', key: 'a' })
+  const reasons = await Promise.all(['code', 'a2', 'b1', 'b2'].map(async (id) => (await adviceOn(id)).reason))
+  const waits = 'but that key waits for the next round. It has had its turn, or came too late for this round.'
+  expect(reasons).toEqual([
+    `is the next one of its key, ${waits}`,
+    `is number 2 of its key, ${waits}`,
+    'is the next one of its key, and the keys take turns.',
+    'is number 2 of its key, and the keys take turns.',
+  ])
+})
+
 it('offers to resume a paused queue', async () => {
   const { queue, adviceOn } = open()
   await queue.enqueue('a', { id: 'a' })

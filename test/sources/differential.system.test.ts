@@ -34,6 +34,7 @@ import {
   withAgeing,
 } from '../support/differential/steps.system.js'
 import { STORES, type StoreName } from '../support/differential/stores.js'
+import { urgentSettings, urgentSteps } from '../support/differential/urgent-steps.system.js'
 import { scaled } from '../support/scale.js'
 import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
 
@@ -64,6 +65,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('keyLimits'), fc.tuple(keyLimitSettings, keyLimitSteps)],
     [having('keyAgeing'), withAgeing(turnSettings, turnSteps)],
     [having('keyAgeing'), withAgeing(roomSettings, queueRoomSteps)],
+    [having('keyAgeing'), fc.tuple(urgentSettings, urgentSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

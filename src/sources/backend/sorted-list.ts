@@ -69,6 +69,12 @@ export class SortedList<T> {
     return found
   }
 
+  /** The first item that does not come before `bound`, which need not be in the list. */
+  firstAfter(bound: T): T | undefined {
+    const chunk = this.#size > 0 ? this.#chunks[this.#chunkOf(bound)] : undefined
+    return chunk?.[this.#indexIn(chunk, bound)]
+  }
+
   find(isWanted: (item: T) => boolean): T | undefined {
     this.#compact()
     for (const chunk of this.#chunks) for (const item of chunk) if (isWanted(item)) return item

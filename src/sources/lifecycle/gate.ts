@@ -12,7 +12,7 @@ import type { ClaimLimit, Rate, SharedSettings } from '../../contract/driver.js'
 import { NEVER } from './message.js'
 
 export interface Gate {
-  /** The end of the cooldown. Stores keep the field under this name. */
+  /** The end of the cooldown, or `HAS_HAD_TURN` of `key-queues.ts`. Stores keep the field under this name. */
   restsUntil: number
   /** When messages have started, oldest first. Empty without a rate. */
   readonly starts: number[]

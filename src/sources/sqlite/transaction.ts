@@ -18,8 +18,8 @@ const UPDATE_CLOCK = 'UPDATE millrace_meta SET clock = ?'
 const MOVE_LEASES = `UPDATE millrace_messages SET dueAt = dueAt + ?
   WHERE queue IN (SELECT id FROM millrace_queues) AND state = 2 AND dueAt IS NOT NULL`
 /** The cooldowns and the starts in `lifecycle/gate.ts`. */
-const MOVE_KEY_QUEUES = `UPDATE millrace_lines SET restsUntil = restsUntil + ?, dueAt = dueAt + ?,
-  starts = ${movedStarts('starts')} WHERE queue IN (SELECT id FROM millrace_queues)`
+const MOVE_KEY_QUEUES = `UPDATE millrace_lines SET restsUntil = restsUntil + ? * (restsUntil > 0),
+  dueAt = dueAt + ?, starts = ${movedStarts('starts')} WHERE queue IN (SELECT id FROM millrace_queues)`
 const MOVE_GATES = `UPDATE millrace_queues SET nextDueAt = 0, gate = json_set(gate,
   '$.restsUntil', (gate ->> 'restsUntil') + ?, '$.starts', json(${movedStarts("gate -> 'starts'")}))`
 

@@ -20,6 +20,7 @@ import {
   type Position,
 } from '../../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
+import { AGEING_RANK } from '../../lifecycle/order.js'
 import type { FailingKeyQueues } from '../../lifecycle/outages.js'
 import type { QueueStore } from '../../lifecycle/queue-store.js'
 import type { KeyValue } from '../client/client.js'
@@ -110,6 +111,19 @@ export class KeyQueues implements KeyQueueStore {
       this.#firstMessages(each, Math.min(Math.ceil(max / open.length), concurrency))
     }
     return []
+  }
+
+  hasOpenBehind(turn: number, arrivedAt: number, waitMs: number): boolean {
+    const rowAt = (place: number): string => this.names.row('open', [AGEING_RANK, turn, place])
+    const [from, end] = [rowAt(arrivedAt + waitMs + 1), this.names.row('open', [AGEING_RANK, turn + 1])]
+    if (this.totals.front >= end) return false
+    // The start names the read. Unlike `from`, it is the same when the operation runs again a moment later.
+    const start = rowAt(this.messages.stored.latestArrivalAt + waitMs)
+    for (let count = 1; ; count *= 8) {
+      const rows = this.plan.range(start, end, count, { from, likelyEnds: [], isLean: true })
+      if (rows.some(({ key }) => key >= from)) return true
+      if (rows.length < count) return false
+    }
   }
 
   get nextDueAt(): number {

@@ -1,5 +1,5 @@
 /**
- * `ageing` in a queue whose keys take turns: a priority up to the cap orders only the messages of its own key.
+ * `ageing` in a queue whose keys take turns: a priority up to the cap orders the messages of its key, and each round.
  */
 import assert from 'node:assert/strict'
 import { type Claim, DEFAULT_SETTINGS } from '../../../contract/driver.js'
@@ -10,15 +10,15 @@ import { onStage, type Stage } from './lifecycle-stage.js'
 
 const HOUR_MS = 3_600_000
 const AGEING = { ageing: { stepMs: HOUR_MS, cap: 5 } } as const
-const BOTH = { ...TURNS, ...AGEING } as const
+export const BOTH = { ...TURNS, ...AGEING } as const
 const DROPPING = { ...DEFAULT_SETTINGS.limits, whenFull: 'dropOldest' } as const
 
 /** Stores one batch. Each id is a key and a priority, such as `a5`. More letters may follow. */
-function putRanked(stage: Stage, ids: string): Promise<unknown> {
+export function putRanked(stage: Stage, ids: string): Promise<unknown> {
   return stage.put(...ids.split(' ').map((id) => ({ id, key: id.charAt(0), priority: Number(id.charAt(1)) })))
 }
 
-async function assertClaims(stage: Stage, ids: string, max?: number): Promise<void> {
+export async function assertClaims(stage: Stage, ids: string, max?: number): Promise<void> {
   assert.equal((await claimIds(stage, max)).join(' '), ids)
 }
 

@@ -68,6 +68,7 @@ end
 -- a message, and none while limits hold all messages back.
 function Gate.save(queue)
   local gate = Gate.of(queue)
+  if gate.newlyReady then UrgentKeys.admit_urgent_keys(queue) end
   if gate.needsRecount then KeyQueues.recount(queue) end
   local isHeldBack, ready = Gate.is_held_back(queue)
   if isHeldBack then queue[MADE_READY] = false

@@ -1,0 +1,50 @@
+/**
+ * Lets a key with an urgent message join the present round, as `lifecycle/urgent-keys.ts` does. Exact calls leave that
+ * rule to the server too, so it also holds for the messages of earlier releases.
+ */
+import { AGEING_RANK } from '../../lifecycle/order.js'
+
+/** A queue with `ageing` may have open key queues that wait for the present turn. */
+export const IS_IN_ROUND = `s.has_keys AND s.fronts[1][1] = ${AGEING_RANK} AND s.fronts[1][2] <= s.turn`
+
+/** Applies the rule to the rows that the change `c` has written. */
+export const ADMIT_URGENT_KEYS = `IF ${IS_IN_ROUND} AND jsonb_exists_any(c, '{inserts,updates}') THEN
+    s := admit_urgent_keys(s, coalesce(c->'inserts', '[]') || coalesce(c->'updates', '[]'));
+  END IF;`
+
+export const URGENT_KEY_FUNCTIONS = `
+-- "written" has the id, the state, the key and the priority of each message that has changed.
+CREATE OR REPLACE FUNCTION admit_urgent_keys(s queue_states, written jsonb)
+RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE
+  arrived_at bigint := greatest(s.written_at, s.latest_arrival_at);
+  front_place bigint := CASE WHEN s.fronts[1][2] = s.turn THEN s.fronts[1][3] END;
+  last_place bigint;
+  joining key_queues;
+BEGIN
+  IF NOT written @> '[{"state":"ready"}]' THEN
+    RETURN s;
+  END IF;
+  SELECT place INTO last_place
+  FROM key_queues
+  WHERE queue = s.queue AND is_open AND rank = ${AGEING_RANK} AND turn = s.turn
+    AND place >= greatest(arrived_at, front_place)
+  ORDER BY place DESC
+  LIMIT 1;
+  IF NOT FOUND THEN
+    RETURN s;
+  END IF;
+
+  FOR joining IN
+    SELECT k.*
+    FROM jsonb_to_recordset(written) r(id text, state text, key text, priority int),
+      key_queue_of(s, coalesce(r.key, '')) k
+    WHERE r.state = 'ready' AND arrived_at + floor(r.priority * s.ageing_step_ms + 0.5) < last_place
+      AND k.is_open AND k.turn > s.turn AND k.rank = ${AGEING_RANK} AND k.first_id = r.id
+      AND k.cooldown_until = 0 AND k.claimed + k.waiting = 0
+  LOOP
+    joining.turn := s.turn;
+    s := save_key_queue(s, joining);
+  END LOOP;
+  RETURN s;
+END $$;`

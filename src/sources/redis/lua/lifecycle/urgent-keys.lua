@@ -1,0 +1,37 @@
+-- Lets a key with an urgent message join the present round. `lifecycle/urgent-keys.ts` explains the rule.
+
+-- Notes that a message has entered a key queue of a queue with `ageing`. The end of the call applies the rule.
+function UrgentKeys.note(queue, key, entry)
+  local gate = Gate.of(queue)
+  gate.newlyReady = gate.newlyReady or {}
+  gate.newlyReady[entry] = key
+end
+
+local function join_round(queue, key, entry)
+  local keyQueue, turn = KeyIndex.read(queue, { key })[1], queue.gate.turn
+  local hasHadTurn = keyQueue.cooldownEndsAt ~= 0 or keyQueue.claimed + keyQueue.waiting > 0
+  if hasHadTurn or keyQueue.turn <= turn or keyQueue.front ~= entry then return end
+  KeyIndex.change(queue, { keyQueue }, function() keyQueue.turn = turn end)
+end
+
+function UrgentKeys.admit_urgent_keys(queue)
+  local gate, index = queue.gate, KeyIndex.of(queue)
+  -- The ageing rank is 0 here, so the score in `:open` is the turn.
+  local last = index.placeSize > 0 and call('ZRANGE', index.open, gate.turn, gate.turn, 'BYSCORE', 'REV', 'LIMIT', '0', '1')[1]
+  if not last then return end
+  local lastPlace, arrivedAt = unpack_struct('>d', last), math.max(now, math.floor(queue[LAST_ARRIVAL]))
+  for entry, key in pairs(gate.newlyReady) do
+    local rank, place, arrival = unpack_struct('>Hdd', entry)
+    local waitMs = place - math.floor(arrival)
+    if rank == 0 and arrivedAt + waitMs < lastPlace then join_round(queue, key, entry) end
+  end
+end
+
+-- Whether other keys have their turn in the present round, while this open key queue waits for the next.
+function UrgentKeys.waits_for_next_round(queue, key)
+  local keyQueue = KeyIndex.read(queue, { key })[1]
+  if keyQueue.front == '' or keyQueue.turn <= Gate.of(queue).turn then return false end
+  local firstScore = tonumber(call('ZRANGE', queue.keyIndex.open, '0', '0', 'WITHSCORES')[2] or NEVER)
+  local firstTurn = firstScore - unpack_struct('>H', keyQueue.front) * MAX_TURN
+  return firstTurn >= 0 and firstTurn < keyQueue.turn
+end

@@ -1,0 +1,170 @@
+/**
+ * With `ageing`, a key that has had no turn joins the present round if its new message is more urgent than that round.
+ */
+import assert from 'node:assert/strict'
+import type { Claim } from '../../../contract/driver.js'
+import { type Concern, having, type Scenario, waitingScenario } from '../kit.js'
+import { range } from '../wait.js'
+import { claimIds, limited, TURNS } from './claim-limits.js'
+import { assertClaims, BOTH, putRanked } from './key-ageing.js'
+import { onStage, type Stage } from './lifecycle-stage.js'
+
+const HOUR_MS = 3_600_000
+const CUSTOMERS = 3_000
+const BATCH = 250
+const BULK = 5
+
+async function sendNewsletter(stage: Stage, from: number, to: number): Promise<void> {
+  for (let first = from; first < to; first += BATCH) {
+    const customers = range(BATCH).map((n) => `customer ${first + n}`)
+    await stage.put(...customers.map((key) => ({ id: `news for ${key}`, key, priority: BULK })))
+  }
+}
+
+async function ack(stage: Stage, claim: Claim): Promise<void> {
+  assert.deepEqual(await stage.settle(claim, { kind: 'ack' }), { state: 'acked' })
+}
+
+/** Acks the next messages, which must have these ids. */
+async function work(stage: Stage, ids: string): Promise<void> {
+  for (const id of ids.split(' ')) {
+    const claim = await stage.one()
+    assert.equal(claim.id, id)
+    await ack(stage, claim)
+  }
+}
+
+async function waitsForNextRound(stage: Stage, id: string): Promise<boolean> {
+  const explanation = await stage.driver.explain(id)
+  return explanation.state === 'ready' && explanation.waitsForNextRound === true
+}
+
+const URGENT: readonly Scenario[] = [
+  limited(`a code starts next, while a newsletter goes to ${CUSTOMERS} keys`, BOTH, async (stage) => {
+    await sendNewsletter(stage, 0, CUSTOMERS / 2)
+    await ack(stage, await stage.one())
+    await sendNewsletter(stage, CUSTOMERS / 2, CUSTOMERS)
+    const customers = {
+      'is new': 'newcomer',
+      'has had the newsletter': 'customer 0',
+      'waits for it in the present round': 'customer 1000',
+      'waits for it in the next round': 'customer 2000',
+    }
+    for (const [id, key] of Object.entries(customers)) {
+      await stage.put({ id, key })
+      assert.deepEqual(await claimIds(stage, 1), [id])
+    }
+    assert.deepEqual(await claimIds(stage, 1), ['news for customer 1'])
+  }),
+
+  limited(
+    'urgent messages of several keys all join the round, in the order of their priorities',
+    BOTH,
+    async (stage) => {
+      await putRanked(stage, 'a5 b5 c5')
+      await work(stage, 'a5')
+      await putRanked(stage, 'd0')
+      await putRanked(stage, 'e2')
+      await putRanked(stage, 'f1 g5 h0')
+      await assertClaims(stage, 'd0 h0 f1 e2 b5 c5 g5')
+    },
+  ),
+
+  limited(
+    'a key that only its rate remembers joins the round',
+    { ...BOTH, rate: { limit: 9, perMs: HOUR_MS, perKey: true } },
+    async (stage) => {
+      await putRanked(stage, 'a5 b5 c5')
+      await work(stage, 'a5')
+      await putRanked(stage, 'a0')
+      await assertClaims(stage, 'a0 b5 c5')
+    },
+  ),
+
+  limited('a forwarded message joins the round of its new queue', BOTH, (stage) =>
+    onStage(stage.bench, {}, async (other) => {
+      await putRanked(stage, 'a5 b5')
+      await work(stage, 'a5')
+      await other.put({ id: 'login' })
+      const message = { id: 'c0', key: 'c', bytes: Buffer.from('1'), priority: 0, delayMs: 0 }
+      await other.settle(await other.one(), { kind: 'ack', carry: [{ queue: stage.name, message }] })
+      await assertClaims(stage, 'c0 b5')
+    }),
+  ),
+
+  waitingScenario('a delayed message joins the round when its delay ends', (bench) =>
+    onStage(bench, BOTH, async (stage) => {
+      await putRanked(stage, 'a5 b5 c5 d5')
+      await work(stage, 'a5')
+      await stage.put({ id: 'e0', key: 'e', delayMs: 20 })
+      await bench.pass(100)
+      assert.ok([...(await claimIds(stage, 1)), ...(await claimIds(stage, 1))].includes('e0'))
+    }),
+  ),
+]
+
+const FAIR: readonly Scenario[] = [
+  ...['acked', 'in flight'].map((state) =>
+    limited(
+      `a key with further messages waits for the next round, while its first is ${state}`,
+      BOTH,
+      async (stage) => {
+        await putRanked(stage, 'a4 a5 b5 c5')
+        const first = await stage.one()
+        if (state === 'acked') await ack(stage, first)
+        await putRanked(stage, 'a0')
+        assert.deepEqual([await waitsForNextRound(stage, 'a0'), await waitsForNextRound(stage, 'c5')], [true, false])
+        await work(stage, 'b5 c5')
+        assert.equal(await waitsForNextRound(stage, 'a0'), false)
+        await assertClaims(stage, 'a0 a5')
+      },
+    ),
+  ),
+
+  limited('a key that floods with urgent messages joins the round once', BOTH, async (stage) => {
+    await putRanked(stage, 'a5 b5 c5')
+    await work(stage, 'a5')
+    await putRanked(stage, 'd1 d1x d1y')
+    await work(stage, 'd1')
+    await putRanked(stage, 'd0')
+    await work(stage, 'b5 c5 d0 d1x')
+  }),
+
+  waitingScenario('urgent messages of ever new keys delay a bulk message only until it has aged', (bench) =>
+    onStage(bench, { ...TURNS, ageing: { stepMs: 10, cap: 5 } }, async (stage) => {
+      await putRanked(stage, 'a5 b5')
+      await work(stage, 'a5')
+      await bench.pass(150)
+      await putRanked(stage, 'c0 d0 e0')
+      await assertClaims(stage, 'b5 c0 d0 e0')
+    }),
+  ),
+
+  ...[0, BULK].map((priority) =>
+    limited(
+      `messages of priority ${priority} alone have the order that they have without ageing`,
+      BOTH,
+      async (stage) => {
+        const put = (id: string, headStartMs = 0) => stage.put({ id, key: id.charAt(0), priority, headStartMs })
+        for (const id of ['a1', 'a2', 'b1', 'c1']) await put(id)
+        await work(stage, 'a1')
+        await put('d1')
+        await put('e1', HOUR_MS)
+        await assertClaims(stage, 'b1 c1 e1 a2 d1')
+      },
+    ),
+  ),
+
+  limited('a priority above the cap joins no round', BOTH, async (stage) => {
+    await putRanked(stage, 'a5 b5')
+    await work(stage, 'a5')
+    await putRanked(stage, 'c6')
+    await assertClaims(stage, 'b5 c6')
+  }),
+]
+
+export const urgentKeys: Concern = {
+  name: 'urgent messages beside the turns of keys',
+  needs: having('keyAgeing'),
+  scenarios: [...URGENT, ...FAIR],
+}

@@ -1,0 +1,83 @@
+/** Today's code lets an urgent key join the present round, beside processes and schemas of 0.12.0, which lack that rule. */
+import { Queue } from 'millrace'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { drainPayloads } from '../../../src/testing/conformance/steps.js'
+import { withOldSchema } from '../../sources/postgres/operating/old-schema.js'
+import { Rig } from '../../sources/postgres/operating/rig.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { startStores } from '../stores/stores.js'
+import { Process } from './process.js'
+
+ignorePostgresStalls()
+
+const LAST = 'a66dfeb3'
+const BOTH = { perKey: {}, ageing: { stepMs: 3_600_000 } }
+const [{ empty }, server] = await Promise.all([startStores({ withPostgres: true }), startPostgres()])
+afterAll(() => server.stop())
+
+/** Each id is a key and a priority. More letters may follow. */
+function entriesOf(ids: string) {
+  return ids.split(' ').map((id) => ({ id, payload: id, key: id[0], priority: Number(id[1]) }))
+}
+
+async function ackNext(queue: Queue<string>): Promise<string | undefined> {
+  const delivery = await queue.tryReceive()
+  await delivery?.ack()
+  return delivery?.id
+}
+
+describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s, a process of 0.12.0', (kind) => {
+  async function setUp(ids: string) {
+    const store = empty(kind)
+    const old = new Process(LAST, store)
+    await old.ask('call', 'q', 'configure', BOTH)
+    await old.ask('call', 'q', 'enqueueAll', entriesOf(ids))
+    const takeAll = async () => (await old.ask('takeAll')).q.taken.map(({ payload }) => payload).join(' ')
+    return { old, takeAll, queue: new Queue<string>('q', { backend: store.backend() }) }
+  }
+
+  it('claims a key that has joined the round first, and a key that has had its turn in the next round', async () => {
+    const { queue, takeAll } = await setUp('a4 a5 b5 c5')
+    expect(await ackNext(queue)).toBe('a4')
+    await queue.enqueueAll(entriesOf('a0 d1'))
+    expect(await takeAll()).toBe('d1 b5 c5 a0 a5')
+    expect(await queue.stats()).toMatchObject({ ready: 0, claimed: 0, limited: 0, ackedTotal: 6 })
+  })
+
+  it('enqueues into that queue, and only PostgreSQL applies the rule to its messages', async () => {
+    const { old, queue } = await setUp('a5 b5 c5')
+    expect(await ackNext(queue)).toBe('a5')
+    await old.ask('call', 'q', 'enqueueAll', entriesOf('d0'))
+    expect((await drainPayloads(queue)).join(' ')).toBe(kind === 'postgres' ? 'd0 b5 c5' : 'b5 c5 d0')
+  })
+
+  it('gives a key that floods with urgent messages no second turn in a round', async () => {
+    const { old, queue, takeAll } = await setUp('a0 a0x b5 c5')
+    expect(await old.ask('hold', 'q')).toBe('a0')
+    await old.ask('settle', 'ack')
+    await queue.enqueueAll(entriesOf('a0y'))
+    expect(await takeAll()).toBe('b5 c5 a0x a0y')
+  })
+})
+
+it.each([
+  ['without', null],
+  ['with', { limit: 100, perMs: 3_600_000, perKey: true }],
+])(
+  'on postgres, a role that cannot migrate keeps the old order until the owner has migrated, %s a rate',
+  async (_, rate) => {
+    const rig = new Rig(onTestFinished)
+    const service = rig.client(await withOldSchema(rig, server, LAST))
+    await service.configure({ ...BOTH, rate })
+    await service.enqueueAll(entriesOf('a5 b5 c5 d5'))
+    expect(await ackNext(service)).toBe('a5')
+    await service.enqueueAll(entriesOf('e0'))
+    expect(await service.explain('e0')).toMatchObject({ state: 'ready', waitsForNextRound: true })
+    expect(await ackNext(service)).toBe('b5')
+
+    await rig.client(server.url).configure({ maxDeliveries: 9 })
+    await service.enqueueAll(entriesOf('f0'))
+    expect((await drainPayloads(service)).join(' ')).toBe('f0 c5 d5 e0')
+  },
+)

@@ -14,6 +14,8 @@ export const LETTER_STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
 export type LetterState = (typeof LETTER_STATES)[number]
 /** Each long backlog gets this read, so it is small. */
 const FIRST_MESSAGES = 3
+/** A `take()` counts as an ack. Fewer acks than this may be those of a person who has looked at some letters. */
+const ACKS_OF_A_WORKER = 10
 
 /** Returns the origin of a message in `queue`. A message that a program has forwarded home again has none. */
 export function originIn(queue: string, { headers }: Pick<StoredMessage, 'headers'>): Origin | undefined {
@@ -23,7 +25,7 @@ export function originIn(queue: string, { headers }: Pick<StoredMessage, 'header
 
 /** Whether a consumer has worked on a queue. A holder without one only keeps its letters for people. */
 export function hasHadConsumer({ claimed, delayed, dead, ackedTotal, forwardedTotal }: QueueStats): boolean {
-  return claimed + delayed + dead + ackedTotal + forwardedTotal > 0
+  return claimed + delayed + dead + forwardedTotal > 0 || ackedTotal >= ACKS_OF_A_WORKER
 }
 
 export async function beginsWithLetter(driver: WholeDriver, state: LetterState): Promise<boolean> {

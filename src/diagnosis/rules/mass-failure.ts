@@ -3,7 +3,7 @@
  * messages, so only an operator can save the backlog.
  */
 import type { StepDetails } from '../../contract/report.js'
-import type { Failures } from '../evidence.js'
+import type { Failures } from '../failures.js'
 import { MINUTE_MS } from '../words.js'
 import { type Facts, FEW, MANY, MOST, successesOf } from './facts.js'
 import { findOutage } from './outage.js'

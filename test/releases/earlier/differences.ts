@@ -40,6 +40,9 @@ const REWORDED = [
   'with the cause: "redis://h/-1"',
   'loses no row with ',
   'a function that awaits no step is held',
+  'names the most frequent error of the dead letters, for an hour',
+  'is found before the first message dies',
+  'names their origin and their error, also after some have gone back',
 ]
 
 export const DIFFERENCES: readonly Difference[] = [
@@ -354,6 +357,11 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { '9bc5c828': ['is refused at 501 keys only if it would change them'] },
     reason: 'The test expects a refusal, which stopped a service at its deploy.',
     line: 'accept an input that an earlier one refused',
+  },
+  {
+    tests: { a66dfeb3: ['still misses a worker that has acked a letter'] },
+    reason: 'The test expects that one ack shows a worker, but the take() of a person is an ack too.',
+    line: 'A queue of routed letters needs ten acks',
   },
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, REWORDED])),

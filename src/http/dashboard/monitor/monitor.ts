@@ -21,9 +21,10 @@ import { ClosedError } from '../../../contract/errors.js'
 import type { Finding } from '../../../contract/finding.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
+import { type Held, heldByHome, withHeld } from '../../../diagnosis/dead/homes.js'
 import type { Load } from '../../../diagnosis/load.js'
 import { describeSafely, Refusal } from '../../errors.js'
-import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
+import type { Overview, QueueHistory, QueueSummary, Routing, WorkflowSummary } from '../answers.js'
 import { showClaim } from '../routes/show.js'
 import type { RunCount } from './run-counts.js'
 import { Sampler, type Scope } from './sampler.js'
@@ -73,7 +74,8 @@ export class Monitor {
 
   async overview(): Promise<Overview> {
     await this.#refresh()
-    const queues = this.#queues.map(summaryOf)
+    const held = this.#held
+    const queues = this.#queues.map((queue) => summaryOf(queue, held.get(queue.name) ?? []))
     return {
       store: this.store,
       at: this.#sampledAt,
@@ -97,13 +99,15 @@ export class Monitor {
     const claims = details.claims.map(showClaim)
     const { settings, pipelines, failingKeys } = details
     const series = queue.history.series()
-    const routedTo = this.#queues.filter(({ homes }) => homes.includes(name)).map((holder) => holder.name)
+    const held = this.#held.get(name) ?? []
     return {
       ...queue.reading,
+      findings: withHeld(queue.reading.findings, name, held, queue.reading.at),
+      ...routingOf(queue, held),
       settings,
       series,
       claims,
-      ...(routedTo.length > 0 && { routedTo }),
+      ...(held.length > 0 && { routedTo: held.map(({ holder }) => holder) }),
       ...(failingKeys && { failingKeys }),
       ...(pipelines.length > 0 && { pipelines }),
     }
@@ -150,6 +154,10 @@ export class Monitor {
     return [...this.#sampler.queues.values()].filter(({ isNew }) => !isNew)
   }
 
+  get #held(): ReadonlyMap<string, readonly Held[]> {
+    return heldByHome(this.#queues)
+  }
+
   get #workflows(): WorkflowSummary[] {
     return [...this.#sampler.workflows.values()].flatMap(({ summary }) => summary ?? [])
   }
@@ -189,9 +197,16 @@ export class Monitor {
   }
 }
 
-function summaryOf({ name, reading, error, history, homes }: WatchedQueue): QueueSummary {
+function summaryOf(queue: WatchedQueue, held: readonly Held[]): QueueSummary {
+  const { name, reading, error, history } = queue
   const names = { name, ...(isGroup(name) && partsOfGroup(name)) }
   if (error || !reading) return { ...names, error: describeSafely(error?.message, undefined) }
-  const { stats, findings, isDiagnosed } = reading
-  return { ...names, stats, findings, isDiagnosed, ...(homes.length > 0 && { routedFrom: homes }), ...history.rates() }
+  const { at, stats, isDiagnosed } = reading
+  const findings = withHeld(reading.findings, name, held, at)
+  return { ...names, stats, findings, isDiagnosed, ...routingOf(queue, held), ...history.rates() }
+}
+
+function routingOf({ homes }: WatchedQueue, held: readonly Held[]): Routing {
+  const routed = held.map(({ holder, letters }) => ({ queue: holder, count: letters.count, isCut: letters.isPartial }))
+  return { ...(homes.length > 0 && { routedFrom: homes }), ...(routed.length > 0 && { routed }) }
 }

@@ -15,16 +15,26 @@ import { type Position, startOf, Walk } from './walk.js'
 
 interface SearchQuery extends ErrorFilter, PageQuery {
   readonly origin?: string
+  readonly originId?: string
 }
 
 export async function search(context: RouteContext, query: SearchQuery): Promise<SearchResult> {
-  const { state, text, error, origin, after } = query
+  const { state, text, error, origin, originId, after } = query
   const key = keyOf(query)
-  const listing = [context.name, 'search', state, key, text, error, origin]
+  const listing = [
+    context.name,
+    'search',
+    state,
+    key,
+    text,
+    error,
+    origin,
+    ...(originId === undefined ? [] : [originId]),
+  ]
   const given = after === undefined ? undefined : decodeCursor<Position>(listing, after)
   return shareScan(context, [listing, after], async (scan, view) => {
     const counts = await countsOf(scan)
-    const all = origin === undefined ? STATES : LETTER_STATES
+    const all = (origin ?? originId) === undefined ? STATES : LETTER_STATES
     // The smallest state comes first. Otherwise a long backlog would use up the scan before the few dead letters.
     const states = state ? [state] : all.toSorted((one, other) => counts[one] - counts[other])
     const messages: Message[] = []
@@ -44,11 +54,17 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
   })
 }
 
-/** Whether a message has the error of the query. With `origin`, the message must have failed in that queue. */
-function hasFailedSo(stored: Stored, { error, origin }: SearchQuery): boolean {
-  if (origin === undefined) return fitsError(lastErrorOf(stored), { error })
+/**
+ * Whether a message has the error of the query. With `origin` or `originId`, the message must be a routed letter that
+ * has failed in that queue, or under that id.
+ */
+function hasFailedSo(stored: Stored, { error, origin, originId }: SearchQuery): boolean {
+  if ((origin ?? originId) === undefined) return fitsError(lastErrorOf(stored), { error })
   const found = originOf(stored.headers)
-  return found?.queue === origin && fitsError(found.reason, { error })
+  if (!found) return false
+  return (
+    found.queue === (origin ?? found.queue) && found.id === (originId ?? found.id) && fitsError(found.reason, { error })
+  )
 }
 
 function unreadDeadLetters({ states, searchedInState }: Position, count: number): number {

@@ -1,0 +1,73 @@
+/**
+ * Sums up a sample of failed messages: their number, their most frequent error and their most frequent key.
+ */
+import type { StoredMessage } from '../contract/driver.js'
+import { outageOf } from '../engine/store/stored-wait.js'
+import { groupOf, headlineOf, looksLikeOutage } from './errors.js'
+import { MINUTE_MS } from './words.js'
+
+/** The newest dead letters, the next retries, or the first routed letters. */
+export interface Failures {
+  readonly count: number
+  /** The read has ended at its bound, so there may be more. */
+  readonly isPartial: boolean
+  /** The last death, or the next retry. */
+  readonly at: number
+  /** How many of them lie within a minute of `at`. */
+  readonly countInMinute: number
+  readonly maxAttempts: number
+  /** The most frequent group of errors, how many of the messages are in it, and the id of one of them. */
+  readonly group: string
+  readonly countOfGroup: number
+  readonly id: string
+  /** The error of that group's messages if they all have the same, and otherwise the text of the group. */
+  readonly error: string
+  /** The error looks like an outage, and no message shows that its worker has `outlastOutages`. */
+  readonly couldOutlast: boolean
+  /** The most frequent key, and how many of the messages have it. */
+  readonly key: string | undefined
+  readonly countOfKey: number
+}
+
+export interface Failed {
+  readonly key: string | undefined
+  readonly id: string
+  readonly error: string
+  readonly at: number
+  readonly attempts: number
+  readonly log: StoredMessage['log']
+}
+
+export function summarize(failed: readonly Failed[], isPartial: boolean): Failures | undefined {
+  const groups = failed.map(({ error }) => groupOf(error))
+  const largest = mostFrequent(groups)
+  const ofKey = mostFrequent(failed.map(({ key }) => key))
+  const [first, example, group = ''] = [failed[0], failed[largest.index], groups[largest.index]]
+  if (!first || !example) return undefined
+  const line = headlineOf(example.error)
+  const isAlike = failed.every(({ error }, index) => groups[index] !== group || headlineOf(error) === line)
+  return {
+    count: failed.length,
+    isPartial,
+    at: first.at,
+    countInMinute: failed.filter(({ at }) => Math.abs(at - first.at) < MINUTE_MS).length,
+    maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),
+    group,
+    countOfGroup: largest.count,
+    id: example.id,
+    error: isAlike ? line : group,
+    couldOutlast: looksLikeOutage(example.error) && !failed.some(hasWaited),
+    key: failed[ofKey.index]?.key,
+    countOfKey: ofKey.count,
+  }
+}
+
+function hasWaited({ log = [] }: Failed): boolean {
+  return log.some((line) => outageOf({ log: [line], attempt: line.attempt }))
+}
+
+function mostFrequent(values: readonly unknown[]): { index: number; count: number } {
+  const counts = values.map((value) => values.filter((each) => each === value).length)
+  const count = Math.max(...counts)
+  return { index: counts.indexOf(count), count }
+}

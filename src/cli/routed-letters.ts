@@ -1,35 +1,68 @@
 /**
- * Describes routed letters for the subcommand dead: those that have left a queue, and those that the queue holds.
+ * Describes routed letters: those that have left a queue, and those that the queue holds.
  */
 import { printable, shellWord } from '../contract/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
 import type { Choice } from '../diagnosis/dead/choice.js'
 import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import { RoutedGroups } from '../diagnosis/dead/groups.js'
+import { beginsWithLetter, type LetterState } from '../diagnosis/dead/routed.js'
 import { fitsError, lineOf } from '../diagnosis/matching.js'
 import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
-import { commandLine, flagsOf, jsonOf, table } from './output.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
+import type { Queue } from '../index.js'
+import { asDeadLetter } from '../queue/routed-letters.js'
+import { describeLetter } from './letter.js'
+import { commandLine, flagsOf, table } from './output.js'
 import type { OpenedQueue } from './store.js'
 
 const MAX_GROUPS = 100
 
-type Options = Choice & { readonly url: string }
+type Options = Choice & { readonly url: string; readonly purge?: true }
 
 /** The id of a letter in its home. With `--id`, also the lines that show the letter. */
 interface Sample {
   readonly id: string
   readonly details: string | false
+  /** The command that deletes the letter. */
+  readonly purge: string
 }
 
-/** Fulfils with one text for each pair of a home and a holder. */
-export async function describeRouted({ backend, queue }: OpenedQueue, options: Options): Promise<string[]> {
+/** For a subcommand that has changed only a queue's own dead letters. Fulfils with `''` if no routed letter fits. */
+export async function describeStaying(opened: OpenedQueue, options: Options): Promise<string> {
+  const routed = await describeRouted(opened, options)
+  return routed && `This command takes only a queue's own dead letters, so these routed letters stay.\n\n${routed}`
+}
+
+/** Warns in the question before a deletion that the messages in these states include letters of other queues. */
+export async function warnOfLetters(queue: Queue, states: readonly LetterState[]): Promise<string> {
+  const holder = openQueueOf(queue) as OpenQueue<unknown>
+  for (const state of states)
+    if (await holder.call((driver) => beginsWithLetter(driver, state)))
+      return ', among them dead letters of other queues'
+  return ''
+}
+
+/** Returns the command that deletes a letter. It has the id in the holder, because two letters may share a first id. */
+export function purgeLine({ holder, id, state }: Pick<HeldLetter, 'holder' | 'id' | 'state'>, url: string): string {
+  return state === 'dead'
+    ? commandLine('dead', url, [holder], ['--id', id, '--purge'])
+    : commandLine('cancel', url, [holder, id])
+}
+
+/** Has one section for each pair of a home and a holder. Fulfils with `''` if no routed letter fits. */
+export async function describeRouted({ backend, queue }: OpenedQueue, options: Options): Promise<string> {
   const holders = new Map<string, RoutedGroups<Sample>>()
   for await (const letter of followLetters(backend, queue.name)) {
     if (!fits(letter, options)) continue
     const { holder, origin, enqueuedAt } = letter
     const groups = holders.get(holder) ?? new RoutedGroups(MAX_GROUPS)
-    const sample = { id: origin.id, details: options.id !== undefined && detailsOf(letter) }
+    const sample = {
+      id: origin.id,
+      details: options.id !== undefined && detailsOf(letter),
+      purge: purgeLine(letter, options.url),
+    }
     groups.add(origin, enqueuedAt, sample, printable(lineOf(origin.reason)))
     holders.set(holder, groups)
   }
@@ -37,7 +70,7 @@ export async function describeRouted({ backend, queue }: OpenedQueue, options: O
   for (const [holder, { homes }] of holders)
     for (const ofHome of homes)
       texts.push(textOf(holder, ofHome, await exists(backend, ofHome.home).catch(() => true), options))
-  return texts
+  return texts.join('\n\n')
 }
 
 function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: Choice): boolean {
@@ -47,11 +80,11 @@ function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: C
 }
 
 function detailsOf(letter: HeldLetter): string {
-  const { holder, id, key, bytes } = letter
+  const { holder, id, bytes } = letter
+  const { headers = {}, ...dead } = asDeadLetter(letter)
   return [
+    describeLetter({ ...dead, headers, payload: readable(bytes) }),
     `Id in ${shellWord(holder)}: ${shellWord(id)}`,
-    ...(key === undefined ? [] : [`Key: ${shellWord(key)}`]),
-    `Payload: ${jsonOf(readable(bytes))}`,
     ...payloadWarnings(letter),
   ].join('\n')
 }
@@ -76,6 +109,8 @@ function textOf(
   const retry = (ids: string[], flags: string[]) =>
     commandLine('retry', homeUrl, [home, ...ids], ['--from', holder, ...fromUrl, ...flags])
   const nextOf = (): string => {
+    if (options.purge && sample && !areRows)
+      return `Next: delete ${shellWord(sample.id)}${letters.count > 1 ? ' alone' : ''}: ${sample.purge}`
     if (areRows) return `Next: look at the rows: ${commandLine('peek', url, [holder], flagsOf({ key }))}`
     if (id !== undefined) return `Next: send it back, also with a new --payload: ${retry([id], [])}`
     const look = commandLine('dead', url, [holder], flagsOf({ id: sample?.id }))
@@ -86,7 +121,7 @@ function textOf(
     table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows),
     ungrouped && `${ungrouped} more have other errors: select them with --error.`,
     sample?.details,
-    !(isHomeHere || areRows) &&
+    !(isHomeHere || areRows || options.purge) &&
       `${shellWord(home)} is not in this store. Below, replace URL with the URL of its store.`,
     nextOf(),
   ]

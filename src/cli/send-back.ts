@@ -3,16 +3,18 @@
  */
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/safe-text.js'
+import { choose as chooseOwn } from '../diagnosis/dead/choice.js'
 import { type ErrorFilter, fitsError } from '../diagnosis/matching.js'
 import { count } from '../diagnosis/words.js'
 import type { DeadLetter, Queue, RequeueReport } from '../index.js'
 import { mayGoOn } from './confirm.js'
-import { type OutputOptions, print } from './output.js'
+import { commandLine, flagsOf, type OutputOptions, print } from './output.js'
 import { ProgressLine } from './progress.js'
 import { backendOf, type OpenedQueue, onBackend, openExisting } from './store.js'
 import { report } from './verbs/steer.js'
 
 export interface SendBackOptions extends OutputOptions {
+  readonly url: string
   readonly error?: string
   readonly key?: string
   readonly yes?: true
@@ -65,7 +67,11 @@ export async function sendAll(home: Queue, from: Queue, options: SendBackOptions
   const { chosen, filter } = await choose(home, from, options, signal).finally(() => line.clear())
   const show = (result: RequeueReport, text: string): void =>
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
-  if (chosen === 0) return show({ requeued: 0, left: [] }, `${other} has no matching letters from ${first}.`)
+  if (chosen === 0)
+    return show(
+      { requeued: 0, left: [] },
+      `${other} has no matching letters from ${first}.${await describeOwn(home, options)}`,
+    )
   const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`
   if (!(await abortable(signal, mayGoOn(action, options)))) return
 
@@ -83,8 +89,17 @@ export async function sendAll(home: Queue, from: Queue, options: SendBackOptions
   const causes = result.left.map(
     (each) => `${each.count} left in ${other}, such as ${shellWord(each.id)}: ${printable(each.sentence)}.`,
   )
-  show(result, [`${result.requeued} sent back to ${first}.`, ...causes].join('\n'))
+  show(result, [`${result.requeued} sent back to ${first}.`, ...causes].join('\n') + (await describeOwn(home, options)))
   if (causes.length > 0) process.exitCode = 1
+}
+
+/** Names the dead letters that the first queue keeps itself, because `--from` leaves them alone. */
+async function describeOwn(home: Queue, { url, error, key, json }: SendBackOptions): Promise<string> {
+  const choice = { ...(error !== undefined && { error }), ...(key !== undefined && { key }) }
+  const own = json ? 0 : (await chooseOwn(home, choice, false)).chosen.groups.count
+  if (own === 0) return ''
+  const line = commandLine('dead', url, [home.name], [...flagsOf(choice), '--requeue'])
+  return `\n${shellWord(home.name)} still keeps ${count(own, 'dead letter')} of its own. To requeue: ${line}`
 }
 
 /**

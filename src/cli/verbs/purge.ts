@@ -4,9 +4,11 @@ import type { PurgeState, Queue } from '../../index.js'
 import { queueVerb, STATES, YES } from '../arguments.js'
 import { mayGoOn } from '../confirm.js'
 import { type OutputOptions, print } from '../output.js'
-import { onQueue } from '../store.js'
+import { describeRouted, warnOfLetters } from '../routed-letters.js'
+import { type OpenedQueue, onQueue } from '../store.js'
 
 interface PurgeOptions extends OutputOptions {
+  readonly url: string
   readonly state?: readonly PurgeState[]
   readonly key?: string
   readonly yes?: true
@@ -17,7 +19,7 @@ export function addPurge(program: Command): void {
     .option('--state <states>', `delete these states instead: ${STATES.join(',')}`, moreStates)
     .option('--key <key>', 'only messages with this key')
     .option(...YES)
-    .action((url, name, options) => onQueue(url, name, ({ queue }) => purge(queue, options)))
+    .action((url, name, options) => onQueue(url, name, (opened) => purge(opened, { ...options, url })))
 }
 
 function moreStates(text: string, before: readonly PurgeState[] = []): PurgeState[] {
@@ -26,15 +28,23 @@ function moreStates(text: string, before: readonly PurgeState[] = []): PurgeStat
   return STATES.filter((state) => given.includes(state) || before.includes(state))
 }
 
-async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
-  const { state: states = ['ready', 'delayed'] as const, key } = options
-  if (key !== undefined) return purgeKey(queue, key, states, options)
+async function purge(opened: OpenedQueue, options: PurgeOptions): Promise<void> {
+  const { queue } = opened
+  const { state: states = ['ready', 'delayed'] as const, key, url, json } = options
+  await (key === undefined ? purgeAll(queue, states, options) : purgeKey(queue, key, states, options))
+  if (json || process.exitCode || !states.includes('dead')) return
+  const routed = await describeRouted(opened, { url, purge: true, ...(key !== undefined && { key }) })
+  if (routed) process.stdout.write(`\nThese routed letters stay.\n\n${routed}\n`)
+}
+
+async function purgeAll(queue: Queue, states: readonly PurgeState[], options: PurgeOptions): Promise<void> {
   const stats = await queue.stats()
   const count = states.reduce((sum, state) => sum + stats[state], 0)
   const found = { queue: queue.name, states, count }
   const counted = `${states.map((state) => `${stats[state]} ${state}`).join(' and ')} messages of ${shellWord(queue.name)}`
   if (count === 0) return print({ ...found, purged: 0 }, options, () => `Nothing to purge: ${counted}.`)
-  if (!(await mayGoOn(`purge ${counted}, and those that come meanwhile`, options))) return
+  const letters = options.yes ? '' : await warnOfLetters(queue, states)
+  if (!(await mayGoOn(`purge ${counted}${letters}, and those that come meanwhile`, options))) return
   const purged = await queue.purge({ state: states })
   print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
 }

@@ -7,6 +7,7 @@ import { type Backend, NotEmptyError } from '../../index.js'
 import { STATES, verb, YES } from '../arguments.js'
 import { mayGoOn } from '../confirm.js'
 import { type OutputOptions, print } from '../output.js'
+import { warnOfLetters } from '../routed-letters.js'
 import { checkQueue, onBackend, WORKFLOW_HINT } from '../store.js'
 
 interface RemoveOptions extends OutputOptions {
@@ -32,7 +33,8 @@ async function removeQueue(backend: Backend, name: string, options: RemoveOption
   const stats = await queue.stats()
   const held = STATES.reduce((sum, state) => sum + stats[state], 0)
   if (held > 0 && !force) throw new NotEmptyError(name)
-  const content = force ? `, its ${count(held, 'message')}, and those that come meanwhile` : ''
+  const letters = options.yes ? '' : await warnOfLetters(queue, STATES)
+  const content = force ? `, its ${count(held, 'message')}${letters}, and those that come meanwhile` : ''
   if (!(await mayGoOn(`remove ${shellWord(name)}${content}`, options))) return
   const purged = await queue.remove({ force })
   print({ queue: name, purged }, options, () => `Removed ${shellWord(name)}, with ${count(purged, 'message')}.`)

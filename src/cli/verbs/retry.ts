@@ -19,7 +19,6 @@ import { jsonOperand } from '../values.js'
 import { report } from './steer.js'
 
 interface RetryOptions extends SendBackOptions {
-  readonly url: string
   readonly step?: string
   readonly repeat?: readonly string[]
   readonly payload?: string

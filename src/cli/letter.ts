@@ -1,0 +1,35 @@
+/**
+ * Shows one dead letter in the same lines, whether its queue keeps it or has routed it.
+ */
+import { printable, shellWord } from '../contract/safe-text.js'
+import type { DeadLetter } from '../index.js'
+import { linesOfLog } from './history.js'
+import { jsonOf } from './output.js'
+
+export interface LetterDetails
+  extends Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'headers' | 'log'> {
+  readonly key?: string | undefined
+  readonly stack?: string | undefined
+  readonly parts?: string
+}
+
+export function describeLetter({ key, attempts, headers, payload, errors, stack, log, parts }: LetterDetails): string {
+  const lines = [
+    `Attempts: ${attempts}`,
+    key !== undefined && `Key: ${shellWord(key)}`,
+    block(
+      'Headers:',
+      Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    ),
+    `Payload: ${jsonOf(payload)}`,
+    parts && `Progress: ${parts}`,
+    block('Errors, oldest first:', errors),
+    block('Stack of the last error:', stack?.split('\n') ?? []),
+    ...linesOfLog(log).map(printable),
+  ]
+  return lines.filter(Boolean).join('\n')
+}
+
+function block(title: string, lines: readonly string[]): string | false {
+  return lines.length > 0 && [title, ...lines.map(printable)].join('\n  ')
+}

@@ -39,11 +39,8 @@ it('leads from the first queue to the letter, and keeps an edit that is refused'
   const { orders } = await refuseOrders(backend, ['<b>no zip</b>'], { limits: { maxLength: 1 } })
   await orders.enqueue(0, { id: 'other' })
   const tab = await open(await serve(watched), 'queues/orders')
-  await tab.sees('Dead letters of this queue wait in “refused”.')
+  await tab.sees('The dead letter is in "refused". Cause: Error: <b>no zip</b>')
   await tab.enter('Find by id', 'order-0')
-  await tab.sees(/This message failed, and went to refused .*<b>no zip<\/b>/)
-  await tab.follow('Show letter')
-  await tab.follow('order-0')
   await tab.press('Edit payload')
   await tab.sees('From queue refused To queue orders', tab.get('dialog'))
   for (const [text, problem] of [
@@ -110,12 +107,14 @@ it('shows a row that was set aside, and offers no way back', async () => {
   expect([...(await tab.flaws(NARROW, 'dark')), ...(await tab.flaws(WIDE, 'light'))]).toEqual([])
   await tab.follow('a.csv, part 1')
   await tab.sees('Only a whole message can go back.')
-  await tab.lists(tab.get('main').getByRole('button'), ['Cancel'])
+  await tab.lists(tab.get('main').getByRole('button'), ['Purge'])
+  await tab.press('Purge')
+  await tab.sees('Purge 1 row? The store deletes “a.csv, part 1” of “files” from “refused”', tab.get('dialog'))
 })
 
 it.each([
   [{ readOnly: true }, [], []],
-  [{ hidePayloads: true }, ['Purge', 'Requeue'], ['Cancel', 'Send back']],
+  [{ hidePayloads: true }, ['Purge', 'Requeue'], ['Purge', 'Send back']],
 ])('offers no edit with %j', async (options, ofOwn, ofRouted) => {
   const { backend, watched } = onSqlite()
   await addDeadLetters((await refuseOrders(backend, ['late'])).orders, ['late'])

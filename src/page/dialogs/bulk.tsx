@@ -15,6 +15,7 @@ import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { urlOf } from '../text/address.js'
 import { count, counted, duration, sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
+import { describeStaying } from '../text/letters.js'
 import { queueTitle, quotedInFull } from '../text/names.js'
 import { describeLeft, type Left } from '../text/results.js'
 import { Dialog } from './dialog.js'
@@ -42,6 +43,8 @@ interface Job {
   queue: string
   verb: keyof typeof VERBS
   selection: RoutedSelection
+  /** The queues whose dead letters the view shows too, and which the job leaves alone. */
+  others?: readonly string[] | undefined
 }
 
 type Phase =
@@ -53,7 +56,7 @@ export function confirmBulk(job: Job): void {
   dialog.value = <BulkDialog {...job} />
 }
 
-function useJob({ queue, verb, selection }: Job) {
+function useJob({ queue, verb, selection, others }: Job) {
   const [phase, setPhase] = useState<Phase>({ name: 'counting' })
   const [progress, setProgress] = useState(0)
   const [closed] = useState(() => new AbortController())
@@ -85,7 +88,8 @@ function useJob({ queue, verb, selection }: Job) {
     const bulk = { selection: phase.selection, send, signal: closed.signal, onProgress }
     const end = await changeLetters(bulk, phase.total, perSecond).catch((error: RequestError) => error)
     if (!closed.signal.aborted) closeDialog()
-    notify(describeEnd(VERBS[verb].done, changed, phase.total, end, left))
+    const [text, tone] = describeEnd(VERBS[verb].done, changed, phase.total, end, left)
+    notify([`${text} ${describeStaying(others)}`.trimEnd(), tone])
     readAgain()
   }
   return { phase, progress, start }
@@ -127,7 +131,11 @@ function BulkDialog(job: Job) {
           <Text>{sentence(phase.error.message)}</Text> Nothing changed.
         </p>
       )}
-      {isAsking && <p>{effect}</p>}
+      {isAsking && (
+        <p>
+          <Text>{`${effect} ${describeStaying(job.others)}`.trimEnd()}</Text>
+        </p>
+      )}
       {isAsking && job.verb !== 'purge' && total > 1 && <RateField {...{ total, perSecond, setPerSecond }} />}
       {phase.name === 'working' && (
         <div class="field">
@@ -150,13 +158,14 @@ function titleOf({ verb }: Job, phase: Phase): string {
 }
 
 function Scope({ queue, selection: { error, text, from } }: Job) {
+  const place = from === undefined ? '' : ` in ${quotedInFull(queueTitle(from))}`
   const which = error === undefined ? ' whose error contains:' : ' with this error:'
   const pattern = error ?? text
   return (
     <>
       {from !== undefined && <Way from={from} to={queue} />}
       <p>
-        <Text>{`All dead letters of ${quotedInFull(queueTitle(queue))}${pattern === undefined ? '.' : which}`}</Text>
+        <Text>{`All dead letters ${from === undefined ? 'in' : 'of'} ${quotedInFull(queueTitle(queue))}${place}${pattern === undefined ? '.' : which}`}</Text>
       </p>
       {pattern !== undefined && (
         <p class="quote">

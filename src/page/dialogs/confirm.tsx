@@ -1,10 +1,12 @@
 /** The questions before a step that cannot be undone. */
 import { type ComponentChildren, createRef } from 'preact'
+import type { Message, QueueHistory } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
 import { cancel, cancelRun, purge, remove, rerun, retryRun } from '../state/actions.js'
 import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
+import { describeStaying, listOfQueues, nameOfMessage } from '../text/letters.js'
 import { queueTitle, quotedInFull } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
@@ -15,9 +17,13 @@ export function confirmCancel(queue: string, id: string): void {
   confirm({ title: 'Cancel 1 message?', text, verb: 'Cancel message', act: () => cancel(queue, id) })
 }
 
-export function confirmPurge(queue: string, id: string): void {
-  const text = `The store deletes ${quotedInFull(id)}, with its payload and its errors. ${FINAL}`
-  confirm({ title: 'Purge 1 dead letter?', text, verb: 'Purge dead letter', act: () => purge(queue, id) })
+export function confirmPurge(queue: string, letter: Message): void {
+  const { origin, state } = letter
+  const home = origin ? ` of ${quotedInFull(queueTitle(origin.queue))} from ${quotedInFull(queueTitle(queue))}` : ''
+  const handler = state === 'claimed' ? ' A handler that works on it is aborted.' : ''
+  const text = `The store deletes ${quotedInFull(nameOfMessage(letter))}${home}, with its payload and its errors.${handler} ${FINAL}`
+  const noun = origin?.part === undefined ? 'dead letter' : 'row'
+  confirm({ title: `Purge 1 ${noun}?`, text, verb: `Purge ${noun}`, act: () => purge(queue, letter) })
 }
 
 export function confirmRerun(queue: string, id: string, number: number): void {
@@ -36,13 +42,21 @@ export function confirmCancelRun(workflow: string, id: string): void {
   confirm({ title: 'Cancel 1 run?', text, verb: 'Cancel run', act: () => cancelRun(workflow, id) })
 }
 
-export function confirmRemove(kind: 'queue' | 'workflow', name: string): void {
-  const text = `The store deletes ${quotedInFull(queueTitle(name))}, with its settings, counters and history. A running worker or producer makes it again. ${FINAL}`
+export function confirmRemove(
+  kind: 'queue' | 'workflow',
+  name: string,
+  { routedFrom, routedTo }: Pick<QueueHistory, 'routedFrom' | 'routedTo'> = {},
+): void {
+  const staying = routedTo ? ` ${describeStaying(routedTo)}` : ''
+  const content = routedFrom
+    ? `its messages, which include dead letters of ${listOfQueues(routedFrom)}`
+    : 'its messages and dead letters'
+  const text = `The store deletes ${quotedInFull(queueTitle(name))}, with its settings, counters and history.${staying} A running worker or producer makes it again. ${FINAL}`
   const force = createRef<HTMLInputElement>()
   const choice = (
     <label>
       <input type="checkbox" ref={force} /> Force: also delete{' '}
-      {kind === 'queue' ? 'its messages and dead letters' : 'all its runs, without their undos'}
+      <Text>{kind === 'queue' ? content : 'all its runs, without their undos'}</Text>
     </label>
   )
   confirm(

@@ -41,9 +41,10 @@ export function Count({ value }: { value: number }) {
   return <span class={value === 0 ? 'zero' : undefined}>{count(value)}</span>
 }
 
-export function DeadCount({ queue, value }: { queue: string; value: number }) {
-  const shown = <Count value={value} />
-  return value === 0 ? shown : <a href={links.deadLetters(queue)}>{shown}</a>
+/** With `isCut`, the queue may have more dead letters. */
+export function DeadCount({ queue, value, isCut }: { queue: string; value: number; isCut: boolean }) {
+  if (value === 0) return <Count value={0} />
+  return <a href={links.deadLetters(queue)}>{count(value) + (isCut ? '+' : '')}</a>
 }
 
 export function Age({ ms }: { ms: number }) {

@@ -24,6 +24,7 @@ export function App() {
   const isLocked = about.error?.isRefusal === true
   const href = hrefOf(current.path)
   useFocusOnHeading(href)
+  useLayoutEffect(keepFocusInView, [])
   return (
     <>
       <button type="button" class="button skip" onClick={focusHeading}>
@@ -54,6 +55,23 @@ function useFocusOnHeading(href: string): void {
     scrollTo(0, 0)
     focusHeading()
   }, [href])
+}
+
+/** A change often removes the button that has made it. The focus would then fall to the body. */
+function keepFocusInView(): () => void {
+  let focused: EventTarget | null = null
+  const remember = ({ target }: Event) => {
+    focused = target
+  }
+  const observer = new MutationObserver(() => {
+    if (focused instanceof Node && !focused.isConnected && document.activeElement === document.body) focusHeading()
+  })
+  observer.observe(document.body, { childList: true, subtree: true })
+  addEventListener('focusin', remember)
+  return () => {
+    observer.disconnect()
+    removeEventListener('focusin', remember)
+  }
 }
 
 function focusHeading(): void {

@@ -1,7 +1,6 @@
 /** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
 import type { Explanation } from '../../contract/driver.js'
 import type { Finding, Severity, WorkflowFinding } from '../../contract/finding.js'
-import type { Origin } from '../../contract/origin.js'
 import type { RunState, RunSummary } from '../../workflow/index.js'
 
 export type Tone = Severity | 'good' | 'busy' | 'idle'
@@ -32,11 +31,6 @@ export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
   cancelled: ['Cancelled', 'note'],
   expired: ['Expired', 'note'],
   unknown: ['Unknown', 'note'],
-}
-
-/** A routed letter is ready in its new queue, but "Ready" would read as if its job could run. */
-export function labelOfMessage(state: Explanation['state'], origin: Origin | undefined): Label {
-  return origin && state === 'ready' ? ['Failed', 'warning'] : MESSAGE_STATES[state]
 }
 
 export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {

@@ -2,7 +2,7 @@
  * The dead letters of one queue, grouped by their error. With `error` in the address, one group and its letters. With
  * `search`, the letters that contain a text.
  */
-import type { DeadGroups, DeadSelection, QueueHistory } from '../../../http/dashboard/answers.js'
+import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.js'
 import { LinkButton, Refresh, SearchField } from '../../parts/controls.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
@@ -14,8 +14,8 @@ import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from '../messages/found.js'
-import { BulkButtons, Group, SendBackButton } from './group.js'
-import { RoutedCard, RoutedTo } from './routed.js'
+import { BulkButtons, Group, SendBackButton, selectionOf } from './group.js'
+import { HeldCard, RoutedCard } from './routed.js'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {
   const { error, origin, search } = query
@@ -23,20 +23,24 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
   const text = (showsAll && query['text']) || undefined
   const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'once')
   const holders = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'slow').data?.routedTo ?? []
-  const selection: DeadSelection = text ? { text } : { all: true }
-  const hasLetters = !answer.error && (answer.data?.total ?? 0) > 0
   const label = useAbout().hidesPayloads ? 'Id or key' : 'Payload, id or key'
   const show = (query: Query) => goTo(links.deadLetters(queue, query))
   const bodyOf = (found: DeadGroups) => {
     if (search) return <Matches {...{ queue, search, found, holders }} />
-    if (error) return <OneGroup {...{ queue, error, origin, found }} />
+    if (error) return <OneGroup {...{ queue, error, origin, found, holders }} />
     return (
       <>
-        <RoutedTo holders={holders} />
-        {showsOwn(found, holders) && <AllGroups queue={queue} found={found} isFiltered={text !== undefined} />}
-        {found.routed?.map((letters) => (
-          <RoutedCard key={`${letters.areRows} ${letters.origin}`} {...{ queue, letters, selection }} />
-        ))}
+        {showsOwn(found, holders) && <AllGroups {...{ queue, found, text, holders }} />}
+        {holders.map((holder) => {
+          const others = [...(found.total > 0 ? [queue] : []), ...holders.filter((other) => other !== holder)]
+          return <HeldCard key={holder} {...{ queue, holder, text, others }} />
+        })}
+        {found.routed?.map((letters) => {
+          const title = `${letters.areRows ? 'Set aside' : 'Failed'} in ${quoted(queueTitle(letters.origin))}`
+          return (
+            <RoutedCard key={`${letters.areRows} ${letters.origin}`} holder={queue} {...{ title, letters, text }} />
+          )
+        })}
       </>
     )
   }
@@ -45,9 +49,6 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
       <Heading title="Dead letters" trail={trailTo(queue)}>
         <SearchField label={label} button="Search" value={search} onSearch={(search) => show({ search })} />
         {!showsAll && <LinkButton href={links.deadLetters(queue)}>Show all errors</LinkButton>}
-        {showsAll && hasLetters && (
-          <BulkButtons queue={queue} selection={selection} suffix={text ? ' all that match' : ' all'} />
-        )}
       </Heading>
       {showsAll && (
         <div class="row apart">
@@ -89,17 +90,28 @@ function Matches({ queue, search, found, holders }: MatchesProps) {
   )
 }
 
-function AllGroups({ queue, found, isFiltered }: { queue: string; found: DeadGroups; isFiltered: boolean }) {
-  const { groups, ungrouped, searched, total } = found
-  const read =
-    searched < total ? `${count(searched)} of ${counted(total, 'dead letter')}` : counted(total, 'dead letter')
+interface AllGroupsProps {
+  queue: string
+  found: DeadGroups
+  text: string | undefined
+  holders: readonly string[]
+}
+
+/** The buttons stand in the card, because they leave the letters of the other cards alone. */
+function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
+  const { groups, ungrouped, searched, total, routed } = found
+  const errors = counted(groups.length, 'error')
+  const isOnlyCard = !routed && holders.length === 0
+  const mayMatch = groups.length > 0 || searched < total
+  const matches = groups.reduce((sum, group) => sum + group.count, ungrouped ?? 0)
+  const read = `${matches < total ? `${count(matches)} of ` : ''}${counted(total, 'dead letter')}`
   if (total === 0) {
     return (
       <div class="card">
         <Empty
           icon="good"
           tone="good"
-          title={isFiltered ? 'No dead letters with this error' : 'No dead letters'}
+          title={text ? 'No dead letters with this error' : 'No dead letters'}
           action={<LinkButton href={links.queue(queue)}>Show the queue</LinkButton>}
         >
           A message that fails its last attempt appears here.
@@ -108,14 +120,20 @@ function AllGroups({ queue, found, isFiltered }: { queue: string; found: DeadGro
     )
   }
   return (
-    <Card title={counted(groups.length, 'error')} hint={`in ${read}`}>
+    <Card
+      title={isOnlyCard ? errors : `${routed ? 'Failed in' : 'In'} ${quoted(queueTitle(queue))}`}
+      hint={isOnlyCard ? `in ${read}` : read}
+      tools={mayMatch && <BulkButtons queue={queue} selection={selectionOf(text)} others={holders} />}
+    >
       {searched < total && (
         <p class="card-note">The groups count only these. A requeue or a purge counts all letters first.</p>
       )}
       {groups.length === 0 && <Empty icon="search" title="No error matches" />}
       <ul class="groups">
         {groups.map((group) => (
-          <Group key={group.error} queue={queue} group={group} />
+          <Group key={group.error} queue={queue} group={group}>
+            {!text && <BulkButtons queue={queue} selection={{ error: group.error }} others={holders} />}
+          </Group>
         ))}
       </ul>
       {ungrouped && (
@@ -131,17 +149,18 @@ interface OneGroupProps {
   /** The group is one of the letters that this queue has routed. */
   origin: string | undefined
   found: DeadGroups
+  holders: readonly string[]
 }
 
-function OneGroup({ queue, error, origin, found }: OneGroupProps) {
+function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
   const own = { ...found, isCut: found.searched < found.total }
   const lists = origin ? (found.routed ?? []).filter((letters) => letters.origin === origin) : [own]
   const group = lists.flatMap(({ groups }) => groups).find((each) => each.error === error)
   const mayHaveMore = lists.some(({ isCut, ungrouped }) => isCut || ungrouped)
   const buttons = origin ? (
-    <SendBackButton home={origin} selection={{ error, from: queue }} />
+    <SendBackButton queue={origin} selection={{ error, from: queue }} />
   ) : (
-    <BulkButtons queue={queue} selection={{ error }} />
+    <BulkButtons queue={queue} selection={{ error }} others={holders} />
   )
   if (!group) {
     return (
@@ -160,7 +179,9 @@ function OneGroup({ queue, error, origin, found }: OneGroupProps) {
   return (
     <>
       <ul class="card groups">
-        <Group queue={queue} group={group} isRouted={!!origin} isOpen />
+        <Group queue={queue} origin={origin} group={group} isOpen>
+          {!(origin && group.newest.origin?.part !== undefined) && buttons}
+        </Group>
       </ul>
       <Card title="Letters with this error">
         <Found queue={queue} state={origin ? undefined : 'dead'} error={error} origin={origin} />

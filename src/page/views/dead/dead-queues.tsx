@@ -1,13 +1,14 @@
 /** The queues that have dead letters, their own or routed ones. */
-import type { Overview } from '../../../http/dashboard/answers.js'
+import type { Overview, QueueSummary } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
-import { Count, NameLink, None, Text } from '../../parts/text.js'
+import { DeadCount, NameLink, None, Text } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links } from '../../text/address.js'
 import { counted } from '../../text/format.js'
+import { deadOf } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
 
 const ALL_CLEAR = { icon: 'good', tone: 'good', title: 'No dead letters' } as const
@@ -26,12 +27,22 @@ export function DeadQueuesView() {
   )
 }
 
+/** A letter counts for the queue in which it has failed. Its holder counts it too, unless those queues show all its letters. */
+function lettersOf(queue: Extract<QueueSummary, { stats: object }>, shownAtHome: number) {
+  const own = deadOf(queue)
+  const { routedFrom, stats } = queue
+  return routedFrom && stats.ready > shownAtHome ? { ...own, value: own.value + stats.ready } : own
+}
+
 function DeadQueues({ queues }: Overview) {
   const readable = queues.filter((queue) => 'stats' in queue)
+  const shownAtHome = new Map<string, number>()
+  for (const { queue, count } of readable.flatMap(({ routed = [] }) => routed))
+    shownAtHome.set(queue, count + (shownAtHome.get(queue) ?? 0))
   const rows = readable
-    .map((queue) => ({ ...queue, letters: queue.stats.dead + (queue.routedFrom ? queue.stats.ready : 0) }))
-    .filter(({ letters }) => letters > 0)
-    .sort((one, other) => other.letters - one.letters)
+    .map((queue) => ({ ...queue, letters: lettersOf(queue, shownAtHome.get(queue.name) ?? 0) }))
+    .filter(({ letters }) => letters.value > 0)
+    .sort((one, other) => other.letters.value - one.letters.value)
   const unreadable = queues.length - readable.length
   return (
     <div class="card">
@@ -52,17 +63,21 @@ function DeadQueues({ queues }: Overview) {
             {
               title: 'Lately',
               cell: ({ findings }) => {
-                const failing = findings.find(({ code }) => code === 'failing')
-                return failing ? (
-                  <span class="wraps">
-                    <Text>{failing.sentence}</Text>
-                  </span>
-                ) : (
-                  <None />
-                )
+                const failing = findings.filter(({ code }) => code === 'failing')
+                if (failing.length === 0) return <None />
+                return failing.map(({ sentence }, index) => (
+                  <p key={index} class="wraps">
+                    <Text>{sentence}</Text>
+                  </p>
+                ))
               },
             },
-            { title: 'Dead', width: 'medium', look: 'number', cell: ({ letters }) => <Count value={letters} /> },
+            {
+              title: 'Dead',
+              width: 'medium',
+              look: 'number',
+              cell: ({ name, letters }) => <DeadCount queue={name} {...letters} />,
+            },
             {
               title: 'Actions',
               width: 'wide',

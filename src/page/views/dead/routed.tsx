@@ -1,29 +1,39 @@
 /** The letters that `deadLetter({ to })` has moved: in the view of the queue that holds them, and of their first. */
-import type { DeadSelection, RoutedLetters } from '../../../http/dashboard/answers.js'
-import { Why } from '../../parts/findings.js'
+import type { DeadGroups, RoutedLetters } from '../../../http/dashboard/answers.js'
 import { Card } from '../../parts/layout.js'
+import { Empty, Loaded } from '../../parts/states.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { urlOf } from '../../text/address.js'
 import { counted } from '../../text/format.js'
 import { queueTitle, quoted } from '../../text/names.js'
-import { Group, SendBackButton } from './group.js'
+import { Group, SendBackButton, selectionOf } from './group.js'
 
 interface RoutedCardProps {
-  queue: string
+  title: string
+  holder: string
   letters: RoutedLetters
-  selection: DeadSelection
+  /** The filter of the view. */
+  text: string | undefined
+  /** The other queues in the view that hold letters of the same first queue. */
+  others?: readonly string[]
 }
 
-export function RoutedCard({ queue, letters, selection }: RoutedCardProps) {
+export function RoutedCard({ title, holder, letters, text, others = [] }: RoutedCardProps) {
   const { origin, areRows, count, isCut, groups, ungrouped } = letters
   return (
     <Card
-      title={`${areRows ? 'Set aside' : 'Failed'} in ${quoted(queueTitle(origin))}`}
+      title={title}
       hint={`${isCut ? 'at least ' : ''}${counted(count, areRows ? 'row' : 'dead letter')}`}
-      tools={!areRows && <SendBackButton home={origin} selection={{ ...selection, from: queue }} />}
+      tools={
+        !areRows && <SendBackButton queue={origin} selection={{ ...selectionOf(text), from: holder }} others={others} />
+      }
     >
       {areRows && <p class="card-note">A row is only a part of its message, so it cannot go back. Import it again.</p>}
       <ul class="groups">
         {groups.map((group) => (
-          <Group key={group.error} queue={queue} group={group} isRouted />
+          <Group key={group.error} queue={holder} origin={origin} group={group}>
+            {!areRows && !text && <SendBackButton queue={origin} selection={{ error: group.error, from: holder }} />}
+          </Group>
         ))}
       </ul>
       {ungrouped && (
@@ -33,11 +43,18 @@ export function RoutedCard({ queue, letters, selection }: RoutedCardProps) {
   )
 }
 
-/** Leads from a queue to the queues that hold its letters. */
-export function RoutedTo({ holders }: { holders: readonly string[] }) {
-  return holders.map((queue) => {
-    const remedy = { text: 'That queue shows their errors.', action: { verb: 'dead', queue } } as const
-    const advice = { reason: `wait in ${quoted(queueTitle(queue))}.`, notes: [], remedy }
-    return <Why key={queue} subject="Dead letters of this queue" advice={advice} tone="warning" />
-  })
+/** Shows the letters of `queue` that `holder` has. */
+export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCardProps, 'title' | 'letters'>) {
+  const { holder, text } = card
+  const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text }), 'once')
+  const letters = answer.data?.routed?.find(({ origin, areRows }) => origin === queue && !areRows)
+  const title = `In ${quoted(queueTitle(holder))}`
+  if (letters) return <RoutedCard {...card} title={title} letters={letters} />
+  return (
+    <Card title={title}>
+      <Loaded answer={answer} isPart>
+        {() => <Empty icon="search" title={text ? 'No error matches' : 'No dead letter of this queue was found'} />}
+      </Loaded>
+    </Card>
+  )
 }

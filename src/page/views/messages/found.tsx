@@ -18,10 +18,15 @@ interface FoundProps {
   error?: string
   /** Only the letters that this queue has routed. */
   origin?: string | undefined
+  /** Only the routed letters that had this id in their first queue. */
+  originId?: string
+  /** Gets the result of each step, joined with those before. */
+  onResult?: (result: SearchResult) => void
 }
 
-export function Found({ queue, state, text, error, origin, ofKey: key }: FoundProps) {
-  const urlAfter = (after?: string) => urlOf(['queues', queue, 'search'], { state, key, text, error, origin, after })
+export function Found({ queue, state, text, error, origin, originId, ofKey: key, onResult }: FoundProps) {
+  const urlAfter = (after?: string) =>
+    urlOf(['queues', queue, 'search'], { state, key, text, error, origin, originId, after })
   // Another query, or a change of the store, begins the search anew.
   const search = `${changes.value} ${urlAfter()}`
   const [steps, setSteps] = useState<{ search: string; sum: SearchResult }>()
@@ -32,7 +37,9 @@ export function Found({ queue, state, text, error, origin, ofKey: key }: FoundPr
   // One press searches until the next match.
   const isSearching = sum?.next !== undefined && sum.messages.length === earlier?.messages.length
   useLayoutEffect(() => {
-    if (isSearching && answer.data) goOn()
+    if (!answer.data || !sum) return
+    onResult?.(sum)
+    if (isSearching) goOn()
   }, [answer.data])
   return (
     <Loaded answer={sum && !answer.error ? { ...answer, data: sum, steady: sum } : answer} isPart>

@@ -1,5 +1,6 @@
 /** One message: why it is where it is, its errors, its payload, its result, its log and its headers. */
 
+import { useRef, useState } from 'preact/hooks'
 import type { LogLine } from '../../../contract/driver.js'
 import type { Advice } from '../../../contract/finding.js'
 import { STEP } from '../../../contract/names.js'
@@ -17,40 +18,61 @@ import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, trailTo, urlOf } from '../../text/address.js'
 import { count, dateAndTime, duration, timeOfDay } from '../../text/format.js'
-import { labelOfMessage } from '../../text/labels.js'
-import { queueTitle } from '../../text/names.js'
+import { type Label, MESSAGE_STATES } from '../../text/labels.js'
+import { asShown, nameOfMessage } from '../../text/letters.js'
+import { queueTitle, quoted } from '../../text/names.js'
+import { LetterSearch } from './letter-search.js'
 
 const RETRY_VERBS: Partial<Record<Message['state'], string>> = { delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
 export function MessageView({ queue, id, number }: { queue: string; id: string; number: string | undefined }) {
   const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id, number }))
   const fresh = answer.error ? undefined : answer.steady
+  const state = number === undefined ? fresh?.explanation.state : undefined
+  const lastName = useRef<string>()
+  if (fresh?.message) lastName.current = nameOfMessage(fresh.message)
+  const [hasLetters, setHasLetters] = useState(false)
+  const isOtherId = state === 'unknown' && hasLetters
   return (
     <>
       <Heading
-        title={fresh?.message?.origin?.id ?? id}
+        title={lastName.current ?? id}
         trail={trailTo(queue)}
-        badge={fresh && <Badge label={labelOfMessage(fresh.explanation.state, fresh.message?.origin)} />}
+        badge={fresh && !isOtherId && <Badge label={labelOf(fresh)} />}
       >
         {fresh?.message && <Actions queue={queue} message={fresh.message} />}
-        {fresh?.explanation.state === 'unknown' && (
+        {state === 'unknown' && !isOtherId && (
           <LinkButton href={links.deadLetters(queue, { search: id })}>Search dead letters</LinkButton>
         )}
       </Heading>
       <Loaded answer={answer}>
-        {(_, { explanation, advice, message }) => (
+        {(_, detail) => (
           <>
-            <Why
-              subject="This message"
-              advice={withoutKeyNote(advice)}
-              tone={labelOfMessage(explanation.state, message?.origin)[1]}
-              except={message?.origin && !message.endedAt ? ['retry', 'cancel', 'send-back'] : ['retry', 'cancel']}
-            />
-            {message && <Body message={message} />}
+            {!isOtherId && <Reason {...detail} />}
+            {(state === 'unknown' || state === 'dead-elsewhere') && (
+              <LetterSearch {...{ queue, id }} mayOpen={!lastName.current} onFound={() => setHasLetters(true)} />
+            )}
+            {detail.message && <Body queue={queue} stored={detail.message} />}
           </>
         )}
       </Loaded>
     </>
+  )
+}
+
+function labelOf({ explanation, message }: MessageDetail): Label {
+  return MESSAGE_STATES[message?.origin && asShown(message).state === 'dead' ? 'dead' : explanation.state]
+}
+
+function Reason(detail: MessageDetail) {
+  const { advice, message } = detail
+  return (
+    <Why
+      subject="This message"
+      advice={withoutKeyNote(advice)}
+      tone={labelOf(detail)[1]}
+      except={message?.origin && !message.endedAt ? ['retry', 'cancel', 'send-back'] : ['retry', 'cancel']}
+    />
   )
 }
 
@@ -63,7 +85,7 @@ function withoutKeyNote(advice: Advice): Advice {
 }
 
 function Actions({ queue, message }: { queue: string; message: Message }) {
-  const { id, state, number } = message
+  const { id, state, number, origin } = message
   if (number !== undefined)
     return id.startsWith(STEP) ? null : (
       <Action icon="retry" onClick={() => confirmRerun(queue, id, number)}>
@@ -72,8 +94,8 @@ function Actions({ queue, message }: { queue: string; message: Message }) {
     )
   return (
     <>
-      {state === 'dead' ? (
-        <Action icon="trash" onClick={() => confirmPurge(queue, id)}>
+      {state === 'dead' || origin ? (
+        <Action icon="trash" onClick={() => confirmPurge(queue, message)}>
           Purge
         </Action>
       ) : (
@@ -83,8 +105,13 @@ function Actions({ queue, message }: { queue: string; message: Message }) {
       )}
       <LetterActions queue={queue} message={message} />
       {RETRY_VERBS[state] && (
-        <Action icon={state === 'delayed' ? 'play' : 'retry'} look="primary" onClick={() => retry(queue, id)}>
+        <Action
+          icon={state === 'delayed' ? 'play' : 'retry'}
+          look="primary"
+          onClick={() => retry(queue, id, nameOfMessage(message))}
+        >
           {RETRY_VERBS[state]}
+          {origin && ' here'}
         </Action>
       )}
     </>
@@ -114,7 +141,8 @@ function LetterActions({ queue, message }: { queue: string; message: Message }) 
   )
 }
 
-function Body({ message }: { message: Message }) {
+function Body({ queue, stored }: { queue: string; stored: Message }) {
+  const message = asShown(stored)
   const { errors, payload, progress, cursor, result, log, headers = {} } = message
   const headerFacts = Object.entries(headers)
   return (
@@ -147,7 +175,7 @@ function Body({ message }: { message: Message }) {
       </div>
       <div class="stack">
         <Card title="Details">
-          <Facts facts={factsOf(message)} />
+          <Facts facts={factsOf(queue, stored)} />
         </Card>
         {payload && (
           <Card title="Headers" class="headers">
@@ -163,22 +191,28 @@ function Body({ message }: { message: Message }) {
   )
 }
 
-function factsOf({ state, attempt, priority, key, consumer, id, origin, ...instants }: Message): Fact[] {
+function factsOf(queue: string, stored: Message): Fact[] {
+  const { state, attempt, priority, key, consumer, id, origin, ...instants } = asShown(stored)
+  const isAsRouted = state !== stored.state
   const instant = (at: number | undefined) => (at === undefined ? undefined : <Instant at={at} />)
   const { claimedAt, endedAt } = instants
   return [
     ['Failed in', origin && <NameLink key="home" href={links.queue(origin.queue)} name={queueTitle(origin.queue)} />],
-    ['Id here', origin && id],
     [state === 'dead' || endedAt ? 'Attempts' : 'Attempt', count(attempt)],
+    [
+      `Attempts in ${quoted(queueTitle(origin?.queue ?? ''))}`,
+      origin && !isAsRouted ? count(origin.attempts) : undefined,
+    ],
     ['Priority', count(priority)],
     ['Key', key],
     ['Consumer', consumer],
-    ['Enqueued', instant(instants.enqueuedAt)],
+    ['Enqueued', isAsRouted ? undefined : instant(instants.enqueuedAt)],
     ['Due', instant(instants.dueAt)],
     ['Claimed', instant(claimedAt)],
     ['Ended', instant(endedAt)],
     ['Took', claimedAt && endedAt && took(endedAt - claimedAt)],
     ['Died', instant(instants.deadAt)],
+    [`Id in ${quoted(queueTitle(queue))}`, origin && id],
   ]
 }
 

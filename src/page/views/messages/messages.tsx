@@ -4,12 +4,14 @@ import type { MessagePage, MessageState } from '../../../http/dashboard/answers.
 import { LinkButton, SearchField, Tabs } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
+import { Text } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { count } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
+import { listOfQueues } from '../../text/letters.js'
 import { Found } from './found.js'
 import { MessageTable } from './table.js'
 
@@ -18,7 +20,7 @@ const NO_MESSAGES: Record<MessageState, string> = {
   ready: 'No message is ready',
   claimed: 'No message is claimed',
   delayed: 'No message is delayed',
-  dead: 'No message is dead',
+  dead: 'No dead letter lies in this queue',
   finished: 'The history has no such message',
 }
 const STATES = Object.keys(NO_MESSAGES) as MessageState[]
@@ -27,10 +29,12 @@ interface QueueMessagesProps {
   queue: string
   stats: QueueStats
   hasHistory: boolean
+  /** The other queues that hold dead letters of this queue. */
+  holders: readonly string[]
   query: Query
 }
 
-export function QueueMessages({ queue, stats, hasHistory, query }: QueueMessagesProps) {
+export function QueueMessages({ queue, stats, hasHistory, holders, query }: QueueMessagesProps) {
   const { search, after } = query
   const states = STATES.filter((state) => hasHistory || state !== 'finished')
   const chosen = states.find((state) => state === query['state'])
@@ -65,6 +69,13 @@ export function QueueMessages({ queue, stats, hasHistory, query }: QueueMessages
         <Found queue={queue} state={state} text={search} ofKey={inHistory?.key} />
       ) : (
         <Page queue={queue} state={state ?? 'ready'} after={after} ofKey={inHistory?.key} />
+      )}
+      {state === 'dead' && holders.length > 0 && (
+        <div class="card-foot">
+          <a href={links.deadLetters(queue, { search })}>
+            <Text>{`Show the dead letters in ${listOfQueues(holders)} too`}</Text>
+          </a>
+        </div>
       )}
     </Card>
   )

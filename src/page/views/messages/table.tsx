@@ -5,7 +5,8 @@ import { Table } from '../../parts/table.js'
 import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { links } from '../../text/address.js'
-import { labelOfMessage } from '../../text/labels.js'
+import { MESSAGE_STATES } from '../../text/labels.js'
+import { asShown, nameOfMessage } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
 
 const INSTANTS = {
@@ -23,9 +24,11 @@ interface MessageTableProps {
   state?: MessageState | undefined
 }
 
-export function MessageTable({ queue, messages, state }: MessageTableProps) {
+export function MessageTable({ queue, messages: stored, state }: MessageTableProps) {
   const { hidesPayloads } = useAbout()
-  const [title, instant] = INSTANTS[state ?? 'ready']
+  const messages = stored.map(asShown)
+  const areDead = messages.every((message) => message.state === 'dead')
+  const [title, instant] = INSTANTS[areDead && state !== 'finished' ? 'dead' : (state ?? 'ready')]
   const hasKeys = useEver(messages.some(({ key }) => key !== undefined))
   const hasErrors = useEver(hidesPayloads || messages.some(({ errors, origin }) => errors.length > 0 || origin))
   const hasOrigins = useEver(messages.some(({ origin }) => origin))
@@ -50,7 +53,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
         (!state || state === 'finished') && {
           title: 'State',
           width: 'medium',
-          cell: ({ state, origin }) => <Badge label={labelOfMessage(state, origin)} />,
+          cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} />,
         },
         hasKeys && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
@@ -65,7 +68,7 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
           title: 'Last error',
           cell: ({ errors, origin }) => <Snippet text={errors.at(-1) ?? origin?.reason} />,
         },
-        { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
+        { title: areDead ? 'Attempts' : 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
         { title, width: 'medium', look: 'number', cell: (message) => <When at={message[instant]} /> },
       ]}
     />
@@ -95,8 +98,6 @@ interface MessageLinkProps {
   origin?: Message['origin']
 }
 
-/** A routed letter shows its first id, which the user knows. */
 export function MessageLink({ queue, id, number, origin }: MessageLinkProps) {
-  const part = origin?.part === undefined ? '' : `, part ${origin.part}`
-  return <NameLink href={links.message(queue, id, number)} name={(origin?.id ?? id) + part} isId />
+  return <NameLink href={links.message(queue, id, number)} name={nameOfMessage({ id, origin })} isId />
 }

@@ -10,6 +10,7 @@ import { Age, Count, DeadCount, NameLink, Text } from '../../parts/text.js'
 import { links } from '../../text/address.js'
 import { sentence } from '../../text/format.js'
 import type { Label } from '../../text/labels.js'
+import { deadOf } from '../../text/letters.js'
 import { type Entry, isTroubled } from './order.js'
 
 const COUNTER_TITLES = ['Ready', 'Oldest', 'Claimed', 'Delayed', 'Dead']
@@ -98,13 +99,14 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
   return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
 }
 
-function Counters({ name, stats, arrivals, finishes }: Extract<QueueSummary, { stats: object }>) {
+function Counters(queue: Extract<QueueSummary, { stats: object }>) {
+  const { name, stats, arrivals, finishes } = queue
   const values = [
     <Count key="ready" value={stats.ready} />,
     <Age key="oldest" ms={stats.oldestReadyAgeMs} />,
     <Count key="claimed" value={stats.claimed} />,
     <Count key="delayed" value={stats.delayed} />,
-    <DeadCount key="dead" queue={name} value={stats.dead} />,
+    <DeadCount key="dead" queue={name} {...deadOf(queue)} />,
   ]
   return (
     <>

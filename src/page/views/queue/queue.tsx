@@ -13,8 +13,8 @@ import { pause, resume } from '../../state/actions.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
+import { deadOf } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
-import { RoutedTo } from '../dead/routed.js'
 import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
@@ -46,7 +46,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
           </Action>
         )}
         {fresh && (
-          <Action icon="trash" onClick={() => confirmRemove('queue', queue)}>
+          <Action icon="trash" onClick={() => confirmRemove('queue', queue, fresh)}>
             Remove queue
           </Action>
         )}
@@ -54,9 +54,8 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
       <Loaded answer={answer}>
         {(history, steady) => (
           <>
-            {(steady.findings.length > 0 || !(answer.error || steady.routedTo)) && <Diagnosis {...steady} />}
-            <RoutedTo holders={steady.routedTo ?? []} />
-            <Counters queue={queue} stats={history.stats} hasRouted={!!steady.routedTo} />
+            {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
+            <Counters queue={queue} history={history} />
             <Pipelines {...history} />
             {steady.failingKeys && (
               <FailingKeys queue={queue} list={steady.failingKeys} canResume={!!steady.settings.perKey} />
@@ -68,7 +67,13 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             </div>
             <LargestKeys stats={history.stats} />
             <KeyLimitsCard key={queue} path={['queues', queue, 'key-limits']} />
-            <QueueMessages queue={queue} stats={history.stats} hasHistory={!!history.settings.history} query={query} />
+            <QueueMessages
+              queue={queue}
+              stats={history.stats}
+              hasHistory={!!history.settings.history}
+              holders={steady.routedTo ?? []}
+              query={query}
+            />
           </>
         )}
       </Loaded>
@@ -90,16 +95,17 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
 }
 
 /** A store has one counter for forwarded messages and routed dead letters, so neither counts as done. */
-function Counters({ queue, stats, hasRouted }: { queue: string; stats: QueueHistory['stats']; hasRouted: boolean }) {
+function Counters({ queue, history }: { queue: string; history: QueueHistory }) {
+  const { stats, routed } = history
   const counters = Object.entries({
     Ready: <Count value={stats.ready} />,
     Oldest: <Age ms={stats.oldestReadyAgeMs} />,
     Claimed: <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
-    Dead: <DeadCount queue={queue} value={stats.dead} />,
+    Dead: <DeadCount queue={queue} {...deadOf(history)} />,
     Done: <Count value={stats.ackedTotal} />,
     ...(stats.forwardedTotal > 0 && {
-      [hasRouted ? 'Failed or moved' : 'Moved']: <Count value={stats.forwardedTotal} />,
+      [routed ? 'Failed or moved' : 'Moved']: <Count value={stats.forwardedTotal} />,
     }),
   })
   return (

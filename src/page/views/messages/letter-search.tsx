@@ -1,0 +1,39 @@
+/** Finds a routed letter by the id that the user knows. The queue that holds the letter has it under another id. */
+import type { QueueHistory, SearchResult } from '../../../http/dashboard/answers.js'
+import { Card } from '../../parts/layout.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, urlOf } from '../../text/address.js'
+import { queueTitle, quoted } from '../../text/names.js'
+import { Found } from './found.js'
+
+interface LetterSearchProps {
+  /** The first queue of the letter, or the queue that holds it. */
+  queue: string
+  id: string
+  /** The view has nothing else to show, so the only letter with this id takes its place. */
+  mayOpen: boolean
+  onFound: () => void
+}
+
+export function LetterSearch({ queue, id, mayOpen, onFound }: LetterSearchProps) {
+  const { routedFrom, routedTo = [] } = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'once').data ?? {}
+  const holders = routedFrom ? [queue, ...routedTo] : routedTo
+  return holders.map((holder) => {
+    const onResult = ({ messages: [letter, another], next }: SearchResult) => {
+      if (!letter) return
+      onFound()
+      if (mayOpen && holders.length === 1 && !another && !next) location.replace(links.message(holder, letter.id))
+    }
+    return (
+      <Card key={holder} title={`Dead letters with this id in ${quoted(queueTitle(holder))}`}>
+        <Found
+          queue={holder}
+          state={undefined}
+          origin={holder === queue ? undefined : queue}
+          originId={id}
+          onResult={onResult}
+        />
+      </Card>
+    )
+  })
+}

@@ -12,15 +12,32 @@ import { hasFailed } from './wiring.js'
 /** The subscribers that user code has made with the `subscribe` of a flow. */
 export const userSubscribers = new WeakSet<Link>()
 
+/** The questions that wait for their second look. */
+const secondLooks: (() => void)[] = []
+
 /**
- * Answers during the unsubscribe of the chain. So a caught message is back in its queue before `retry` subscribes
- * again, and keeps its place. `scope` is the scope of the chain's sink.
+ * Answers after the unsubscribe of the chain, and before the next subscription to any flow. So a caught message is back
+ * in its queue before `retry` claims again, and keeps its place. `scope` is the scope of the chain's sink.
  */
 export function askIfUncaught(chain: readonly Link[], scope: Scope): AskIfUncaught {
+  lookAgain()
   const root = chain.at(-1) as Link
   // Another root may be the input of a `share`, which hides the operators that catch the error.
   const isFinal = userSubscribers.has(root) || !observesCompletion(root)
   const isAlone = chain.length === 1 && !scope.askIfUncaught
   const ask: AskIfUncaught = scope.askIfUncaught ?? ((answer) => answer(isFinal && (isAlone || hasFailed(root))))
-  return isAlone ? ask : (answer) => chain[0]?.add(() => ask(answer))
+  return isAlone ? ask : (answer) => chain[0]?.add(() => askTwice(ask, answer))
+}
+
+/** `catchError` unsubscribes before it subscribes to a `throwError`. So an error that looks caught may still be passed on. */
+function askTwice(ask: AskIfUncaught, answer: (isUncaught: boolean) => void): void {
+  ask((isUncaught) => {
+    if (isUncaught) return answer(true)
+    secondLooks.push(() => ask(answer))
+    queueMicrotask(lookAgain)
+  })
+}
+
+function lookAgain(): void {
+  while (secondLooks.length > 0) secondLooks.shift()?.()
 }

@@ -27,6 +27,7 @@ const check = rx.tap(userOf)
 const lanes = mergeMap(work, 4)
 const inRxjs = rx.mergeMap(handle(work), 4)
 const byHand = rx.mergeMap(({ ack }) => ack())
+const passOn = rx.catchError((error) => rx.throwError(() => error))
 const subscribe = (flow) => flow.forEach(() => {})
 
 /** Restarts a worker after each error. The sixth of its twelve messages has no user. */
@@ -48,6 +49,17 @@ it.each([
   ['tap before handle, without a grace', [check, inRxjs], { graceMs: 0 }],
   ['tap, with an operator downstream of the handler', [check, lanes, rx.tap(() => {})]],
   ['tap before a catchError that throws', [check, rx.catchError(() => userOf({ payload: {} })), lanes]],
+  ['tap before a catchError with throwError', [check, passOn, lanes]],
+  ['tap before two of them', [check, passOn, passOn, lanes]],
+  ['tap, with that catchError downstream of the handler', [check, lanes, passOn]],
+  ['tap, with that catchError on both sides of the handler', [check, passOn, lanes, passOn]],
+  ['tap before that catchError and handle', [check, passOn, inRxjs]],
+  ['tap before handle and that catchError', [check, inRxjs, passOn]],
+  ['tap before that catchError, with a subscriber', [check, passOn, lanes], { sink: subscribe }],
+  [
+    'tap before a retry whose delay passes the error on',
+    [check, rx.retry({ delay: (error) => rx.throwError(() => error) }), lanes],
+  ],
   ['tap before share', [check, rx.share(), lanes]],
   ['tap before merge', [check, (flow) => merge([flow]), lanes], { sink: subscribe }],
   ['tap in a route', [route(() => 'a', { a: rx.pipe(check, lanes) })], { sink: subscribe }],
@@ -168,6 +180,17 @@ it.each([
     const queue = testQueue('a', undefined, { maxDeliveries: 1, onWarning: ({ kind }) => warnings.push(kind) })
     await expect(run(pipe(queue.source(), ...operators, lanes))).rejects.toThrow()
     expect([await queue.stats(), warnings]).toMatchObject([{ ready: 1, dead: 0 }, []])
+  }),
+)
+
+it.each([
+  ['upstream', (late) => [late, lanes]],
+  ['downstream', (late) => [lanes, late]],
+])('a catchError %s of the handler that passes the error on later causes a warning about that error', (_, around) =>
+  marbles(async (helpers) => {
+    const late = rx.catchError((error) => wait(5).then(() => Promise.reject(error)))
+    const { warnings } = await restarts(helpers, [check, ...around(late)], { graceMs: 5 })
+    expect(warnings).toEqual(['MILLRACE_STALLED:uncounted-error'])
   }),
 )
 

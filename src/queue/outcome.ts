@@ -1,8 +1,10 @@
+import type { Timer } from '../contract/clock.js'
 import { BackendUnavailableError, describeValue } from '../contract/errors.js'
 import type { Outcome, ReceiveOptions } from '../contract/queue.js'
 import { deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import { FIRST_ANSWER_MS } from '../engine/consumer/receive.js'
+import { isTimeUp } from '../engine/store/store-call.js'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
 
 /**
@@ -19,11 +21,25 @@ export async function outcomeOf<T>(
   if (signal?.aborted) throw cancelled(signal)
   if (timeoutMs === 0) return readOutcome(watch, id, false, signal)
   const { promise, resolve, reject } = deferred<Outcome>()
-  let isTimeUp = false
+  let isLastRead = false
+  /** Set while the call waits out an outage under `waitForStoreMs`. The watch goes on reading meanwhile. */
+  let outage: { readonly since: number; readonly timer: Timer } | undefined
   const onRead = (outcome: Outcome) => {
-    if (outcome.state !== 'pending' || isTimeUp) resolve(outcome)
+    outage?.timer.stop()
+    outage = undefined
+    if (outcome.state !== 'pending' || isLastRead) resolve(outcome)
   }
-  const read = (left: AbortSignal) => readOutcome(watch, id, true, left).then(onRead, reject)
+  const onError = (error: unknown, since: number) => {
+    const leftMs = isTimeUp(error) && queue.storeWaits?.goOnAfter(queue.clock.now() - since, error)
+    if (leftMs) outage ??= { since, timer: queue.clock.after(leftMs, () => reject(error)) }
+    else reject(error)
+  }
+  const read = (left: AbortSignal) => {
+    const since = outage?.since ?? queue.clock.now()
+    return readOutcome(watch, id, true, left).then(onRead, (error) =>
+      onError(left.aborted ? left.reason : error, since),
+    )
+  }
   const waiter: Waiter = { id, resolve, reject, read }
   const onSilence = () => {
     const cause = queue.hints.outage
@@ -31,7 +47,7 @@ export async function outcomeOf<T>(
     reject(new BackendUnavailableError(`cannot read the outcome of message ${describeValue(id)}: ${why}`, { cause }))
   }
   const onTime = () => {
-    isTimeUp = true
+    isLastRead = true
     timer = queue.clock.after(FIRST_ANSWER_MS, onSilence)
     void watch.read(waiter)
   }
@@ -39,6 +55,7 @@ export async function outcomeOf<T>(
   const leave = () => {
     watch.delete(waiter)
     timer?.stop()
+    outage?.timer.stop()
   }
   const forgetSignal = onAbort(signal, () => {
     leave()

@@ -7,7 +7,13 @@
 
 import { waitAtMost } from '../contract/clock.js'
 import { isCodecOutage } from '../contract/codec-calls.js'
-import { BackendUnavailableError, describeValue, RequestFailedError, RequestTimeoutError } from '../contract/errors.js'
+import {
+  BackendUnavailableError,
+  CancelledError,
+  describeValue,
+  RequestFailedError,
+  RequestTimeoutError,
+} from '../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { requestId } from '../contract/names.js'
 import type { Outcome, RequestOptions } from '../contract/queue.js'
@@ -15,6 +21,7 @@ import { deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { CALL_BOUND_MS } from '../engine/store/store-call.js'
 import { enqueue } from './enqueue.js'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
 
@@ -44,11 +51,14 @@ export class Requester<T> implements Member {
     queue.assertUsable()
     if (signal?.aborted) throw cancelled(signal)
     const id = requestId(timeoutMs, queue.session.nextId())
-    const endsAt = queue.clock.now() + timeoutMs - ROUNDING_MS
+    const beganAt = queue.clock.now()
+    const endsAt = beganAt + timeoutMs - ROUNDING_MS
     const { promise, resolve, reject } = deferred<Outcome>()
     const waiter: Waiter = { id, resolve, reject, read: (left) => this.#read(waiter, stored, left) }
     let hasFailed = false
-    const stored: Promise<unknown> = enqueue(queue, [{ ...options, id, payload }], { isWithdrawn: () => hasFailed })
+    const tries = queue.storeWaits && new AbortController()
+    const conditions = { isWithdrawn: () => hasFailed, signal: tries?.signal }
+    const stored: Promise<unknown> = enqueue(queue, [{ ...options, id, payload }], conditions)
     this.#watch.add(waiter)
     const cleanedUp = this.#track(this.#cancelAtEnd(waiter, stored, promise))
     const timer = queue.clock.after(timeoutMs, () => reject(this.#timeoutError(timeoutMs)))
@@ -62,6 +72,7 @@ export class Requester<T> implements Member {
       return resultOf(outcome)
     } catch (error) {
       hasFailed = true
+      if (tries) this.#endTries(tries, stored, beganAt + CALL_BOUND_MS)
       // Otherwise a consumer could start a request that has rejected.
       await this.#waitBriefly(cleanedUp)
       throw error
@@ -79,6 +90,14 @@ export class Requester<T> implements Member {
     return NOTHING_RELEASED
   }
 
+  /** Ends the enqueue of a failed request at its usual time. With `waitForStoreMs`, its repeats would keep the process alive. */
+  #endTries(tries: AbortController, stored: Promise<unknown>, at: number): void {
+    const { clock } = this.#queue
+    const timer = clock.after(Math.max(0, at - clock.now()), () => tries.abort())
+    const stopTimer = () => timer.stop()
+    stored.then(stopTimer, stopTimer)
+  }
+
   /** Makes a close wait for a cancel. */
   #track(cancelling: Promise<void>): Promise<void> {
     const { hints } = this.#queue
@@ -94,7 +113,7 @@ export class Requester<T> implements Member {
   async #cancelAtEnd({ id, reject }: Waiter, stored: Promise<unknown>, ended: Promise<unknown>): Promise<void> {
     let isRefused = false
     await stored.catch((error) => {
-      isRefused = !(error instanceof BackendUnavailableError)
+      isRefused = !(error instanceof BackendUnavailableError || error instanceof CancelledError)
       reject(error)
     })
     await ended.catch(() => {})
@@ -107,13 +126,16 @@ export class Requester<T> implements Member {
 
   /** Before it has answered the enqueue, the store may not know the request. */
   async #read({ id, resolve, reject }: Waiter, stored: Promise<unknown>, left: AbortSignal): Promise<void> {
+    const { clock, storeWaits } = this.#queue
+    const beganAt = clock.now()
     try {
       await stored
       const outcome = await readOutcome(this.#watch, id, false, left)
       if (outcome.state !== 'pending') resolve(outcome)
     } catch (error) {
       // After an outage, the next poll reads the reply.
-      if (!(error instanceof BackendUnavailableError || isCodecOutage(error))) reject(error)
+      if (error instanceof BackendUnavailableError) storeWaits?.warnIfLong(clock.now() - beganAt, error)
+      else if (!isCodecOutage(error)) reject(error)
     }
   }
 

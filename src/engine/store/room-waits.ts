@@ -14,6 +14,8 @@ const WHOLE_QUEUE = Symbol('the whole queue')
 type Key = string | undefined | typeof WHOLE_QUEUE
 
 export class RoomWaits {
+  /** When a call has last found no room. */
+  fullAt = Number.NEGATIVE_INFINITY
   /** The calls of each key, the running one first. Each is a function that starts the call if its turn has come. */
   readonly #calls = new Map<Key, Set<() => void>>()
   readonly #closed = new AbortController()
@@ -27,7 +29,7 @@ export class RoomWaits {
     const waitForKeys = (): Promise<R> =>
       retryWhileFull(
         () => this.#waitForQueue(signal, send),
-        (ms) => pause(this.clock, ms, signal, this.#closed.signal),
+        (ms) => this.#pause(ms, signal),
       )
     return this.#inTurn([...new Set(keys)], signal, waitForKeys)
   }
@@ -47,9 +49,14 @@ export class RoomWaits {
       retryWhileFull(send, (ms, refusal) => {
         if (refusal.key !== undefined) throw refusal
         this.#fullUntil = this.clock.now() + ms + LONGEST_PAUSE_MS
-        return pause(this.clock, ms, signal, this.#closed.signal)
+        return this.#pause(ms, signal)
       }),
     )
+  }
+
+  #pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+    this.fullAt = this.clock.now()
+    return pause(this.clock, ms, signal, this.#closed.signal)
   }
 
   /** Runs a task when the earlier tasks of all its keys have ended, and in this tick if there are none. */

@@ -7,7 +7,8 @@ import { readyPayloads, type Scenario, testOnEachStore } from './wire.js'
 
 /** Longer than the 10 s that an enqueue waits by default. */
 const OUTAGE_MS = Number(process.env.OUTAGE_MS ?? 11_000)
-const PATIENT = { waitForStoreMs: 3_600_000 }
+const HOUR_MS = 3_600_000
+const PATIENT = { waitForStoreMs: HOUR_MS }
 const PAYLOADS = idsOf(1_000)
 /** Each store's request to store a message has its key in it. */
 const key = 'the-lost-answer'
@@ -53,6 +54,49 @@ scenarios.set('a close ends the waiting enqueues', async (open) => {
   await noticeOutage()
   await queue.close()
   expect(await ended).toMatchObject(new Array(2).fill({ reason: { name: 'ClosedError' } }))
+})
+
+for (const age of ['was used before', 'is new'])
+  scenarios.set(`a producer that ${age} warns, and the clocks of its messages keep running`, async (open) => {
+    const warnings: string[] = []
+    const { queue, direct, cut, mend } = await open({ ...PATIENT, onWarning: ({ code }) => warnings.push(code) })
+    if (age !== 'is new') await queue.enqueue('warms the client up', { delayMs: 2 * HOUR_MS })
+    await cut()
+    const codes = idsOf(100).map((payload) => queue.enqueue(payload, { ttlMs: 3_000 }))
+    const reminder = queue.enqueue('reminder', { id: 'reminder', delayMs: HOUR_MS })
+    const last = queue.enqueue('last')
+    await until('the producer has warned', () => warnings.includes('MILLRACE_UNREACHABLE'))
+    const [taken] = await Promise.all([direct.take(), mend(), ...codes, reminder, last])
+    expect([taken, await direct.tryTake()]).toEqual(['last', undefined])
+    // The warning has come after 10 s.
+    const { enqueuedAt, dueAt } = await direct.get('reminder')
+    expect(dueAt - enqueuedAt).toBeLessThan(HOUR_MS - 9_000)
+  })
+
+scenarios.set('a producer warns while its server is frozen', async (open) => {
+  const warnings: string[] = []
+  const { queue, direct, network, mend } = await open({ ...PATIENT, onWarning: ({ code }) => warnings.push(code) })
+  await queue.size()
+  network.hold('requests')
+  const first = queue.enqueue('first')
+  await until('the producer has warned', () => warnings.includes('MILLRACE_UNREACHABLE'))
+  await Promise.all([mend(), first])
+  expect(await readyPayloads(direct)).toEqual(['first'])
+})
+
+scenarios.set('an outcome, a request and an ack outlast a restart', async (open) => {
+  const { queue, direct, cut, mend } = await open(PATIENT)
+  const { id } = await queue.enqueue('job')
+  const delivery = await queue.receive()
+  await cut()
+  const calls = [
+    delivery.ack('done'),
+    queue.outcome(id, { timeoutMs: HOUR_MS }),
+    queue.request('?', { timeoutMs: HOUR_MS }),
+  ]
+  const replying = direct.receive().then((request) => request.ack('reply'))
+  const [answers] = await Promise.all([Promise.all(calls), pause(OUTAGE_MS).then(mend), replying])
+  expect(answers).toEqual(['settled', { state: 'done', result: 'done' }, 'reply'])
 })
 
 testOnEachStore(scenarios)

@@ -1,0 +1,223 @@
+/** `waitForStoreMs` beyond the enqueue itself: its warning, the times of a waiting message, and the other calls. */
+import { Queue, Topic } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { frames } from '../marbles/handlers.js'
+import { upTo } from '../support/pipelines.js'
+
+const PATIENT = { waitForStoreMs: 3_600_000 }
+const UNAVAILABLE = 'BackendUnavailableError'
+
+/** `queue` and `topic` meet the outages. `direct` reaches the same queue without faults. */
+function rigIn({ scheduler }: MarbleHelpers, options: object) {
+  const store = memoryBackend({ scheduler })
+  const backend = faultyBackend(store)
+  const now = () => scheduler.now()
+  const warnings: { code: string; at: number }[] = []
+  const all = { backend, onWarning: ({ code }) => warnings.push({ code, at: now() }), ...options }
+  return {
+    now,
+    warnings,
+    backend,
+    queue: new Queue<unknown>('q', all),
+    topic: new Topic<unknown>('t', all),
+    direct: new Queue<unknown>('q', { backend: store }),
+    /** Fulfils when the store is back. */
+    downFor(ms: number, kind: FaultKind = 'fail-request') {
+      const outage = backend.inject({ verb: '*', kind, times: Number.POSITIVE_INFINITY })
+      return frames(ms).then(() => outage.remove())
+    },
+    endOf: (call: Promise<unknown>) => call.catch(({ name }) => ({ name, at: now() })),
+  }
+}
+
+const play = (options: object, test: (rig: ReturnType<typeof rigIn>) => Promise<unknown>) =>
+  marbles((helpers) => test(rigIn(helpers, options)))
+
+describe.each(['fail-request', 'drop-request'] as const)('a long wait warns (%s)', (kind) => {
+  const open = ({ queue }) => queue.size()
+  const openTopic = ({ topic }) => topic.groups()
+  const withNewGroup = ({ topic }) => Promise.all([topic.group('new').catch(() => {}), topic.publish(1)])
+  const receive = ({ queue }) => queue.enqueue(1).then(() => queue.receive({ timeoutMs: 1_000 }))
+
+  it.each([
+    ['the first enqueue', () => {}, ({ queue }) => queue.enqueue(1)],
+    ['a later enqueue', open, ({ queue }) => queue.enqueue(1)],
+    ['the first publish', () => {}, ({ topic }) => topic.publish(1)],
+    ['a later publish', openTopic, ({ topic }) => topic.publish(1)],
+    ['a publish that waits for a new group', openTopic, withNewGroup],
+    ['an outcome', open, ({ queue }) => queue.outcome('x')],
+    ['a request', open, ({ queue, endOf }) => endOf(queue.request(1, { timeoutMs: 30_000 }))],
+    ['an ack', receive, (_, delivery) => delivery.ack()],
+  ])('in %s', (_, prepare, call) =>
+    play({ ...PATIENT, leaseMs: 60_000 }, async (rig) => {
+      const prepared = await prepare(rig)
+      await Promise.all([rig.downFor(25_000, kind), call(rig, prepared)])
+      expect(rig.warnings).toEqual([{ code: 'MILLRACE_UNREACHABLE', at: expect.any(Number) }])
+      expect(rig.warnings[0].at).toSatisfy((at) => at >= 10_000 && at <= 12_000)
+    }),
+  )
+})
+
+it('a wait for room, and an outage of 8 s, cause no warning', () =>
+  play({ ...PATIENT, limits: { maxLength: 1 } }, async ({ queue, direct, downFor, warnings }) => {
+    await queue.enqueue(1)
+    const waiting = queue.enqueue(2, { waitForRoom: true })
+    await frames(20_000)
+    await downFor(8_000)
+    await direct.purge()
+    await waiting
+    expect(warnings).toEqual([])
+  }))
+
+describe.each(['was used before', 'is new'])('the outage of a queue that %s', (age) => {
+  const inOutage = (options: object, test: Parameters<typeof play>[1]) =>
+    play({ ...PATIENT, ...options }, async (rig) => {
+      if (age !== 'is new') await rig.queue.size()
+      await test(rig)
+    })
+
+  it.each([
+    [12_000, {}],
+    [7_000, {}],
+    [12_000, { waitForRoom: true }],
+  ])('lets codes expire in %i ms with %o, although a worker waits for them', (ms, options) =>
+    inOutage({ whenExpired: 'dead-letter' }, async ({ queue, direct, downFor }) => {
+      const taken = direct.take({ timeoutMs: 20_000 })
+      await Promise.all([downFor(ms), ...upTo(100).map((n) => queue.enqueue(n, { ttlMs: 3_000, ...options }))])
+      expect(await taken).toBeUndefined()
+      expect(await direct.stats()).toMatchObject({ ready: 0, dead: 100 })
+    }),
+  )
+
+  it.each([
+    [{ delayMs: 60_000 }, 60_000],
+    [{ delayMs: 90_000, maxDelayMs: 60_000, id: 'x', ifExists: 'replace' }, 60_000],
+    [{ delayMs: 60_000, ttlMs: 1_000 }, 60_000],
+  ])('does not postpone a reminder with %o', (options, at) =>
+    inOutage({}, async ({ queue, direct, downFor, now }) => {
+      await Promise.all([downFor(30_000), queue.enqueue('reminder', options)])
+      expect([await direct.take(), now()]).toEqual(['reminder', at])
+    }),
+  )
+
+  it('takes the rest of the wait off the time to live, after the delay', () =>
+    inOutage({}, async ({ queue, direct, downFor, now }) => {
+      await Promise.all([downFor(30_000), queue.enqueue(1, { delayMs: 20_000, ttlMs: 20_000 })])
+      await frames(39_999 - now())
+      expect(await direct.size()).toBe(1)
+      await frames(1)
+      expect(await direct.size()).toBe(0)
+    }))
+
+  it('delivers the last of the messages that replace each other', () =>
+    inOutage({}, async ({ queue, direct, downFor, now }) => {
+      const taken = direct.take().then((payload) => [payload, now()])
+      const edit = (n) => queue.enqueue(n, { id: 'page', ifExists: 'replace', delayMs: 5_000 })
+      await Promise.all([downFor(20_000), ...upTo(20).map((n) => frames(n * 1_000).then(() => edit(n)))])
+      expect(await taken).toEqual([19, 24_000])
+    }))
+})
+
+it('a publish that waits for a new group keeps its time', () =>
+  play(PATIENT, async ({ topic, downFor, now }) => {
+    await topic.groups()
+    await Promise.all([downFor(15_000), topic.group('g').catch(() => {}), topic.publish(1, { delayMs: 60_000 })])
+    expect([await (await topic.group('g')).take(), now()]).toEqual([1, 60_000])
+  }))
+
+it('a wait for room does not count towards the time to live', () =>
+  play({ ...PATIENT, limits: { maxLength: 1 } }, async ({ queue, direct, downFor }) => {
+    await queue.enqueue('old')
+    const waiting = queue.enqueue('new', { waitForRoom: true, ttlMs: 10_000 })
+    await frames(60_000)
+    await Promise.all([downFor(1_000), direct.purge(), waiting])
+    expect(await direct.tryTake()).toBe('new')
+  }))
+
+it('without the option, a message gets its full times after an outage', () =>
+  play({}, async ({ queue, direct, downFor, now }) => {
+    await Promise.all([downFor(7_000), queue.enqueue(1, { delayMs: 3_000 })])
+    const storedAt = now()
+    expect([await direct.take(), now()]).toEqual([1, storedAt + 3_000])
+  }))
+
+describe('in a restart of 15 s', () => {
+  const reply = (direct) => direct.receive().then((delivery) => delivery.ack('reply'))
+
+  it('outcome() waits for the result', () =>
+    play(PATIENT, async ({ queue, direct, downFor }) => {
+      const { id } = await queue.enqueue(1)
+      const [outcome] = await Promise.all([
+        queue.outcome(id, { timeoutMs: 60_000 }),
+        downFor(15_000),
+        frames(1).then(() => reply(direct)),
+      ])
+      expect(outcome).toEqual({ state: 'done', result: 'reply' })
+    }))
+
+  it.each(['was used before', 'is new'])('a request on a queue that %s gets its reply', (age) =>
+    play(PATIENT, async ({ queue, direct, downFor }) => {
+      if (age !== 'is new') await queue.size()
+      const [, answer] = await Promise.all([downFor(15_000), queue.request(1, { timeoutMs: 60_000 }), reply(direct)])
+      expect(answer).toBe('reply')
+    }),
+  )
+
+  it('an ack after receive() is stored', () =>
+    play(PATIENT, async ({ queue, direct, downFor }) => {
+      await queue.enqueue(1)
+      const delivery = await queue.receive()
+      const [, settlement] = await Promise.all([downFor(15_000), delivery.ack()])
+      expect(settlement).toBe('settled')
+      expect(await direct.stats()).toMatchObject({ ackedTotal: 1 })
+    }))
+})
+
+describe('in an outage without an end', () => {
+  const outcome =
+    (options) =>
+    ({ queue }) =>
+      queue.outcome('x', options)
+  const request =
+    (timeoutMs) =>
+    ({ queue }) =>
+      queue.request(1, { timeoutMs })
+  const ack = (_, delivery) => delivery.ack()
+  const UNKNOWN = 'SettlementUnknownError'
+
+  it.each([
+    ['outcome() without the option', {}, outcome({}), UNAVAILABLE, 10_000],
+    ['outcome() under a short wait', { waitForStoreMs: 2_000 }, outcome({}), UNAVAILABLE, 10_000],
+    ['outcome()', { waitForStoreMs: 25_000 }, outcome({}), UNAVAILABLE, 25_000],
+    ['outcome() with a timeout', PATIENT, outcome({ timeoutMs: 20_000 }), UNAVAILABLE, 21_000],
+    ['a request without the option', {}, request(60_000), UNAVAILABLE, 10_000],
+    ['a request under a short wait', { waitForStoreMs: 2_000 }, request(60_000), UNAVAILABLE, 10_000],
+    ['a request', { waitForStoreMs: 25_000 }, request(60_000), UNAVAILABLE, 25_000],
+    ['a request with a shorter timeout', PATIENT, request(20_000), UNAVAILABLE, 20_000],
+    ['an ack without the option', {}, ack, UNKNOWN, 5_000],
+    ['an ack under a short wait', { waitForStoreMs: 2_000 }, ack, UNKNOWN, 5_000],
+    ['an ack', { waitForStoreMs: 22_000 }, ack, UNKNOWN, 22_000],
+    ['an ack whose lease is about to end', PATIENT, ack, UNKNOWN, 29_000],
+  ])('%s gives up in time', (_, options, call, name, at) =>
+    play(options, async (rig) => {
+      await rig.queue.enqueue(1, { id: 'x' })
+      const delivery = call === ack && (await rig.queue.receive())
+      const down = rig.downFor(60_000)
+      expect(await rig.endOf(call(rig, delivery))).toEqual({ name, at })
+      await down
+    }),
+  )
+
+  it.each([500, 20_000])('a request that has failed after %i ms stops trying, and is never stored', (timeoutMs) =>
+    play(PATIENT, async ({ queue, direct, downFor, endOf, backend }) => {
+      await queue.size()
+      await Promise.all([downFor(40_000), endOf(queue.request(1, { timeoutMs }))])
+      let isTried = false
+      void backend.inject({ verb: '*', kind: 'fail-request' }).reached.then(() => (isTried = true))
+      await frames(10_000)
+      expect([isTried, await direct.stats()]).toMatchObject([false, { enqueuedTotal: 0 }])
+    }),
+  )
+})

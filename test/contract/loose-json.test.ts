@@ -23,6 +23,26 @@ it('refuses what JSON.stringify cannot write, and the default codec names no rem
   }
 })
 
+class Money {
+  readonly #cents = 1
+  get cents() {
+    return this.#cents
+  }
+}
+
+it.each([
+  ['a Set', { to: new Set(['ada']) }, 'Convert it to an array or a plain object'],
+  ['a Map', new Map([['a', 1]]), 'Convert it to an array or a plain object'],
+  ['an error', [new Error('no')], 'Convert it to an array or a plain object'],
+  ['private fields', { price: new Money() }, 'Convert it to an array or a plain object'],
+  ['a Buffer', { file: Buffer.of(1) }, 'Convert it to a text, such as base64'],
+  ['an ArrayBuffer', { file: new ArrayBuffer(1) }, 'Convert it to a text, such as base64'],
+  ['a Set behind a Date', { ...DATED, to: new Set(['ada']) }, /^payload\.at .* Convert it, and also .*Set/],
+])('the default codec does not advise strict: false for %s, whose content would be lost', (_, payload, advice) => {
+  expect(() => json().encode(payload)).toThrow(advice)
+  expect(() => json().encode(payload)).toThrow(/^(?!.*strict)/)
+})
+
 it('checks its options', () => {
   expect([json({}), json({ strict: true }), ...['mails'].map(json)]).toEqual([json(), json(), json()])
   expect(() => json({ strict: 'no' })).toThrow('json.strict must be true or false')

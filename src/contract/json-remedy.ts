@@ -1,0 +1,38 @@
+/**
+ * Advises on a payload that `json()` has refused.
+ */
+import { describeValue } from './errors.js'
+
+/**
+ * Returns the sentence that ends the error, or `''` if no codec for JSON can store the payload. It advises
+ * `strict: false` only if that keeps the content of each value in the payload, and not only of the refused one.
+ */
+export function remedyFor(payload: unknown, refused: unknown, option: string): string {
+  const damaged: unknown[] = []
+  function note(this: Readonly<Record<string, unknown>>, name: string, written: unknown): unknown {
+    const value = ArrayBuffer.isView(this[name]) ? this[name] : written
+    if (!losesContent(value)) return written
+    damaged.push(value)
+    return null
+  }
+  try {
+    if (JSON.stringify(payload, note) === undefined) return ''
+  } catch {
+    return ''
+  }
+  const [first] = damaged
+  if (first === undefined) return `. To store what JSON.stringify writes, set ${option}: json({ strict: false })`
+  const isBytes = ArrayBuffer.isView(first) || first instanceof ArrayBuffer
+  const form = isBytes ? 'a text, such as base64' : 'an array or a plain object'
+  return first === refused
+    ? `. Convert it to ${form}`
+    : `. Convert it, and also ${describeValue(first)}, to JSON values`
+}
+
+/** `JSON.stringify` writes only own fields. A `Set`, an `Error` or a class with private fields has its content elsewhere. */
+function losesContent(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
+  if (Object.prototype.toString.call(value) !== '[object Object]') return true
+  const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null
+  return isInstance && Object.keys(value).length === 0
+}

@@ -1,15 +1,9 @@
 /**
  * Names and forms that earlier releases of `millrace` exported. Only `index.ts` imports this file.
  */
-import type { Observable } from 'rxjs'
 import * as driver from './contract/driver.js'
 import * as errors from './contract/errors.js'
-import type { Flow } from './contract/flow.js'
-import { checkOptions } from './contract/options.js'
-import { deadLetterOptions } from './contract/rules.js'
-import { type DeadLetterOptions, deadLetter as deadLetterByRule } from './operators/dead-letter.js'
 import { mergeMapSettled, type Settled } from './operators/merge-map-settled.js'
-import { type DeliveriesBeforeTheHandler, policyOperator } from './operators/transform/transform.js'
 
 // An editor reads the tag of each name, and none above the whole list.
 export {
@@ -134,24 +128,3 @@ export const ERRORS_KEPT = driver.ERRORS_KEPT
 
 /** @deprecated Leave it out. `ephemeral: true` applies these defaults. */
 export const EPHEMERAL_SETTINGS = driver.EPHEMERAL_SETTINGS
-
-type PolicyOperator = <V extends DeliveriesBeforeTheHandler>(source: Observable<V>) => Flow<V>
-
-interface BareDeadLetter {
-  /**
-   * Failure policy: every failure is final, unless a policy nearer to the handler takes it.
-   *
-   * @deprecated Write `deadLetter({ when: () => true })`. Together with `retryInPlace`, give the queue `maxDeliveries: 1`.
-   */
-  // biome-ignore lint/style/useShorthandFunctionType: editors read the tag from a call signature
-  <T = never>(options?: DeadLetterOptions<T>): PolicyOperator
-}
-
-// The order of the types matters: the compiler takes the first form that fits, and only the second is deprecated.
-/** @function */
-export const deadLetter: typeof deadLetterByRule & BareDeadLetter = <T>(options: DeadLetterOptions<T> = {}) => {
-  checkOptions(options, 'deadLetter', deadLetterOptions)
-  if (options.to !== undefined || options.when !== undefined || 'all' in options) return deadLetterByRule(options)
-  // No failure gets past this policy, so it replaces those before it. A circuit breaker still counts.
-  return policyOperator('deadLetter', ({ circuits = [] }) => ({ circuits, isFinal: true }))
-}

@@ -79,7 +79,7 @@ const PAGES_OF_ROOT = [
   {
     file: 'pipelines',
     title: 'Operators and sinks',
-    source: /\/(operators\/|sinks\/|(pipe|checkpoint|flow|handler|deprecated)\.ts$)/,
+    source: /\/(operators\/|sinks\/|(pipe|checkpoint|flow|handler)\.ts$)/,
   },
   { file: 'queues', title: 'Queues and topics', source: /./ },
 ]

@@ -3,6 +3,24 @@
  */
 import type { DeadLetterFilter, ForwardTarget } from './queue.js'
 
+/** Gives a dead letter a new payload. Pass one of the two options. */
+export interface RepairOptions {
+  /**
+   * Makes the new payload from the stored one. It gets the payload as the producer has passed it, before the queue's
+   * schema, so no value is converted twice. May be async. If it throws, the letter stays.
+   *
+   * The call rejects with a `DecodeError` if a letter of the queue itself does not decode. A routed letter that has lost
+   * its stored payload stays, with the cause `'payload'`.
+   */
+  repair?(input: unknown): unknown
+  /**
+   * The whole new payload, as `enqueue` takes it: the input of the queue's schema. A listing shows the schema's output.
+   * If `payload` keeps a value of that output which the schema converts again, the queue warns with
+   * `MILLRACE_PAYLOAD_CHANGED`.
+   */
+  readonly payload?: unknown
+}
+
 export interface RequeueAllOptions<T> {
   /** The `Queue` to which `deadLetter({ to })` has moved the letters. It may be on another backend. */
   readonly from: ForwardTarget<never>

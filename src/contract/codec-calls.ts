@@ -6,7 +6,7 @@
  */
 import { isAnyArrayBuffer } from 'node:util/types'
 import { isolate } from './background.js'
-import { type AsyncCodec, json } from './codec.js'
+import { type AsyncCodec, bytes, json } from './codec.js'
 import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from './errors.js'
 
 const DEFAULT_OUTAGE_MS = 1_000
@@ -29,7 +29,20 @@ export function encodeBy<T>(codec: AsyncCodec<T>, value: T): Uint8Array | Promis
 }
 
 export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | Promise<T> {
-  return codec === json() ? json<T>().decode(stored) : callCodec(() => codec.decode(stored))
+  if (codec === json()) return json<T>().decode(stored)
+  // A binary codec may return views of its input. Through such a view, a handler could change the stored message.
+  const needsCopy = stored instanceof Uint8Array && codec.name !== json().name && codec.name !== bytes().name
+  return callCodec(() => codec.decode(needsCopy ? Uint8Array.prototype.slice.call(stored) : stored))
+}
+
+/** Fulfils with `undefined` if a codec or a schema refuses a value. An outage says nothing about the value, and rejects. */
+export async function unlessRefused<R>(work: () => R | PromiseLike<R>): Promise<R | undefined> {
+  try {
+    return await work()
+  } catch (error) {
+    if (isCodecOutage(error)) throw error
+    return undefined
+  }
 }
 
 /** Calls a function of a codec or a schema in an async context of its own. Any thenable becomes a promise. */

@@ -15,7 +15,10 @@ export interface Origin {
   readonly part?: string
 }
 
-/** Marks a letter whose payload is the output of a schema, if that schema would change or refuse its own output. */
+/**
+ * Marks a letter that would not return as it has left. Its payload is the output of a schema that would change or refuse
+ * that output, or the codec of the other queue has changed the payload.
+ */
 export const TRANSFORMED_HEADER = 'millrace-transformed'
 
 export function headersOfOrigin({ queue, id, reason, attempts }: Origin): Headers {

@@ -2,12 +2,12 @@ import type { StoredDeadLetter } from '../contract/driver.js'
 import { InvalidOptionError } from '../contract/errors.js'
 import { abortSignal, callable, checkOptions, name, type Rule } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
-import type { RequeueAllOptions, RequeueReport } from '../contract/requeue.js'
+import type { RepairOptions, RequeueAllOptions, RequeueReport } from '../contract/requeue.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { changeLetters, type DeadLetterVerb, scanOfAll } from './dead-scan.js'
 import { toDeadLetter } from './listing.js'
 import { pages } from './paging.js'
-import { encodePayload, repairOwn } from './repair.js'
+import { encodePayload, type Repair, repairOwn } from './repair.js'
 import { findLetter } from './routed-letters.js'
 import { SendBack } from './send-back.js'
 
@@ -16,7 +16,7 @@ type OtherQueue = RequeueAllOptions<never>['from']
 const from: Rule = (value, field) => {
   if (!openQueueOf(value as object)) throw new InvalidOptionError(field, value, 'a Queue of this copy of Millrace')
 }
-const ONE_RULES = { from, payload: () => {} }
+const ONE_RULES = { from, payload: () => {}, repair: callable }
 const ALL_RULES = { from, filter: callable, signal: abortSignal, onProgress: callable }
 
 /**
@@ -57,26 +57,35 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
    * Takes back a letter that `deadLetter({ to })` has moved to the queue `from`, as `requeueAll({ from })` does.
    *
    * `id` is the message's id in this queue, and the call searches `from` for it. The letter's id in `from` saves that
-   * search. Without such a letter, the report is empty. A new `payload` is checked as in `enqueue`.
+   * search. Without such a letter, the report is empty. With `repair` or `payload`, the letter returns with a
+   * new payload.
    */
-  requeue(id: string, options: { readonly from: OtherQueue; readonly payload?: unknown }): Promise<RequeueReport>
+  requeue(id: string, options: { readonly from: OtherQueue } & RepairOptions): Promise<RequeueReport>
   /**
    * Gives a dead letter a new payload and makes it ready, in one atomic operation. The message keeps its id, key,
    * priority and headers, and loses its cursor and its log. No middleware runs.
    *
    * Fulfils with false when no dead letter has this id. Refuses a payload as `enqueue` does, and rejects with
    * `QueueFullError` also under `dropOldest`. The letter then stays as it was.
+   *
+   * @example
+   * ```ts
+   * await orders.deadLetters.requeue('order-7', { repair: (order: object) => ({ ...order, country: 'France' }) })
+   * ```
    */
-  requeue(id: string, options: { readonly payload: unknown }): Promise<boolean>
+  requeue(id: string, options: RepairOptions): Promise<boolean>
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
   requeue(id: string): Promise<boolean>
-  async requeue(id: string, given?: { from?: OtherQueue; payload?: unknown }): Promise<boolean | RequeueReport> {
+  async requeue(id: string, given?: { from?: OtherQueue } & RepairOptions): Promise<boolean | RequeueReport> {
     name(id, 'id')
     // As the callback of `map` or `forEach`, this method gets an index or a key here.
     const options = given && typeof given === 'object' ? checkOptions(given, 'requeue', ONE_RULES) : {}
-    const bytes = options.payload === undefined ? undefined : await encodePayload(this.#queue, options.payload)
-    if (options.from) return this.#takeOne(options.from, id, bytes)
-    if (bytes) return repairOwn(this.#queue, id, bytes)
+    const { from, payload } = options
+    if (options.repair && payload !== undefined)
+      throw new InvalidOptionError('requeue.payload', payload, 'left out if `repair` is given')
+    const repair = payload === undefined ? options.repair : await encodePayload(this.#queue, payload)
+    if (from) return this.#takeOne(from, id, repair)
+    if (repair) return repairOwn(this.#queue as OpenQueue<unknown>, id, repair)
     return (await changeLetters(this.#queue, 'requeueDead', [id])) === 1
   }
 
@@ -86,6 +95,14 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     return (await changeLetters(this.#queue, 'purgeDead', [id])) === 1
   }
 
+  /**
+   * Requeues the present dead letters for which `filter` returns true, as the last form does, and fulfils with their
+   * number. TypeScript can call this form on a union of queues too.
+   */
+  requeueAll<Letters extends AsyncIterable<unknown>>(
+    this: Letters,
+    filter?: DeadLetterFilter<Letters extends AsyncIterable<DeadLetter<infer Payload>> ? Payload : never>,
+  ): Promise<number>
   /**
    * Takes back the letters that `deadLetter({ to })` has moved from this queue to the queue `from`. Other messages of
    * `from` stay. Each letter returns with its id, key, priority and own headers, and begins with attempt 1.
@@ -118,18 +135,17 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     return this.#applyToAll('purgeDead', filter)
   }
 
-  async #takeOne(from: OtherQueue, id: string, repaired: Uint8Array | undefined): Promise<RequeueReport> {
+  async #takeOne(from: OtherQueue, id: string, repair: Repair | undefined): Promise<RequeueReport> {
     const back = new SendBack(this.#queue, openQueueOf(from) as OpenQueue<unknown>)
     const letter = await findLetter(back.from, this.#queue.name, id)
-    if (letter) await back.send([letter], repaired)
+    if (letter) await back.send([letter], repair)
     return back.report
   }
 
   async #takeAll(options: RequeueAllOptions<T>): Promise<RequeueReport> {
-    const { from, filter, ...plan } = checkOptions(options, 'requeueAll', ALL_RULES, { required: ['from'] })
+    const { from, ...plan } = checkOptions(options, 'requeueAll', ALL_RULES, { required: ['from'] })
     const back = new SendBack(this.#queue, openQueueOf(from) as OpenQueue<unknown>)
-    const isChosen = filter && (async (stored: StoredDeadLetter) => filter(await toDeadLetter(this.#queue, stored)))
-    await back.sendAll({ ...plan, isChosen })
+    await back.sendAll(plan)
     return back.report
   }
 

@@ -1,4 +1,4 @@
-import { isCodecOutage } from '../contract/codec-calls.js'
+import { unlessRefused } from '../contract/codec-calls.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../contract/driver.js'
 import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
@@ -79,14 +79,10 @@ export async function toDeadLetter<T>(queue: OpenQueue<T>, stored: StoredDeadLet
   return { ...rest, payload: await tryDecode(queue, stored.bytes), key, headers }
 }
 
-/** Decodes a payload for a listing. Returns `undefined` if it does not decode. */
-export async function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): Promise<T | undefined> {
-  try {
-    return await decode(queue, bytes)
-  } catch (error) {
-    // Otherwise a filter could take a healthy message for a broken one, and purge it.
-    if (isCodecOutage(error)) throw error
-    // The listing shows the bytes.
-    return undefined
-  }
+/**
+ * Decodes a payload for a listing, or fulfils with `undefined`. Rejects in an outage of the codec, because a filter
+ * could take a healthy message for a broken one, and purge it.
+ */
+export function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): Promise<T | undefined> {
+  return unlessRefused(() => decode(queue, bytes))
 }

@@ -9,6 +9,7 @@ import { Alarm } from '../contract/clock.js'
 import type { Hint } from '../contract/driver.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { isRequest } from '../contract/names.js'
+import { moveIn } from '../contract/origin.js'
 import type { Outcome } from '../contract/queue.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -81,7 +82,7 @@ export class OutcomeWatch<T> implements Member {
     if (hint.kind === 'up') for (const waiter of this.#waiters) void this.read(waiter)
     if (hint.kind !== 'outcome') return
     for (const waiter of this.#waitersOf.get(hint.id) ?? []) {
-      if (hint.result && !isEncodedResult(hint.result))
+      if (hint.result && !isEncodedResult(hint.result) && !moveIn(hint.result))
         waiter.resolve({ state: 'done', ...(this.show ?? decodeResult)(hint.result) })
       else void this.read(waiter)
     }
@@ -123,6 +124,9 @@ export async function readOutcome<T>(
   const outcome = await queue.call((driver) => driver.outcome(id, isWatched), signal)
   if (outcome.state !== 'done') return outcome
   const { result } = outcome
+  // The store keeps a move to another backend as an ack.
+  const move = moveIn(result)
+  if (move) return { state: 'dead', reason: move.reason }
   if (!result) return { state: 'done', result: undefined }
   return { state: 'done', ...(show?.(result) ?? (await decodeResultBy(queue.resultCodec, result))) }
 }

@@ -1,10 +1,16 @@
 /**
  * Gives a dead letter another payload. The letter becomes a new message, so no cursor of the old payload survives.
  */
+import { json } from '../contract/codec.js'
+import { decodeBy, isCodecOutage } from '../contract/codec-calls.js'
 import type { NewMessage, StoredDeadLetter, TakeBackRequest, TakeBackResult } from '../contract/driver.js'
-import { UnsupportedError } from '../contract/errors.js'
+import { DecodeError, describeValue, InvalidOptionError, UnsupportedError } from '../contract/errors.js'
+import { checkRepair } from '../engine/claims/repair-check.js'
 import { prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+
+/** The bytes of a new payload, or a user's function that makes a new payload from the stored one. */
+export type Repair = Uint8Array | ((input: unknown) => unknown)
 
 /** Checks and encodes a payload as an enqueue does. */
 export async function encodePayload<T>(queue: OpenQueue<T>, payload: unknown): Promise<Uint8Array> {
@@ -12,13 +18,34 @@ export async function encodePayload<T>(queue: OpenQueue<T>, payload: unknown): P
   return Buffer.from((await prepare(queue, { payload })).bytes)
 }
 
+/** Gives the stored payload to a user's function, and encodes the result. The schema sees only that result. */
+export async function applyRepair<T>(
+  queue: OpenQueue<T>,
+  id: string,
+  stored: Uint8Array,
+  repair: (input: unknown) => unknown,
+): Promise<Uint8Array> {
+  const decodeInput = async () => decodeBy(queue.codec ?? json(), stored)
+  const input = await decodeInput().catch((cause) => {
+    throw isCodecOutage(cause)
+      ? cause
+      : new DecodeError(`dead letter ${describeValue(id)} does not decode, so give it a whole payload`, { cause })
+  })
+  const payload = await repair(input)
+  if (payload === undefined) throw new InvalidOptionError('the result of requeue.repair', payload, 'the new payload')
+  return encodePayload(queue, payload)
+}
+
 /** Replaces a dead letter of the queue itself. Fulfils with false if the queue has no such letter, or no longer. */
-export async function repairOwn<T>(queue: OpenQueue<T>, id: string, bytes: Uint8Array): Promise<boolean> {
+export async function repairOwn(queue: OpenQueue<unknown>, id: string, repair: Repair): Promise<boolean> {
   const letter = await queue.call((driver) => driver.inspect(id, { isBrief: true }))
-  const dead = letter?.state === 'dead' ? [letter] : []
-  const letters = dead.map((each) => ({ id, enqueuedAt: each.enqueuedAt, message: asNewMessage(each, bytes) }))
+  if (letter?.state !== 'dead') return false
+  const bytes = typeof repair === 'function' ? await applyRepair(queue, id, letter.bytes, repair) : repair
+  const problem = bytes === repair && (await checkRepair(queue, { id, from: queue, bytes: letter.bytes }, bytes))
+  const letters = [{ id, enqueuedAt: letter.enqueuedAt, message: asNewMessage(letter, bytes) }]
   const [result] = await takeBack(queue, { from: queue.name, letters })
   if (result?.state === 'refused') throw result.error
+  if (result?.state === 'returned' && problem) queue.warnings.warn(...problem)
   return result?.state === 'returned'
 }
 

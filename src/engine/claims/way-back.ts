@@ -2,19 +2,17 @@
  * Lets a forward take a routed dead letter back to its first queue, under its first id. That queue still knows the id,
  * and would drop the letter as a duplicate of itself.
  */
-import { isDeepStrictEqual } from 'node:util'
 import { claimedAtOf, sleep } from '../../contract/clock.js'
-import { Encoded } from '../../contract/codec.js'
-import { encodeBy } from '../../contract/codec-calls.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { BackendUnavailableError, describeValue } from '../../contract/errors.js'
-import { originOf } from '../../contract/origin.js'
-import { decode } from '../store/messages.js'
+import { originOf, ownHeadersOf, TRANSFORMED_HEADER } from '../../contract/origin.js'
+import type { Entry } from '../../contract/queue.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { CALL_BOUND_MS } from '../store/store-call.js'
 import { isCopyOf, TICK_MS } from './copy-id.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { checkRepair } from './repair-check.js'
 
 type Located = Pick<OpenQueue<never>, 'backend' | 'name'>
 
@@ -23,13 +21,25 @@ export function canReach(queue: Located, other: Located): boolean {
   return queue.backend === other.backend && queue.backend.canReach?.(queue.name, other.name) !== false
 }
 
-export function goesBack<U>({ claim }: HeldClaim, target: OpenQueue<U>, { id }: NewMessage): boolean {
+/**
+ * If an entry for the queue `to` takes the held letter back, returns that entry with the letter's key, priority and own
+ * headers. A value that the caller has passed stays.
+ */
+export function entryBack<U>({ claim }: HeldClaim, to: string, entry: Entry<U>): Entry<U> | undefined {
   const origin = claim.headers && originOf(claim.headers)
-  return origin?.queue === target.name && origin.id === id && origin.part === undefined && !!target.driver.takeBack
+  if (!origin || origin.queue !== to || origin.id !== entry.id || origin.part !== undefined) return undefined
+  const { key = claim.key, priority = claim.priority, headers = ownHeadersOf(claim.headers, origin) } = entry
+  return { ...entry, priority, ...(key !== undefined && { key }), ...(Object.keys(headers).length > 0 && { headers }) }
 }
 
-/** Marks the message as a return, as soon as its first queue can take it. */
+/** Checks the payload of a message, and marks the message as a return as soon as its first queue can take it. */
 export async function asReturn<U>(held: HeldClaim, target: OpenQueue<U>, message: NewMessage): Promise<NewMessage> {
+  const { bytes, headers } = held.claim
+  const from = held.queue as OpenQueue<unknown>
+  const letter = { id: message.id, from, bytes, isTransformed: Boolean(headers?.[TRANSFORMED_HEADER]) }
+  const problem = await checkRepair(target as OpenQueue<unknown>, letter, message.bytes)
+  if (problem) held.reporter.warn(...problem)
+  if (!target.driver.takeBack) return message
   if (!canReach(held.queue, target)) await untilMoved(held, target, message.id)
   // If the message returned in the millisecond of its first arrival, its next dead letter would have this letter's id.
   if (claimedAtOf(held.claim) - held.claim.enqueuedAt < TICK_MS) await sleep(target.clock, TICK_MS)
@@ -46,14 +56,4 @@ async function untilMoved<U>(held: HeldClaim, home: OpenQueue<U>, id: string): P
   }
   const what = `message ${describeValue(id)} cannot return to queue ${describeValue(home.name)} yet`
   throw new BackendUnavailableError(`${what}, because its move from there has not ended`)
-}
-
-/** Says whether the queue's schema would deliver this moved payload unchanged. A schema that converts units would not. */
-export async function survivesSchema({ queue }: HeldClaim, payload: unknown): Promise<boolean> {
-  if (!queue.options.schema || !queue.codec || payload instanceof Encoded) return true
-  try {
-    return isDeepStrictEqual(await decode(queue as OpenQueue<unknown>, await encodeBy(queue.codec, payload)), payload)
-  } catch {
-    return false
-  }
 }

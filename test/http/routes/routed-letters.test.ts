@@ -5,6 +5,7 @@ import { messagesOf } from '../../cli/in-process.js'
 import { refuseOrders, setRowAside } from '../../diagnosis/routed.js'
 import { queueOn } from '../../support/queues.js'
 import { refusal } from '../client.js'
+import { faultsOf } from './described.js'
 import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
 
 const [COUNT, REQUEUE] = ['/queues/orders/count-dead', '/queues/orders/requeue-dead']
@@ -54,6 +55,12 @@ describe.each(LOCAL_STORES)('routed letters on %s', (kind) => {
       ['order-1', '12345678901234567890', undefined],
     ])
   })
+})
+
+it('groups routed letters as the OpenAPI file says', async () => {
+  const { ask } = await setUp()
+  const [routed] = (await ask('/queues/refused/dead-groups')).routed
+  expect(faultsOf({ $ref: '#/components/schemas/RoutedLetters' }, routed)).toEqual([])
 })
 
 it('sends letters back that have died in the other queue too', async () => {

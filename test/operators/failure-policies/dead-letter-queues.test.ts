@@ -3,7 +3,7 @@ import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { frames } from '../../marbles/handlers.js'
 
-it('a dead-letter queue on another backend gets a message once, and the outcome names that queue', () =>
+it('a dead-letter queue on another backend gets a message once, and the outcome is dead', () =>
   marbles(async ({ testQueue }) => {
     const entry = { payload: 'order', key: 'k', priority: 3, headers: { trace: '1' } }
     const [queue, refused] = [testQueue('a', { a: entry }), testQueue('')]
@@ -30,7 +30,7 @@ it('a dead-letter queue on another backend gets a message once, and the outcome 
     })
     expect(queue.inspect().stats).toMatchObject({ ready: 0, delayed: 0, claimed: 0 })
     const outcome = await queue.outcome('a')
-    expect(outcome).toMatchObject({ state: 'done', resultError: expect.stringContaining(refused.name) })
+    expect(outcome).toEqual({ state: 'dead', reason: 'RangeError: no stock' })
   }))
 
 it.each(['another test queue', 'a queue of the same backend'])(

@@ -61,7 +61,12 @@ async function sendBack(context: RouteContext, request: DeadRequeue, from: strin
   try {
     const job = { verb: 'requeue', holder, take, hasChanged: () => back.report.requeued > 0 } as const
     const rest = await stepThrough(context, { limit: MAX_STEP_LETTERS, ...request }, job)
-    return { count: back.report.requeued, left: back.report.left, ...rest }
+    return {
+      count: back.report.requeued,
+      left: back.report.left,
+      ...(back.warning && { warning: back.warning }),
+      ...rest,
+    }
   } finally {
     readsOf(context).invalidate(holder.name)
     context.monitor.invalidate(holder.name)

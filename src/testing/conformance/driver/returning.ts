@@ -43,6 +43,7 @@ function countsOf({ requeued, left }: RequeueReport): object {
 const returnsWhole: Play = async (home, from) => {
   const { state, reason, movedTo } = (await home.get('a')) ?? {}
   assert.deepEqual([state, reason, movedTo], ['dead', 'Error: no', from.name])
+  assert.deepEqual(await home.outcome('a'), { state, reason })
   assert.deepEqual(await home.deadLetters.requeueAll({ from }), { requeued: 3, left: [] })
   await failAll(home, from)
   assert.deepEqual(await home.deadLetters.requeue('b', { from, payload: 'new' }), { requeued: 1, left: [] })
@@ -79,9 +80,12 @@ const skipsClaimed: Play = async (home, from) => {
 
 const forwardsBack: Play = async (home, from) => {
   for (const id of ['a', 'b', 'c']) {
-    if (id === 'c') await home.enqueue('newer', { id, ifExists: 'again' })
+    if (id === 'c') await home.enqueue('newer', { id, ifExists: 'again', ...OWN })
     assert.equal(await (await nextNow(from)).forward(home, id, { id }), 'settled')
   }
+  const { payload, key, priority, headers } =
+    (await home.peekPage({ state: 'ready' })).items.find(({ id }) => id === 'a') ?? {}
+  assert.deepEqual([payload, { key, priority, headers: { ...headers } }], ['a', OWN])
   assert.deepEqual(await drainPayloads(home), ['a', 'b', 'newer'])
 }
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { until } from '../../support/wait.js'
 
-const PAGE_TEXT = ['bullmq', 'pg-boss', 'graphile-worker']
-  .map((library) => readFileSync(new URL(`../../../docs/manual/from-${library}.md`, import.meta.url), 'utf8'))
+const PAGE_TEXT = ['from-bullmq', 'bullmq-names', 'from-pg-boss', 'from-graphile-worker']
+  .map((page) => readFileSync(new URL(`../../../docs/manual/${page}.md`, import.meta.url), 'utf8'))
   .join(' ')
   .replaceAll(/\s+/g, ' ')
 

@@ -47,6 +47,16 @@ const REWORDED = [
 
 export const DIFFERENCES: readonly Difference[] = [
   {
+    tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, ['and the outcome names that queue']])),
+    reason: 'The test expects that outcome() calls a failed message done.',
+    line: 'After a move to another backend, `outcome` answers',
+  },
+  {
+    tests: { a66dfeb3: ['a routed letter can be forwarded back'] },
+    reason: 'The test expects the order of letters that have lost their priority.',
+    line: 'A letter that a worker forwards back',
+  },
+  {
     tests: {
       '9bc5c828': [
         'and get() shows it without a payload',

@@ -47,9 +47,9 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
       if (/decisions|CHANGELOG|CONTRIBUTING|contributing|http-types|api\/driver/.test(id)) return isName ? 1 : 0.2
       if (id.includes('/reference/')) return (isName ? 4 : 0.3) * (/api\/(queues|pipelines)/.test(id) ? 1.2 : 1)
       // These pages touch every subject, and teach none.
-      if (/manual\/(operators|upgrading|performance|how-it-is-tested)|glossary|#words/.test(id)) return 0.6
+      if (/manual\/(operators|upgrading|performance|how-it-is-tested)|glossary/.test(id)) return 0.6
       // The page of one product is for a question that names the product.
-      const product = /manual\/(sqs|rabbitmq|nats|etcd|redis|sqlite|postgres)/.exec(id)?.[1]
+      const product = /manual\/(?:from-)?(sqs|rabbitmq|nats|etcd|redis|sqlite|postgres|bullmq|inngest)/.exec(id)?.[1]
       if (product) return term.startsWith(product.slice(0, 5)) ? 1.5 : 0.7
       // If both answer a question about equally well, the guide comes before the manual.
       if (id.includes('docs/guide')) return 1.15

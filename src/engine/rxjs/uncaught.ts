@@ -3,6 +3,16 @@
  *
  * An error crosses RxJS operators at once, but lanes pass it on only after their work. So each subscription to a flow
  * waits for its own end, and then asks the part of the pipeline downstream.
+ *
+ * An uncaught error fails the attempt of its message, or of all members of its batch, and the failure policies upstream
+ * of the operator decide. No attempt counts for an `AbortError`, or if the end of the stream stays hidden: behind an
+ * `observeOn`, or behind a `share` or a `merge` of RxJS in a plain subscription.
+ *
+ * In two cases the source stops first. The attempt then counts in place of the release, without the failure policies:
+ *
+ * - A plain subscription has not called `handle` yet. It may still settle the message by hand within `graceMs`.
+ * - The operator is in a branch of `route` or `broadcast`, and RxJS operators follow the branches. If another branch
+ *   releases the message first, the throw does not count.
  */
 import type { AskIfUncaught } from '../consumer/border.js'
 import type { Scope } from '../consumer/scope.js'

@@ -1,13 +1,22 @@
 // How soon a message wakes an idle worker, and what the message costs when thirty workers are idle.
-// Words choose scenarios: `latency` or `fleet`, and `redis`, `postgres`, `sqlite` or `etcd`.
+// Words choose scenarios: `latency`, `fleet` or `beside` (the last release), and `redis`, `postgres`, `sqlite` or `etcd`.
 import { installPeers, installServers } from './support/peers.js'
 import { runBench } from './support/runner.js'
 import { POLL_MS } from './support/sqlite/store.js'
 import { chosen } from './support/trial.js'
+import { besideScenario } from './support/waking/beside.js'
+import { WAYS, type Way } from './support/waking/builds.js'
 import { fleetScenario, latencyScenario } from './support/waking/scenarios.js'
 import { etcd, postgres, redis, sqlite } from './support/waking/stores.js'
 
-installPeers()
+const withPeers = chosen([
+  ...[redis, postgres, sqlite, etcd].map(latencyScenario),
+  ...[redis, postgres].map(fleetScenario),
+])
+const ways = Object.keys(WAYS) as Way[]
+const withRelease = chosen([redis, postgres, etcd].flatMap((store) => ways.map((way) => besideScenario(store, way))))
+
+if (withPeers.length > 0) installPeers()
 installServers()
 
 await runBench({
@@ -21,7 +30,7 @@ await runBench({
     'A proxy counts the calls of a fleet, with those of the producer. The processor time of a server comes from /proc of Linux.',
   ],
   rounds: 3,
-  scenarios: chosen([...[redis, postgres, sqlite, etcd].map(latencyScenario), ...[redis, postgres].map(fleetScenario)]),
+  scenarios: [...withPeers, ...withRelease],
 })
 // A peer may leave timers behind that would keep the process alive.
 process.exit()

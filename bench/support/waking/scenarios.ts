@@ -21,7 +21,7 @@ export function latencyScenario({ clients, start }: Store): Scenario {
     title: `latency of ${clients[0]}: from the call of enqueue to an idle handler in another process`,
     baseline: clients[0],
     staysWarm: true,
-    contenders: clients.map((name) => contenderOf(name, 1, start, measureLatency)),
+    contenders: clients.map((name) => contenderOf(name, 1, start, (send) => measureLatency(send))),
   }
 }
 
@@ -34,9 +34,15 @@ export function fleetScenario({ clients, startMetered }: MeteredStore): Scenario
   }
 }
 
-async function measureLatency(send: Send): Promise<Sample> {
+export async function sendTo(worker: ChildProcess, enqueue: () => Promise<unknown>): Promise<number> {
+  const [handled, calledAt] = [once(worker, 'message'), now()]
+  await enqueue()
+  return (await handled)[0] - calledAt
+}
+
+export async function measureLatency(send: Send, messages = SINGLE.messages): Promise<Sample> {
   const latenciesMs: number[] = []
-  while (latenciesMs.length < SINGLE.messages) {
+  while (latenciesMs.length < messages) {
     // With a fixed pause, the messages would fall into step with a poll.
     await sleep(SINGLE.meanPauseMs * (0.5 + Math.random()))
     latenciesMs.push(await send())
@@ -68,11 +74,7 @@ function contenderOf<S extends Started>(
   let store: S
   let producer: Client
   let child: ChildProcess
-  async function send(): Promise<number> {
-    const [handled, calledAt] = [once(child, 'message'), now()]
-    await producer.enqueue(PAYLOAD)
-    return (await handled)[0] - calledAt
-  }
+  const send: Send = () => sendTo(child, () => producer.enqueue(PAYLOAD))
   return {
     name,
     async setUp() {

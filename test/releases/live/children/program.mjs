@@ -357,6 +357,15 @@ const tasks = {
     }
   },
 
+  /** Works with one lane on a merge of queues, until `stop`. */
+  async workOnMerge(names) {
+    const { merge, mergeMap, pipe, run } = millrace
+    const stop = new AbortController()
+    const handler = mergeMap(({ id }) => void handled.push(id), 1)
+    const ended = run(pipe(merge(names.map((name) => queue(name).source())), handler), { signal: stop.signal })
+    stopping = () => Promise.all([stop.abort(), ended])
+  },
+
   handled: async () => handled,
 
   async stop() {

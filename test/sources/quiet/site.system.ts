@@ -1,0 +1,54 @@
+import type { Backend } from 'millrace'
+import type { Meter } from './meters.js'
+import { type Group, Scene } from './scene.js'
+
+/** Runs the cases of a group on two backends behind one meter, and keeps their bill. */
+export class Site {
+  readonly scenes = new Map<string, Scene>()
+  /** The bill of `count`: the real time, the requests, and the new connections. */
+  seconds = 0
+  requests: readonly string[] = []
+  connections = 0
+  #meter: Meter | undefined
+  #workers: Backend[] = []
+
+  constructor(
+    readonly group: Group,
+    readonly name: string,
+  ) {}
+
+  /** Fulfils when the workers of all cases wait. */
+  async start(meter: Meter, backendAt: (port: number) => Backend, producer: Backend): Promise<void> {
+    this.#meter = meter
+    this.#workers = [backendAt(meter.port), backendAt(meter.port)]
+    for (const [reason, begin] of Object.entries(this.group.cases)) {
+      const scene = new Scene(`${this.name}-case${this.scenes.size}-`, producer, this.#workers)
+      this.scenes.set(reason, scene)
+      await begin(scene).catch((error) => scene.errors.push(error))
+    }
+  }
+
+  async count(span: Promise<void>): Promise<void> {
+    const meter = this.#meter as Meter
+    const [beganAt, requests, connections] = [process.hrtime.bigint(), meter.requests.length, meter.connections]
+    await span
+    this.seconds = Number(process.hrtime.bigint() - beganAt) / 1e9
+    this.requests = meter.requests.slice(requests)
+    this.connections = meter.connections - connections
+  }
+
+  requestsOf({ name }: Scene): number {
+    return this.requests.filter((text) => text.includes(name)).length
+  }
+
+  /** Whether the meter has seen a request of each case, at any time. */
+  get hasMeteredAll(): boolean {
+    return [...this.scenes.values()].every(({ name }) => this.#meter?.requests.some((text) => text.includes(name)))
+  }
+
+  async stop(): Promise<void> {
+    for (const scene of this.scenes.values()) scene.stop()
+    await Promise.all(this.#workers.map((backend) => backend.close()))
+    await this.#meter?.stop()
+  }
+}

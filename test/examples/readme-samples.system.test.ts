@@ -129,7 +129,7 @@ describe.concurrent.each(KINDS)('on %s', (kind) => {
     expect([linesOf(stdout), stderr]).toEqual([SHIPPED, ''])
   })
 
-  it('the bad order moves to the other queue', async (test) => {
+  it('the bad order becomes a dead letter', async (test) => {
     const { stdout, stderr } = await start(test, 'retries')
     expect(linesOf(stdout).sort()).toEqual([...SHIPPED, ...linesOf(outputOf(retries))].sort())
     expect(stderr).toContain('too hot')

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readdirSync } from 'node:fs'
+import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -8,6 +8,7 @@ import { allBundled } from '../support/bundled.js'
 import { STEADY } from '../support/child.js'
 import { writePrograms } from './document-code.js'
 import { CTRL_C, transcriptOf, vitestLineOf, writeLesson } from './guide.js'
+import { blocksIn, PAGES } from './recipes/excerpt.js'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../${folder}`, import.meta.url))
@@ -21,6 +22,16 @@ const lessons = pagesIn('docs/guide')
   .map((page) => [page, writeLesson(page, folder)] as const)
 const files = [...runnable, ...lessons.flatMap(([, commands]) => commands)].map(({ file }) => file)
 const bundles = await allBundled(files)
+
+/** The fragments with `receive` compile too, because its result may be `undefined` for the compiler. */
+const receiving = PAGES.flatMap(blocksIn).filter((code) => code.includes('.receive({ signal })'))
+const NAMES_OF_FRAGMENTS = `import { race } from 'abort-controller-x'
+import type { Delivery, Queue } from 'millrace'
+declare const orders: Queue<string>, refunds: Queue<string>, signal: AbortSignal, shutdown: AbortController
+declare const ship: (order: Delivery<string>) => Promise<void>
+declare const book: (payload: string, signal: AbortSignal) => Promise<void>;
+`
+writeFileSync(join(folder, 'receiving.ts'), NAMES_OF_FRAGMENTS + receiving.map((code) => `{\n${code}}\n`).join(''))
 
 const COMPILER = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
 

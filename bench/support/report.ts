@@ -27,14 +27,18 @@ const MEASURES: readonly Measure[] = [
 
 /** One table per quantity that the samples carry: median, spread over the rounds, ratio to the baseline. */
 export function formatScenario(scenario: Scenario, samples: Samples): string {
-  const tables = [...MEASURES, ...amountsOf(samples)].flatMap(({ title, of }) => {
+  const tables = quantitiesOf(samples).map(([title, values]) => tableOf(title, values, scenario.baseline))
+  return [`\n## ${scenario.title}`, ...tables, ...goalOf(scenario, samples)].join('\n\n')
+}
+
+/** The title of each quantity that the samples carry, and its values for each contender that has some. */
+export function quantitiesOf(samples: Samples): [title: string, values: Map<string, number[]>][] {
+  return [...MEASURES, ...amountsOf(samples)].flatMap(({ title, of }) => {
     const values = new Map(
       [...samples].map(([name, own]) => [name, valuesOf(own, of)] as const).filter(([, own]) => own.length > 0),
     )
-    if (values.size === 0) return []
-    return [tableOf(title, values, scenario.baseline)]
+    return values.size === 0 ? [] : [[title, values]]
   })
-  return [`\n## ${scenario.title}`, ...tables, ...goalOf(scenario, samples)].join('\n\n')
 }
 
 function goalOf({ goal, baseline }: Scenario, samples: Samples): string[] {
@@ -71,7 +75,7 @@ function formatRatio({ median, min, max }: Spread): string {
 }
 
 /** Three digits, because a bench is not more exact. */
-function formatNumber(value: number): string {
+export function formatNumber(value: number): string {
   if (value === 0) return '0'
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))))
   return value >= 1000

@@ -88,7 +88,13 @@ export async function graphileUtils(connectionString: string): ReturnType<Graphi
   return makeWorkerUtils({ connectionString, logger: new Logger(silence) })
 }
 
-export function graphileWorker({ hasBatches }: { readonly hasBatches: boolean }): Product {
+export interface Batching {
+  readonly hasBatches: boolean
+  /** The jobs that a worker with batches claims ahead. Default: one more than its lanes. */
+  readonly localQueue?: number | undefined
+}
+
+export function graphileWorker({ hasBatches, localQueue }: Batching): Product {
   return {
     schema: 'graphile_worker',
     async fill(server, depth) {
@@ -104,7 +110,11 @@ export function graphileWorker({ hasBatches }: { readonly hasBatches: boolean })
     },
     async work(connectionString, concurrency, job) {
       const { run, Logger } = await load<Graphile>('graphile-worker')
-      const batches = { localQueue: { size: concurrency + 1 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 }
+      const batches = {
+        localQueue: { size: localQueue ?? concurrency + 1 },
+        completeJobBatchDelay: 0,
+        failJobBatchDelay: 0,
+      }
       const options = {
         logger: new Logger(silence),
         noHandleSignals: true,

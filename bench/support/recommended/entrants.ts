@@ -6,7 +6,7 @@ import { ROOT } from '../../../test/releases/live/build-release.js'
 import { recipe } from '../etcd/recipe.js'
 import type { Payload } from '../messages.js'
 import { importPeer } from '../peers.js'
-import { graphileUtils, graphileWorker, pgBossLoop, startBoss } from '../postgres/peers.js'
+import { type Batching, graphileUtils, graphileWorker, pgBossLoop, startBoss } from '../postgres/peers.js'
 import type { Stop } from '../postgres/product.js'
 import { beeQueue } from '../redis/bee-queue.js'
 import { bullmq } from '../redis/bullmq.js'
@@ -17,6 +17,8 @@ import type { StoreName } from './stores.js'
 
 /** Departures from the recommended path. */
 export interface Tuning {
+  /** The queue has no `perKey`, the messages have no keys, and the handler has no `timeoutMs`. */
+  readonly isKeyless?: boolean
   readonly perKey?: { readonly concurrency?: number }
   readonly prefetch?: number
   readonly ageing?: { readonly stepMs: number }
@@ -29,6 +31,8 @@ export interface Entrant {
   readonly name: string
   readonly store: StoreName
   readonly millrace?: Tuning & { readonly root: string; readonly isPlain: boolean }
+  /** For graphile-worker with batches: the size of its `localQueue`. Default: one more than its lanes. */
+  readonly localQueue?: number
 }
 
 type Handler = (payload?: Payload, signal?: AbortSignal) => Promise<void>
@@ -40,15 +44,15 @@ export interface Client {
   consume(lanes: number, handler: Handler, signal: AbortSignal): Promise<unknown>
 }
 
-type Open = (target: string, queue: string) => Promise<Client>
+type Open = (target: string, queue: string, entrant: Entrant) => Promise<Client>
 
 const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
   sqlite: { plainjob: async (path) => withoutKeys(await needed(await plainjob()).open(path, 'full')) },
   redis: { BullMQ: onRedis(bullmq), groupmq: openGroupmq, 'bee-queue': onRedis(beeQueue) },
   postgres: {
     'pg-boss with groups': openPgBoss,
-    'graphile-worker': (url) => openGraphile(url, false),
-    'graphile-worker with batches': (url) => openGraphile(url, true),
+    'graphile-worker': (url) => openGraphile(url, { hasBatches: false }),
+    'graphile-worker with batches': (url, _, { localQueue }) => openGraphile(url, { hasBatches: true, localQueue }),
   },
   etcd: { 'a bare loop': async (url, queue) => withoutKeys(await (await recipe.connect(url)).open(queue)) },
 }
@@ -65,23 +69,28 @@ export function entrantsOn(store: StoreName, earlier: readonly { commit: string;
   ]
 }
 
-export async function openClient({ name, store, millrace }: Entrant, target: string, queue: string): Promise<Client> {
-  if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
-  const { root, isPlain, perKey = {}, prefetch, ageing, priorities = 1 } = millrace
+export function withPrefetch(store: StoreName, prefetch: number): Entrant {
+  return { name: 'recommended with prefetch', store, millrace: { root: ROOT, isPlain: false, prefetch } }
+}
+
+export async function openClient(entrant: Entrant, target: string, queue: string): Promise<Client> {
+  const { name, store, millrace } = entrant
+  if (!millrace) return needed(PEERS[store]?.[name])(target, queue, entrant)
+  const { root, isPlain, isKeyless = isPlain, perKey = {}, prefetch, ageing, priorities = 1 } = millrace
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
   const jobs = new Queue<Payload>(
     queue,
-    isPlain || !backend.features.claimLimits ? { backend } : { backend, perKey, ...(ageing && { ageing }) },
+    isKeyless || !backend.features.claimLimits ? { backend } : { backend, perKey, ...(ageing && { ageing }) },
   )
-  const options = { timeoutMs: 10_000, ...(prefetch && { prefetch }) }
+  const options = { ...(!isKeyless && { timeoutMs: 10_000 }), ...(prefetch && { prefetch }) }
   return {
     add: (keys, payload) =>
-      jobs.enqueueAll(keys.map((key, n) => (isPlain ? { payload } : { payload, key, priority: n % priorities }))),
+      jobs.enqueueAll(keys.map((key, n) => (isKeyless ? { payload } : { payload, key, priority: n % priorities }))),
     consume: (concurrency, handler, signal) =>
       isPlain
-        ? jobs.work(({ payload }) => handler(payload), { concurrency, signal })
+        ? jobs.work(({ payload }) => handler(payload), { concurrency, signal, ...options })
         : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, ...options }),
   }
 }
@@ -145,12 +154,12 @@ async function openPgBoss(url: string): Promise<Client> {
   }
 }
 
-async function openGraphile(url: string, hasBatches: boolean): Promise<Client> {
+async function openGraphile(url: string, batching: Batching): Promise<Client> {
   const utils = await graphileUtils(url)
   await utils.migrate()
   return {
     add: (keys, payload) => utils.addJobs(keys.map(() => ({ identifier: 'job', payload }))),
     consume: async (lanes, handler, signal) =>
-      stopAtAbort(await graphileWorker({ hasBatches }).work(url, lanes, handler), signal),
+      stopAtAbort(await graphileWorker(batching).work(url, lanes, handler), signal),
   }
 }

@@ -9,7 +9,10 @@ import type { Place, Store } from './stores.js'
 import type { Verbs } from './worker-process.js'
 
 /** `ms` is the time for which a handler waits. */
-export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>>
+export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & {
+  /** A round handles so many messages, however long they take. */
+  readonly messages?: number
+}
 
 const WINDOW_MS = scaled(1_500)
 /** With larger payloads, a round has fewer messages, and so no more bytes. */
@@ -56,18 +59,18 @@ export class Fleet {
 
   /** Tops the backlog up, and measures one round. A `share` below 1 shortens the round. */
   async run(
-    { keys, lanes, ms, workers }: Load,
+    { keys, lanes, ms, workers, messages: fixed }: Load,
     share = 1,
   ): Promise<Sample & Record<'operations' | 'elapsedMs', number>> {
     const { entrant, store } = this
-    const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
-    const messages = scaled(store.backlog * Math.min(1, FULL_ROUND_BYTES / this.bytes))
+    const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? entrant.localQueue ?? 0))
+    const messages = scaled(fixed ?? store.backlog * Math.min(1, FULL_ROUND_BYTES / this.bytes))
     const most = Math.ceil(share * Math.min(messages / workers, (lanes * WINDOW_MS) / ms))
     // Each key keeps a message to the end, and no lane runs dry while a worker stops.
     const amounts = await this.#fillTo(keys + workers * (most + 3 * skipped), keys)
     await this.#place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const round = { lanes, ms, skipped, most, windowMs: share * WINDOW_MS }
+    const round = { lanes, ms, skipped, most, windowMs: fixed ? Number.MAX_SAFE_INTEGER : share * WINDOW_MS }
     const results = await Promise.all(this.#children.slice(0, workers).map((child) => ask(child, 'work', round)))
     const handled = sum(results.map((result) => result.handled))
     this.#backlog -= handled

@@ -39,7 +39,7 @@ async function parts(): Promise<Sample> {
 async function waits(): Promise<Sample> {
   await using queue = new Queue<number>('waits', { backend: memoryBackend() })
   const { signal } = new AbortController()
-  return await grown('waits', MESSAGES, async (index) => {
+  return await grown(MESSAGES, async (index) => {
     const waiting = queue.take({ signal })
     await queue.enqueue(index)
     await waiting
@@ -48,7 +48,7 @@ async function waits(): Promise<Sample> {
 
 async function sources(): Promise<Sample> {
   await using queue = new Queue<number>('sources', { backend: memoryBackend() })
-  return await grown('sources', SOURCES, async () => {
+  return await grown(SOURCES, async () => {
     const iterator = queue.source()[Symbol.asyncIterator]()
     const waiting = iterator.next()
     await iterator.return?.()

@@ -1,22 +1,26 @@
 /**
- * The figures of the README, and the first table of the page on performance, in one run.
+ * The rates of the recommended path, of plain `work` and of other libraries, in one table for each store.
  *
  * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
  * the same loads in longer rounds, with their spread and their processor times.
  */
 import { headerOf } from './support/header.js'
 import { installPeers, installServers } from './support/peers.js'
-import { entrantsOn } from './support/recommended/entrants.js'
+import { entrantsOn, withPrefetch } from './support/recommended/entrants.js'
 import { Fleet, type Load } from './support/recommended/fleet.js'
 import { STORES, type StoreName } from './support/recommended/stores.js'
 import { formatTable } from './support/report.js'
-import { MAX_ROUNDS } from './support/runner.js'
+import { record } from './support/results.js'
+import { roundsUpTo } from './support/runner.js'
+import type { Sample } from './support/scenario.js'
 import { quantile } from './support/statistics.js'
 
-const ROUNDS = Math.min(3, MAX_ROUNDS)
+const ROUNDS = 3
 /** The length of a round, as a share of one in `recommended`. */
 const SHARE = 1 / 3
 const README_LOAD: Load = { keys: 1_000, lanes: 10, ms: 0, workers: 1 }
+/** With ten lanes, the worker then holds as many messages as with 64. */
+const PREFETCH = 54
 const ALL_LOADS: readonly Load[] = [
   { ...README_LOAD, lanes: 1 },
   README_LOAD,
@@ -29,16 +33,17 @@ const ALL_LOADS: readonly Load[] = [
 async function measure(name: StoreName, loads: readonly Load[], share: number): Promise<void> {
   const store = await STORES[name]()
   const workers = Math.max(...loads.map((load) => load.workers))
-  const rows = entrantsOn(name, [])
-    .filter(({ millrace }) => millrace || loads === ALL_LOADS)
-    .map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
+  const all = entrantsOn(name, [])
+  const entrants =
+    loads === ALL_LOADS ? all.toSpliced(1, 0, withPrefetch(name, PREFETCH)) : all.filter(({ millrace }) => millrace)
+  const rows = entrants.map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
   for (const { fleet } of rows) {
     await fleet.start(workers)
     // The compiler needs several seconds of work.
     await fleet.run({ ...README_LOAD, workers })
     await fleet.run(README_LOAD)
   }
-  for (let round = 0; round < ROUNDS; round += 1) {
+  for (const _ of roundsUpTo(ROUNDS)) {
     for (const [column, load] of loads.entries()) {
       for (const { fleet, rates } of rows) {
         const { operations, elapsedMs } = await fleet.run(load, share)
@@ -47,9 +52,21 @@ async function measure(name: StoreName, loads: readonly Load[], share: number): 
     }
   }
   await Promise.all(rows.map(({ fleet }) => fleet.stop()))
-  const head = ['messages/s', ...loads.map((load) => `${load.workers} × ${load.lanes} lanes, ${load.ms} ms`)]
+  const head = ['messages/s', ...loads.map(titleOf)]
   const body = rows.map(({ fleet, rates }) => [fleet.entrant.name, ...rates.map(formatMedian)])
   console.log(`\n## ${name}\n\n${formatTable([head, ...body])}`)
+  for (const [column, load] of loads.entries()) {
+    const samples = rows.map(({ fleet, rates }) => [fleet.entrant.name, (rates[column] ?? []).map(sampleOf)] as const)
+    record(`${name}: ${titleOf(load)}`, new Map(samples))
+  }
+}
+
+function titleOf({ workers, lanes, ms }: Load): string {
+  return `${workers} × ${lanes} lanes, ${ms} ms`
+}
+
+function sampleOf(rate: number): Sample {
+  return { operations: rate, elapsedMs: 1_000 }
 }
 
 function formatMedian(rates: readonly number[]): string {

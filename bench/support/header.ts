@@ -7,7 +7,7 @@ import type { Bench } from './scenario.js'
 
 export function headerOf({ title, payload, durability, packages, notes = [] }: Bench, now = new Date()): string {
   const lines = [
-    ['host', `${cpus()[0]?.model.trim() ?? 'unknown CPU'}, ${cpus().length} cores, ${type()} ${release()}`],
+    ['host', `${describeHost()} ${release()}`],
     ['node', process.version],
     ['packages', packages.map((name) => `${name} ${versionOf(name)}`).join(', ')],
     ['payload', payload],
@@ -18,8 +18,12 @@ export function headerOf({ title, payload, durability, packages, notes = [] }: B
   return [`# ${title}`, '', ...lines.map(([name, value]) => `${name.padEnd(10)}  ${value}`)].join('\n')
 }
 
+export function describeHost(): string {
+  return `${cpus()[0]?.model.trim() ?? 'unknown CPU'}, ${cpus().length} cores, ${type()}`
+}
+
 /** Read from the file, because not every package exports its manifest. Our own is found by its name. */
-function versionOf(name: string): string {
+export function versionOf(name: string): string {
   const own = dirname(fileURLToPath(import.meta.url))
   for (let folder = own; dirname(folder) !== folder; folder = dirname(folder)) {
     const found = manifestIn(folder)

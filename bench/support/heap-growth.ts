@@ -8,12 +8,8 @@ export const MESSAGES = scaled(1_000_000)
 /** The share of the work before the first look at the heap. It fills outcomes and pools, which stay on purpose. */
 const WARM_UP_SHARE = 0.1
 
-/** Times `operations` steps, and prints how much the heap has grown after the first tenth. */
-export async function grown(
-  what: string,
-  operations: number,
-  step: (index: number) => Promise<unknown>,
-): Promise<Sample> {
+/** Times `operations` steps, and measures how much the heap has grown after the first tenth. */
+export async function grown(operations: number, step: (index: number) => Promise<unknown>): Promise<Sample> {
   let before = 0
   const sample = await timed(operations, async () => {
     for (let index = 0; index < operations; index += 1) {
@@ -21,8 +17,7 @@ export async function grown(
       await step(index)
     }
   })
-  console.log(`${what}: heap ${before.toFixed(1)} MiB, then ${(heapMiB() - before).toFixed(1)} MiB more`)
-  return sample
+  return { ...sample, amounts: { 'heap before, MiB': before, 'growth, MiB': heapMiB() - before } }
 }
 
 export function heapMiB(): number {
@@ -40,7 +35,7 @@ async function messages(): Promise<Sample> {
     ),
     { signal: stop.signal },
   )
-  const sample = await grown('messages', MESSAGES, (index) => queue.enqueue(index))
+  const sample = await grown(MESSAGES, (index) => queue.enqueue(index))
   stop.abort()
   await running
   return sample

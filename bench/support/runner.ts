@@ -33,20 +33,33 @@
  */
 import { headerOf } from './header.js'
 import { formatScenario } from './report.js'
+import { record } from './results.js'
 import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
 import { isTrial } from './trial.js'
 
 const DEFAULT_ROUNDS = 7
 /** `BENCH_ROUNDS=3 npm run bench -- redis` ends sooner, and its medians vary more. */
-export const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
+const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
+/** `BENCH_SECONDS=30` bounds the measured rounds of each scenario by their time, so a slow machine runs fewer. */
+const MAX_MS = 1_000 * Number(process.env['BENCH_SECONDS']) || Number.POSITIVE_INFINITY
+
+/** Yields for each measured round, and at least once. Leaves out a round that would probably end too late. */
+export function* roundsUpTo(count: number): Generator<void> {
+  const beganAt = performance.now()
+  for (let done = 1; ; done += 1) {
+    yield
+    if (done >= Math.min(count, MAX_ROUNDS) || ((performance.now() - beganAt) * (done + 1)) / done > MAX_MS) return
+  }
+}
 
 /** Runs all scenarios one after the other and prints the report. Rejects when a contender does. */
 export async function runBench(bench: Bench): Promise<void> {
   for (const scenario of bench.scenarios) checkScenario(scenario)
   console.log(headerOf(bench))
   for (const scenario of bench.scenarios) {
-    const samples = await measure(scenario, Math.min(MAX_ROUNDS, scenario.rounds ?? bench.rounds ?? DEFAULT_ROUNDS))
+    const samples = await measure(scenario, scenario.rounds ?? bench.rounds ?? DEFAULT_ROUNDS)
     console.log(formatScenario(scenario, samples))
+    record(scenario.title, samples)
   }
 }
 
@@ -61,7 +74,7 @@ async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
       await contender.setUp?.()
     }
     if (!isCold && !isTrial) await runRound(scenario)
-    for (let round = 0; round < rounds; round += 1) {
+    for (const _ of roundsUpTo(rounds)) {
       for (const [name, sample] of await runRound(scenario)) samples.get(name)?.push(sample)
     }
     return samples

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { ROOT, run } from '../package/run.js'
 
-const BENCHES = readdirSync(join(ROOT, 'bench')).filter((file) => file.endsWith('.ts'))
+/** `figures.ts` runs other benches, and has its own test. */
+const BENCHES = readdirSync(join(ROOT, 'bench')).filter((file) => file.endsWith('.ts') && file !== 'figures.ts')
 const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
 /** A row of a table, with a number in its second column. */
 const ROW = /^\|[^|]+\| -?\d/m

@@ -2,7 +2,7 @@
 import type { Result } from '../results.js'
 import { quantile } from '../statistics.js'
 
-export const RATE = 'operations/s'
+const RATE = 'operations/s'
 
 /** Chooses one scenario. A text is the beginning of its title. */
 export type Title = string | RegExp

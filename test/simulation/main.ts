@@ -88,7 +88,7 @@ command.addOption(
 command.addOption(
   new Option(
     '--pairs [commit]',
-    'play each stored setting of a queue with each consumer and each trouble (default: the working tree)',
+    'play each stored setting with each consumer and trouble, and each option of a producer in an outage (default: the working tree)',
   )
     .preset(TODAY)
     .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'record']),

@@ -4,7 +4,10 @@ import type { Queue, QueueStats } from 'millrace'
 export const [SECOND, MINUTE, DAY] = [1_000, 60_000, 86_400_000]
 
 export const TROUBLES = ['503s', '502s', 'an outage of the store', 'bad messages', 'a stop'] as const
-export type Trouble = (typeof TROUBLES)[number]
+/** In these troubles the service fails only the first `RUN_LENGTH` messages, so healthy messages wait behind those. */
+export const RUNS = ['a run of 503s', 'a run of 502s'] as const
+export const RUN_LENGTH = 100
+export type Trouble = (typeof TROUBLES | typeof RUNS)[number]
 
 export interface Message {
   /** The number of the message, as text. */

@@ -10,7 +10,7 @@ import { Link, type Network, simulatedStore } from '../network.js'
 import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
 import { Process, world } from '../world.js'
 import { CONSUMERS, type Consumer } from './consumers.js'
-import { type Call, type Facts, type Grant, type Message, SECOND, type Trouble } from './facts.js'
+import { type Call, type Facts, type Grant, type Message, RUN_LENGTH, SECOND, type Trouble } from './facts.js'
 import { PROMPT_MS, RECOVERY_MS, RULES } from './rules.js'
 import type { Row } from './settings.js'
 
@@ -18,7 +18,12 @@ import type { Row } from './settings.js'
 const TROUBLE_MS = 30 * SECOND
 const TRICKLE_MS = 2 * SECOND
 const BAD_MESSAGES = [3, 10, 17, 42]
-const STATUS: Partial<Record<Trouble, number>> = { '503s': 503, '502s': 502 }
+const STATUS: Partial<Record<Trouble, number>> = {
+  '503s': 503,
+  '502s': 502,
+  'a run of 503s': 503,
+  'a run of 502s': 502,
+}
 const TEXT = 'x'.repeat(998)
 
 export class Play implements Facts {
@@ -47,11 +52,11 @@ export class Play implements Facts {
   }
 
   /** The last workers never stop: the next play drops their timers. */
-  async run(): Promise<Violation[]> {
+  async run(rules = RULES): Promise<Violation[]> {
     let violations: Violation[] | undefined
     const play = async () => {
       await this.#direct()
-      violations = await this.#check()
+      violations = await this.#check(rules)
     }
     world.after(0, world.outside, () => void play())
     await world.play(() => violations !== undefined)
@@ -96,9 +101,9 @@ export class Play implements Facts {
     setTimeout(() => this.#startWorkers(), TROUBLE_MS)
   }
 
-  async #check(): Promise<Violation[]> {
+  async #check(rules: typeof RULES): Promise<Violation[]> {
     const violations: Violation[] = []
-    for (const [rule, check] of Object.entries(RULES))
+    for (const [rule, check] of Object.entries(rules))
       await check(this, this.row).catch(({ message }) => violations.push({ rule, detail: message }))
     return violations
   }
@@ -122,7 +127,8 @@ export class Play implements Facts {
   /** The service. When its outage begins, it still finishes its open calls. */
   readonly #call = async ({ id, fence, payload, signal }: Delivery<unknown>): Promise<void> => {
     const { calls, isBad } = this.messages[Number(id)]
-    const status = world.now < this.troubleEndsAt && STATUS[this.trouble]
+    const isSpared = this.trouble.startsWith('a run') && Number(id) >= RUN_LENGTH
+    const status = world.now < this.troubleEndsAt && !isSpared && STATUS[this.trouble]
     const ms = status ? 20 : 50 + this.#random.below(100)
     const times = { beganAt: world.now, endedAt: world.now + ms }
     const call: Call = { ...(this.grants.get(fence) as Grant), ...times, payload, hasSucceeded: false }

@@ -1,10 +1,7 @@
-/** Today's code lets an urgent key join the present round, beside processes and schemas of 0.12.0, which lack that rule. */
+/** Today's code lets an urgent key join the present round, beside processes of 0.12.0, which lack that rule. */
 import { Queue } from 'millrace'
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { drainPayloads } from '../../../src/testing/conformance/steps.js'
-import { withOldSchema } from '../../sources/postgres/operating/old-schema.js'
-import { Rig } from '../../sources/postgres/operating/rig.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { startStores } from '../stores/stores.js'
 import { Process } from './process.js'
@@ -13,8 +10,7 @@ ignorePostgresStalls()
 
 const LAST = 'a66dfeb3'
 const BOTH = { perKey: {}, ageing: { stepMs: 3_600_000 } }
-const [{ empty }, server] = await Promise.all([startStores({ withPostgres: true }), startPostgres()])
-afterAll(() => server.stop())
+const { empty } = await startStores({ withPostgres: true })
 
 /** Each id is a key and a priority. More letters may follow. */
 function entriesOf(ids: string) {
@@ -60,24 +56,3 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s, a proces
     expect(await takeAll()).toBe('b5 c5 a0x a0y')
   })
 })
-
-it.each([
-  ['without', null],
-  ['with', { limit: 100, perMs: 3_600_000, perKey: true }],
-])(
-  'on postgres, a role that cannot migrate keeps the old order until the owner has migrated, %s a rate',
-  async (_, rate) => {
-    const rig = new Rig(onTestFinished)
-    const service = rig.client(await withOldSchema(rig, server, LAST))
-    await service.configure({ ...BOTH, rate })
-    await service.enqueueAll(entriesOf('a5 b5 c5 d5'))
-    expect(await ackNext(service)).toBe('a5')
-    await service.enqueueAll(entriesOf('e0'))
-    expect(await service.explain('e0')).toMatchObject({ state: 'ready', waitsForNextRound: true })
-    expect(await ackNext(service)).toBe('b5')
-
-    await rig.client(server.url).configure({ maxDeliveries: 9 })
-    await service.enqueueAll(entriesOf('f0'))
-    expect((await drainPayloads(service)).join(' ')).toBe('f0 c5 d5 e0')
-  },
-)

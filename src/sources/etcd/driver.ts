@@ -1,11 +1,14 @@
 /**
  * The verbs in which etcd differs from the other stores whose rules run in this process.
  */
+
 import type { BookReply, BookRequest } from '../../contract/bookings.js'
 import type { Clock } from '../../contract/clock.js'
 import type { Renewal, RenewResult } from '../../contract/driver.js'
+import type { SharedSettings } from '../../contract/settings.js'
 import { type OperationRunner, StoreDriver } from '../backend/store-driver.js'
 import type { EtcdClient } from './client/client.js'
+import { withWayOut } from './setting-limits.js'
 import { EtcdBookings } from './shared-limits/bookings.js'
 import type { Clocks } from './shared-limits/clocks.js'
 
@@ -20,6 +23,14 @@ export class EtcdDriver extends StoreDriver {
       return runner.openClient()
     }
     this.#bookings = new EtcdBookings(queue, client, clock, clocks)
+  }
+
+  override settings(proposed: Partial<SharedSettings>): Promise<SharedSettings> {
+    return super.settings(proposed).catch((error: unknown) => Promise.reject(withWayOut(error, proposed)))
+  }
+
+  override configure(changes: Partial<SharedSettings>): Promise<SharedSettings> {
+    return super.configure(changes).catch((error: unknown) => Promise.reject(withWayOut(error, changes)))
   }
 
   book(key: string, request: BookRequest): Promise<BookReply> {

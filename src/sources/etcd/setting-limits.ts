@@ -3,7 +3,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { drainFirst, hasKeyQueues } from '../../contract/checks.js'
-import { UnsupportedError } from '../../contract/errors.js'
+import { LimitError, UnsupportedError } from '../../contract/errors.js'
 import type { Rate, SharedSettings } from '../../contract/settings.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 
@@ -28,6 +28,14 @@ export function checkNewSettings({ settings, counters, length }: QueueStore, key
   if (hasKeyQueues(settings) !== hasKeyQueues(next)) refuseAbove(length, keySetting, 'messages are unfinished')
   if (!hasKeyQueues(next)) refuseAbove(keys, keySetting, 'keys have messages, a pause or a wait')
   checkRate(next.rate)
+}
+
+/** A new ageing rewrites each ready message, so a few large ones exceed a transaction. Returns any other error as it is. */
+export function withWayOut(error: unknown, changes: Partial<SharedSettings>): unknown {
+  if (!(error instanceof LimitError) || changes.ageing === undefined) return error
+  const { limit, maximum, value } = error
+  const cause = `${limit} is ${maximum}, but a change of the ageing rewrites ${value} bytes of ready messages`
+  return new LimitError(limit, maximum, value, `${cause}. ${drainFirst('ageing')}`)
 }
 
 export function checkRate(rate: Pick<Rate, 'limit'> | null | undefined): void {

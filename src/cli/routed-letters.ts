@@ -80,11 +80,13 @@ function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: C
 }
 
 function detailsOf(letter: HeldLetter): string {
-  const { holder, id, bytes } = letter
+  const { holder, id, bytes, codec } = letter
+  const format = `The payload has the format of the codec ${shellWord(codec)}. A new payload must be the producer's input.`
   const { headers = {}, ...dead } = asDeadLetter(letter)
   return [
     describeLetter({ ...dead, headers, payload: readable(bytes) }),
     `Id in ${shellWord(holder)}: ${shellWord(id)}`,
+    ...(codec === 'json' || codec === 'bytes' ? [] : [format]),
     ...payloadWarnings(letter),
   ].join('\n')
 }

@@ -1,6 +1,6 @@
 /** The subcommands follow a letter that `deadLetter({ to })` has moved. */
-import { expect, it } from 'vitest'
-import { refuseOrders, setRowAside } from '../diagnosis/routed.js'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../diagnosis/routed.js'
 import { messagesOf, millrace, openStore, paste } from './in-process.js'
 
 async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
@@ -83,6 +83,33 @@ it('each view of a letter warns if a schema has transformed its payload', async 
   ]
   for (const { out } of answers) expect(out).toContain("the schema's input")
   expect((await (await setUp()).command('peek', 'refused')).out).not.toContain('schema')
+})
+
+it('dead --id shows the stored input of an own letter, so a repair converts it once', async () => {
+  const { url, queue } = await openStore({ schema: WRAPPING })
+  await queue.enqueue({ euros: 25 }, { id: 'a' })
+  await (await queue.tryReceive())?.deadLetter('no zip')
+  const [, shown = ''] = /Payload: (.*)/.exec((await millrace('dead', url, 'q', '--id', 'a')).out) ?? []
+  await millrace('retry', url, 'q', 'a', '--payload', shown.replace('}', ',"zip":1}'))
+  expect(await queue.tryTake()).toEqual({ order: { euros: 25, zip: 1 } })
+})
+
+it.each([
+  ['a schema', { schema: WRAPPING }, 'has transformed the payload', 'has changed this payload'],
+  ['the codec of the other queue', { otherCodec: ENVELOPE }, 'cannot convert', 'the format of the codec envelope'],
+])('retry keeps a letter whose payload %s has changed, and dead warns of it', async (_, options, refusal, doubt) => {
+  const { command, refused } = await setUp(options)
+  const { out, code } = await command('retry', 'orders', 'order-0', '--from', 'refused')
+  expect([out, code, await refused.size()]).toEqual([expect.stringContaining(refusal), 1, 3])
+  expect((await command('dead', 'orders', '--id', 'order-0')).out).toContain(doubt)
+})
+
+it('retry --payload warns that it cannot check the repair of a transformed payload', async () => {
+  const { command } = await setUp({ schema: WRAPPING })
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  expect((await command('retry', 'orders', 'order-0', '--from', 'refused', '--payload', '1')).code).toBe(0)
+  expect(String(warn.mock.calls[0]?.[0])).toContain('may arrive wrong')
 })
 
 it('cancel leads from the first id of a letter to its present id', async () => {

@@ -1,7 +1,7 @@
 /** Support finds a failed job in Chromium, repairs it, and sends it back. */
-import { Queue } from 'millrace'
+import { deadLetter, mergeMap, Queue, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { refuseOrders, setRowAside } from '../diagnosis/routed.js'
+import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../diagnosis/routed.js'
 import { addDeadLetters, claim, onServer, onSqlite } from './stores.js'
 import { NARROW, serve, type Tab, useBrowser, WIDE } from './tab.system.js'
 
@@ -86,15 +86,53 @@ it('sends the letters of one error back, stops a second series, and says why let
   expect([await orders.stats(), await refused.stats()]).toMatchObject([{ ready: 38 }, { ready: 2 }])
 })
 
-it('warns before the edit of a payload that a schema has transformed', async () => {
+it.each([
+  ['its own letter', false],
+  ['a letter routed with all: true', true],
+])('begins the repair of %s with the stored input, so a schema converts it once', async (_, isRouted) => {
   const { backend, watched } = onSqlite()
-  const schema = { '~standard': { version: 1, vendor: 'test', validate: (order) => ({ value: { order } }) } } as const
-  await refuseOrders(backend, ['late'], { schema })
-  const tab = await open(await serve(watched), 'queues/refused/dead')
-  await tab.follow('order-0')
+  const orders = new Queue('orders', { backend, schema: WRAPPING, maxDeliveries: 1 })
+  await orders.enqueue({ euros: 25 }, { id: 'order-0' })
+  const source = orders.source({ until: 'empty' })
+  const routed = isRouted ? source.pipe(deadLetter({ to: new Queue('refused', { backend }), all: true })) : source
+  await run(routed.pipe(mergeMap(() => Promise.reject(new Error('no zip')), 1)), { onFailure() {} })
+  const tab = await open(await serve(watched), 'queues/orders/messages/order-0')
   await tab.press('Edit payload')
-  await tab.sees("This is the output of the queue's schema", tab.get('dialog'))
+  await editorOf(tab).fill((await editorOf(tab).inputValue()).replace('25', '25, "zip": 1'))
+  await tab.confirm(isRouted ? 'Save and send back' : 'Save and requeue')
+  await tab.sees('is back in “orders”')
+  expect((await claim(orders)).payload).toEqual({ order: { euros: 25, zip: 1 } })
 })
+
+it.each([
+  ['a schema', { schema: WRAPPING }, 'has changed this payload', 'has transformed the payload', 'may arrive wrong'],
+  [
+    'the codec of the other queue',
+    { otherCodec: ENVELOPE },
+    'may have the format of the codec',
+    'cannot convert',
+    'is back in',
+  ],
+])(
+  'refuses to send back a payload that %s has changed, and warns of its edit',
+  async (_, options, doubt, refusal, notice) => {
+    const { backend, watched } = onSqlite()
+    const { refused } = await refuseOrders(backend, ['late'], options)
+    const tab = await open(await serve(watched), 'queues/orders/dead')
+    await tab.follow('order-0')
+    await tab.get('button', 'Edit payload').waitFor()
+    await tab.press('Send back')
+    await tab.confirm('Send back')
+    await tab.sees(refusal, tab.get('alert'))
+    expect(await refused.size()).toBe(1)
+    await tab.confirm('Close')
+    await tab.press('Edit payload')
+    await tab.sees(doubt, tab.get('dialog'))
+    await editorOf(tab).fill('{"zip": 1}')
+    await tab.confirm('Save and send back')
+    await tab.sees(notice)
+  },
+)
 
 it('shows a row that was set aside, and offers no way back', async () => {
   const { backend, watched } = onSqlite()

@@ -9,7 +9,7 @@ import { ago } from '../words.js'
 
 const SEND_BACK = 'Repair the cause, then send it back.'
 const TRANSFORMED =
-  "The payload is the output of a schema, which will run again. A new payload must be the schema's input."
+  "A schema or a codec has changed this payload. A new payload must be the schema's input, as the producer enqueues it."
 
 /** Returns one warning if a repair that copies the letter's payload would convert it twice. Otherwise none. */
 export function payloadWarnings({ headers }: Pick<StoredMessage, 'headers'>): string[] {

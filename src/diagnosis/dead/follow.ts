@@ -8,18 +8,20 @@ import type { Queue } from '../../queue.js'
 import { openQueue } from '../open.js'
 import { findHolders, isHolder } from './routed.js'
 
-export type HeldLetter = RoutedLetter & { readonly holder: string }
+/** `codec` is the name of the holder's codec. */
+export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }
 
 /** Lists the letters whose home or whose holder is the queue `name`. */
 export async function* followLetters(backend: Backend, name: string): AsyncGenerator<HeldLetter, undefined> {
   for (const holder of await findHolders(backend)) {
-    const { queue } = await openQueue(backend, holder)
+    const { queue, settings } = await openQueue(backend, holder)
     try {
       for await (const letters of lettersIn(
         openQueueOf(queue) as OpenQueue<unknown>,
         holder === name ? undefined : name,
       ))
-        for (const letter of letters) if (letter.origin.queue !== holder) yield { ...letter, holder }
+        for (const letter of letters)
+          if (letter.origin.queue !== holder) yield { ...letter, holder, codec: settings.codec }
     } finally {
       await queue.close()
     }

@@ -38,7 +38,8 @@ export function Way({ from, to }: Record<'from' | 'to', string>) {
 }
 
 function LetterDialog(letter: Letter) {
-  const { queue, origin, payload, headers } = letter
+  const { queue, origin, payload } = letter
+  const doubt = findDoubt(letter)
   const [text, setText] = useState(() => payload && editable(payload))
   const [problem, setProblem] = useState<string>()
   const [isBusy, setBusy] = useState(false)
@@ -65,11 +66,7 @@ function LetterDialog(letter: Letter) {
   return (
     <Dialog title={payload ? 'Edit the payload' : 'Send back 1 dead letter?'} buttons={buttons} onSubmit={onSubmit}>
       {origin && <Way from={queue} to={origin.queue} />}
-      {headers?.[TRANSFORMED_HEADER] && (
-        <p class="invalid">
-          This is the output of the queue's schema, which will run again. Change it back to the input.
-        </p>
-      )}
+      {doubt && <p class="invalid">{doubt}</p>}
       {payload && (
         <label class="field">
           Payload, as JSON
@@ -99,6 +96,14 @@ function LetterDialog(letter: Letter) {
   )
 }
 
+/** Warns if the editor may not begin with the payload that the first queue had stored. */
+function findDoubt({ origin, payload, headers }: Letter): string | undefined {
+  const advice = 'Write the payload as its producer would enqueue it.'
+  if (headers?.[TRANSFORMED_HEADER]) return `A schema or a codec has changed this payload. ${advice}`
+  if (!origin || !payload || payload.format === 'json') return undefined
+  return `This text may have the format of the codec of the queue that holds the letter. ${advice}`
+}
+
 function editable({ format, text }: Content): string {
   return format === 'json' ? layOut(text).reduce((all, token) => all + token.text, '') : text
 }
@@ -118,9 +123,10 @@ async function requeue({ queue, id, origin }: Letter, json: string | undefined):
   const selection = JSON.stringify({ ids: [id], from: origin && queue })
   const body = json === undefined ? selection : `${selection.slice(0, -1)},"payload":${json}}`
   try {
-    const { count, left = [] } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
+    const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
     if (count === 0) return describeLeft(left) || 'This message is no longer a dead letter. Nothing changed.'
     notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
+    if (warning) notify([sentence(warning), 'warning'])
     return undefined
   } catch (error) {
     return describeFailure(error as RequestError)[0]

@@ -42,8 +42,9 @@ it('retry --from --all names the own letters that stay, if they fit its filter',
 })
 
 it('dead --purge offers the line that deletes a routed letter, and not the way back', async () => {
-  const { command, refused } = await setUp()
+  const { command, orders, refused } = await setUp()
   await paste((await command('dead orders --id order-1 --purge --yes')).out)
+  expect(await messagesOf(orders)).toEqual([])
   expect(await messagesOf(refused)).toMatchObject([{ key: 'c0' }, { key: 'c2' }])
 })
 

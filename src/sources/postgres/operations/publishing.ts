@@ -26,10 +26,12 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
 }
 
 export function publishExact(hints: PostgresHints, plan: ExactPlan): void {
-  for (const { name, changes, counters, snapshot, now, watchedUntil } of plan.sets.values()) {
+  for (const { name, changes, counters, snapshot, now, watchedUntil, isOutdated } of plan.sets.values()) {
     // The end of a delay or a lease needs a notice too, because most processes have no exact timer for it.
     if (counters.ready > snapshot.state.counters.ready && snapshot.state.hasWaiters) changes.isReady = true
     if (counters.ready === 0 && plan.claims > 0) changes.isReady = false
+    // The server applies new settings of keys after the rules have run, so only a claim can tell which keys are open now.
+    if (isOutdated) changes.isReady = true
     hints.publish(name, changes, now, watchedUntil > now)
   }
 }

@@ -1,4 +1,5 @@
 import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { DriverClient } from '../../../support/driver-client.js'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
@@ -82,3 +83,23 @@ it.each([
   expect([pool.waitingCount, pool.totalCount - pool.idleCount]).toEqual([0, 0])
   await expect.poll(() => notices).toMatchObject([{ queue, ...fields }])
 })
+
+it.each([{ concurrency: 2 }, null])(
+  'a change of perKey to %o wakes the process that waits for a full key',
+  async (perKey) => {
+    const rig = new Rig(onTestFinished)
+    const producer = rig.queue(rig.backend(server.url), { perKey: { concurrency: 1 }, leaseMs: 3_600_000 })
+    await producer.enqueueAll(idsOf(2).map((payload) => ({ payload, key: 'k' })))
+    await producer.receive()
+    const waiter = new DriverClient(rig.backend(server.url), producer.name)
+    const kinds: string[] = []
+    const subscription = waiter.driver.arrivals().subscribe(({ kind }) => kinds.push(kind))
+    onTestFinished(() => subscription.unsubscribe())
+    await until('it listens', () => kinds.includes('up'))
+    expect(await waiter.claim()).toEqual([])
+    kinds.length = 0
+    await producer.configure({ perKey })
+    await until('the hint has come', () => kinds.includes('ready'))
+    expect(await waiter.claim()).toHaveLength(1)
+  },
+)

@@ -24,6 +24,8 @@ interface Way extends Omit<Group, 'title' | 'cases'> {
   /** Opens the queue in another way than by its name. */
   open?(scene: Scene, backend: m.Backend, options: Reason['options']): Promise<m.Queue<string>>
   prepare?(queue: m.Queue<string>, scene: Scene): Promise<unknown>
+  /** Between two calls, the worker does not listen to hints. */
+  readonly hasGaps?: boolean
 }
 
 const LANES = 4
@@ -52,6 +54,7 @@ const merged = ({ queue, other }: Tools) => m.merge([other.source(), queue.sourc
 /** Repeats a call of the queue, with a pause after each call that has found no message. */
 const loop = (call: (tools: Tools) => Promise<Delivery | undefined>, pollsPerSecond = 0): Way => ({
   pollsPerSecond,
+  hasGaps: pollsPerSecond > 0,
   async consume(tools) {
     for (;;) {
       const delivery = await call(tools).catch(unlessLate)
@@ -206,7 +209,13 @@ function caseOf(way: Way, { options, prepare, begin, end }: Reason): Case {
   }
 }
 
-export const QUEUE_GROUPS: readonly Group[] = Object.entries(WAYS).map(([title, way]) => {
-  const reasons = Object.entries({ ...REASONS, ...(WITH_POLICY.test(title) && { 'an outage': OUTAGE }) })
-  return { ...way, title, cases: Object.fromEntries(reasons.map(([name, reason]) => [name, caseOf(way, reason)])) }
+export const QUEUE_GROUPS: readonly Group[] = Object.entries(WAYS).flatMap(([title, way]) => {
+  const groupOf = (title: string, reasons: Record<string, Reason>): Group => {
+    const cases = Object.entries(reasons).map(([name, reason]) => [name, caseOf(way, reason)])
+    return { ...way, title, cases: Object.fromEntries(cases) }
+  }
+  if (!way.hasGaps) return [groupOf(title, { ...REASONS, ...(WITH_POLICY.test(title) && { 'an outage': OUTAGE }) })]
+  // A handler that hangs keeps its backend listening. That would hide a loop that connects for each call.
+  const { 'a key whose handlers hang': hangs, ...others } = REASONS
+  return [groupOf(title, others), groupOf(`${title}, with handlers that hang,`, { hangs })]
 })

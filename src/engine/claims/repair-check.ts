@@ -5,7 +5,7 @@
  */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { json } from '../../contract/codec.js'
-import { decodeBy, encodeBy, unlessRefused } from '../../contract/codec-calls.js'
+import { decodeBy, unlessRefused } from '../../contract/codec-calls.js'
 import type { Problem } from '../events/causes/index.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -29,10 +29,12 @@ export async function checkRepair(
   letter: RepairedLetter,
   repaired: Uint8Array,
 ): Promise<Problem | undefined> {
-  const { id, isTransformed } = letter
+  const { id, from, isTransformed } = letter
   const field = home.options.schema && (await findConvertedTwice(home, letter, repaired))
   if (field) return ['converted-twice', { id, field }]
-  return isTransformed && !(await schemaChanges(home, letter)) ? ['unchecked-repair', { id }] : undefined
+  // The comparison needs the schema, and cannot see what another codec has changed.
+  const isChecked = home.options.schema && from.codec?.name === home.codec?.name
+  return isTransformed && !isChecked ? ['unchecked-repair', { id }] : undefined
 }
 
 /** Finds a value that the caller was shown and has kept, that was not stored, and that the schema changes again. */
@@ -52,16 +54,6 @@ async function findConvertedTwice(
   const atHome = await leavesOf(() => stored && decode(home, stored))
   const shown = new Set([...atHome, ...(await leavesOf(() => decode(from, bytes)))].map(identify))
   return changed.find((leaf) => shown.has(identify(leaf)) && !inputs.has(identify(leaf)))?.[0]
-}
-
-/** Otherwise a codec has changed the letter, or this process lacks the schema. No comparison can then find a mistake. */
-async function schemaChanges(home: OpenQueue<unknown>, { from, bytes }: RepairedLetter): Promise<boolean> {
-  if (!home.options.schema) return false
-  const keeps = async () => {
-    const value = await decodeBy(from.codec ?? json(), bytes)
-    return isDeepStrictEqual(await decode(home, await encodeBy(home.codec ?? json(), value)), value)
-  }
-  return !(await unlessRefused(keeps))
 }
 
 /** Leaves out the indexes of the path, because a repair may remove an item from a list. */

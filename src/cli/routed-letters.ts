@@ -4,15 +4,13 @@
 import { printable, shellWord } from '../contract/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
 import type { Choice } from '../diagnosis/dead/choice.js'
-import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
+import { asDeadLetter, beginsWithLetters, followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import { RoutedGroups } from '../diagnosis/dead/groups.js'
-import { beginsWithLetter, type LetterState } from '../diagnosis/dead/routed.js'
+import type { LetterState } from '../diagnosis/dead/routed.js'
 import { fitsError, lineOf } from '../diagnosis/matching.js'
 import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
-import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import type { Queue } from '../index.js'
-import { asDeadLetter } from '../queue/routed-letters.js'
 import { describeLetter } from './letter.js'
 import { commandLine, flagsOf, table } from './output.js'
 import type { OpenedQueue } from './store.js'
@@ -37,11 +35,7 @@ export async function describeStaying(opened: OpenedQueue, options: Options): Pr
 
 /** Warns in the question before a deletion that the messages in these states include letters of other queues. */
 export async function warnOfLetters(queue: Queue, states: readonly LetterState[]): Promise<string> {
-  const holder = openQueueOf(queue) as OpenQueue<unknown>
-  for (const state of states)
-    if (await holder.call((driver) => beginsWithLetter(driver, state)))
-      return ', among them dead letters of other queues'
-  return ''
+  return (await beginsWithLetters(queue, states)) ? ', among them dead letters of other queues' : ''
 }
 
 /** Returns the command that deletes a letter. It has the id in the holder, because two letters may share a first id. */

@@ -6,7 +6,9 @@ import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
 import type { Queue } from '../../queue.js'
 import { openQueue } from '../open.js'
-import { findHolders, isHolder } from './routed.js'
+import { beginsWithLetter, findHolders, isHolder, type LetterState } from './routed.js'
+
+export { asDeadLetter } from '../../queue/routed-letters.js'
 
 /** `codec` is the name of the holder's codec. */
 export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }
@@ -50,4 +52,11 @@ export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter |
     if (letter) return letter
   }
   return undefined
+}
+
+/** Says whether the first messages of one of these states include a routed letter. */
+export async function beginsWithLetters(queue: Queue, states: readonly LetterState[]): Promise<boolean> {
+  const holder = openQueueOf(queue) as OpenQueue<unknown>
+  for (const state of states) if (await holder.call((driver) => beginsWithLetter(driver, state))) return true
+  return false
 }

@@ -1,7 +1,6 @@
 /**
  * Advises on a payload that `json()` has refused.
  */
-import { describeValue } from './errors.js'
 
 /**
  * Returns the sentence that ends the error, or `''` if no codec for JSON can store the payload. It advises
@@ -24,9 +23,8 @@ export function remedyFor(payload: unknown, refused: unknown, option: string): s
   if (first === undefined) return `. To store what JSON.stringify writes, set ${option}: json({ strict: false })`
   const isBytes = ArrayBuffer.isView(first) || first instanceof ArrayBuffer
   const form = isBytes ? 'a text, such as base64' : 'an array or a plain object'
-  return first === refused
-    ? `. Convert it to ${form}`
-    : `. Convert it, and also ${describeValue(first)}, to JSON values`
+  const type: string = Object.getPrototypeOf(first)?.constructor?.name || 'object'
+  return first === refused ? `. Convert it to ${form}` : `. Convert it, and also each ${type}, to JSON values`
 }
 
 /** `JSON.stringify` writes only own fields. A `Set`, an `Error` or a class with private fields has its content elsewhere. */

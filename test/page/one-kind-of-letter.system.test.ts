@@ -83,6 +83,13 @@ it('lists both kinds in the first queue, and says which letters a purge leaves',
   expect([await orders.stats(), await refused.stats()]).toMatchObject([{ dead: 0 }, { ready: 6 }])
 })
 
+it('says on the page of one error that routed letters are left out', async () => {
+  const { address } = await failOrders()
+  const tab = await open(address, `queues/orders/dead?error=${encodeURIComponent('Error: no funds for customer c#')}`)
+  await tab.sees('This list leaves out the letters in “refused”.')
+  expect(await tab.flaws(NARROW, 'dark')).toEqual([])
+})
+
 it('offers no button for a whole group beside the few of its letters that a filter shows', async () => {
   const { orders, address } = await failOrders()
   const tab = await open(address, 'queues/orders/dead?text=c1')

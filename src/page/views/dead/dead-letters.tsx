@@ -184,6 +184,12 @@ function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
         </Group>
       </ul>
       <Card title="Letters with this error">
+        {!origin && holders.length > 0 && (
+          <p class="card-note">
+            This list leaves out the letters in {holders.map((holder) => quoted(queueTitle(holder))).join(' and ')}.{' '}
+            <a href={links.deadLetters(queue)}>Show all letters</a>
+          </p>
+        )}
         <Found queue={queue} state={origin ? undefined : 'dead'} error={error} origin={origin} />
       </Card>
     </>

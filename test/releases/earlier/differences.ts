@@ -42,6 +42,8 @@ const REWORDED = [
   'a function that awaits no step is held',
   'names the most frequent error of the dead letters, for an hour',
   'is found before the first message dies',
+  'refuses keys at 501 messages without reading one',
+  'and names the way out for more',
   'names their origin and their error, also after some have gone back',
 ]
 

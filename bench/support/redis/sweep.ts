@@ -1,4 +1,4 @@
-/** What the server pays to return an expired claim, when few and when many leases end at once. */
+/** Measures the server's time to return an expired claim, when few and when many leases end at once. */
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { fill, type Payload } from '../messages.js'

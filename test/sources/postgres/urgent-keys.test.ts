@@ -1,4 +1,4 @@
-/** What the conformance suite cannot see of urgent keys on PostgreSQL: the schema of 0.12.0, whose functions lack the rule. */
+/** Tests urgent keys on the PostgreSQL schema of 0.12.0, whose functions lack the rule. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { drainPayloads } from '../../../src/testing/conformance/steps.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'

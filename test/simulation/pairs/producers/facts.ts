@@ -1,4 +1,4 @@
-/** What a play of a producer records. Instants are by the store's clock. */
+/** The record of one play of a producer. Instants are by the store's clock. */
 import type { Delivery, Queue, Topic } from 'millrace'
 
 /** The options of each call, as its type declares them. The deprecated `partition` takes no value. */

@@ -5,7 +5,7 @@ import { MINUTE, SECOND } from '../facts.js'
 import { assertNone } from '../meanings.js'
 import { type Call, type Facts, fulfilledOf, type Options, type OptionsOf, startOf, type Verb } from './facts.js'
 
-/** What the latencies of a play may add to an instant. */
+/** The latencies of a play may move an instant by this much. */
 const SLACK_MS = 100
 
 export interface Row {

@@ -1,4 +1,4 @@
-/** What each call of a producer promises in an outage of the store. A rule throws if it is broken. */
+/** The promises of each call of a producer in an outage of the store. A rule throws if it is broken. */
 import assert from 'node:assert/strict'
 import { SECOND } from '../facts.js'
 import { assertNone } from '../meanings.js'

@@ -3,7 +3,6 @@
  *
  * A letter is always made from the stored bytes, because the failed handler may have changed its payload in place.
  */
-import { isDeepStrictEqual } from 'node:util'
 import { type AsyncCodec, Encoded, isStandIn, json, storedJson } from '../../contract/codec.js'
 import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codec-calls.js'
 import type { ForwardTarget } from '../../contract/queue.js'
@@ -12,6 +11,7 @@ import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
 import { asStored } from './as-stored.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { isAlike } from './payload-walks.js'
 
 export interface LetterPayload {
   readonly payload: unknown
@@ -26,14 +26,15 @@ export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promi
   const home = held.queue as OpenQueue<unknown>
   const output = await unlessRefused(async () => ({ value: await decode(home, held.claim.bytes) }))
   // A schema that looks a value up may refuse the message by now. Only the handler's copy is left then.
-  if (!output) return { payload: held.payload, isTransformed: true }
-  const payload: unknown = await asStored(held, to, output.value)
+  const payload: unknown = await asStored(held, to, output ? output.value : held.payload)
+  if (payload instanceof Encoded) return { payload, isTransformed: false }
+  if (!output) return { payload, isTransformed: true }
   const target = openQueueOf<unknown>(to)
   const returnsUnchanged = async () => {
     const letter = await passThrough(target?.codec, codecOf(held), output.value)
-    return isDeepStrictEqual(await decode(home, await encodeBy(codecOf(held), letter)), output.value)
+    return isAlike(await decode(home, await encodeBy(codecOf(held), letter)), output.value)
   }
-  if (payload instanceof Encoded || (await unlessRefused(returnsUnchanged))) return { payload, isTransformed: false }
+  if (await unlessRefused(returnsUnchanged)) return { payload, isTransformed: false }
   // With the same schema, the other queue would convert the output a second time.
   return target?.options.schema === schema ? inputOf(held, to) : { payload, isTransformed: true }
 }
@@ -42,7 +43,7 @@ export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promi
 export async function inputOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const input = await decodeBy(codecOf(held), held.claim.bytes)
   const payload = await asStored(held, to, input, false)
-  return { payload, isTransformed: !(await survives(openQueueOf<unknown>(to)?.codec, codecOf(held), input)) }
+  return { payload, isTransformed: !(await survives(held, openQueueOf<unknown>(to)?.codec, input)) }
 }
 
 /** The stored bytes, which no queue refuses. They are converted if the other queue has a format that can hold them. */
@@ -58,7 +59,7 @@ export async function storedFormOf(held: HeldClaim, to: ForwardTarget<never>): P
   if (other.name === 'bytes') return { payload: new Unchecked(bytes, bytes), isTransformed: false }
   const converted = other.name === own.name ? undefined : await unlessRefused(() => encodeBy(other, value))
   if (converted === undefined) return { payload: new Unchecked(bytes, value), isTransformed: false }
-  const isTransformed = !input || !(await survives(other, own, value))
+  const isTransformed = !input || !(await survives(held, other, value))
   return { payload: new Unchecked(asBytes(converted, 'payload'), value), isTransformed }
 }
 
@@ -82,16 +83,20 @@ export async function bytesForHome<T>(
   return kept ?? (isStandIn(other) ? undefined : unlessRefused(convert))
 }
 
-/** Says whether a value comes back from the other queue's codec. One that writes JSON may turn a `Date` into a text. */
-async function survives(
-  other: AsyncCodec<unknown> | undefined,
-  own: AsyncCodec<unknown>,
-  value: unknown,
-): Promise<boolean> {
+/**
+ * Says whether a stored value comes back from the other queue's codec. One that writes JSON may turn a `Date` into a
+ * text, and the first queue's codec or schema may undo that.
+ */
+async function survives(held: HeldClaim, other: AsyncCodec<unknown> | undefined, value: unknown): Promise<boolean> {
+  const [home, own] = [held.queue as OpenQueue<unknown>, codecOf(held)]
   const check = async () => {
     const letter = await passThrough(other, own, value)
-    if (isDeepStrictEqual(letter, value)) return true
-    return isDeepStrictEqual(await decodeBy(own, await encodeBy(own, letter)), value)
+    if (isAlike(letter, value)) return true
+    const returned = await encodeBy(own, letter)
+    if (isAlike(await decodeBy(own, returned), value)) return true
+    // A codec that adds a time or a function gives another value at each decode, so a difference proves nothing.
+    if (!isAlike(await decodeBy(own, held.claim.bytes), value)) return true
+    return !!home.options.schema && isAlike(await decode(home, returned), await decode(home, held.claim.bytes))
   }
   return (await unlessRefused(check)) ?? false
 }
@@ -103,7 +108,10 @@ async function passThrough(
   value: unknown,
 ): Promise<unknown> {
   if (!other || other === json() || other.name === own.name) return value
-  return decodeBy(other, asBytes(await encodeBy(other, value), 'payload'))
+  const encoded = await encodeBy(other, value)
+  // A worker with a public key can only encode. That is no sign of a change.
+  const letter = await unlessRefused(async () => ({ value: await decodeBy(other, asBytes(encoded, 'payload')) }))
+  return letter ? letter.value : value
 }
 
 function codecOf({ queue }: HeldClaim): AsyncCodec<unknown> {

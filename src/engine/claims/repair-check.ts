@@ -3,13 +3,14 @@
  *
  * Such a repair only gets a warning. If a schema turns 25 euros into 2,500 cents, a caller may still mean 2,500 euros.
  */
-import { inspect, isDeepStrictEqual } from 'node:util'
+import { inspect } from 'node:util'
 import { json } from '../../contract/codec.js'
 import { decodeBy, unlessRefused } from '../../contract/codec-calls.js'
 import type { Problem } from '../events/causes/index.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { bytesForHome } from './letter-payload.js'
+import { findLeaf } from './payload-walks.js'
 
 export interface RepairedLetter {
   /** The id in the first queue. */
@@ -20,9 +21,6 @@ export interface RepairedLetter {
   readonly isTransformed?: boolean
 }
 
-/** The values in a payload that contain no fields or items, by their paths. */
-type Leaves = ReadonlyMap<string, unknown>
-
 /** Returns the warning for a letter that returns to `home` with the bytes `repaired`, if it needs one. */
 export async function checkRepair(
   home: OpenQueue<unknown>,
@@ -30,7 +28,8 @@ export async function checkRepair(
   repaired: Uint8Array,
 ): Promise<Problem | undefined> {
   const { id, from, isTransformed } = letter
-  const field = home.options.schema && (await findConvertedTwice(home, letter, repaired))
+  // An outage of a codec must not stop a repair for the sake of a warning.
+  const field = home.options.schema && (await findConvertedTwice(home, letter, repaired).catch(() => undefined))
   if (field) return ['converted-twice', { id, field }]
   // The comparison needs the schema, and cannot see what another codec has changed.
   const isChecked = home.options.schema && from.codec?.name === home.codec?.name
@@ -44,42 +43,28 @@ async function findConvertedTwice(
   repaired: Uint8Array,
 ): Promise<string | undefined> {
   const codec = home.codec ?? json()
-  const given = await leavesOf(() => decodeBy(codec, repaired))
-  const delivered = await leavesOf(() => decode(home, repaired))
-  const changed = [...given].filter(([path, value]) => !isDeepStrictEqual(delivered.get(path), value))
-  if (changed.length === 0) return undefined
+  const [given, delivered] = [await decodeBy(codec, repaired), await decode(home, repaired)]
+  if (!findLeaf(given, delivered, () => true)) return undefined
 
   const stored = isTransformed ? undefined : await bytesForHome(home, from, bytes)
-  const inputs = new Set([...(await leavesOf(() => stored && decodeBy(codec, stored)))].map(identify))
-  const atHome = await leavesOf(() => stored && decode(home, stored))
-  const shown = new Set([...atHome, ...(await leavesOf(() => decode(from, bytes)))].map(identify))
-  return changed.find((leaf) => shown.has(identify(leaf)) && !inputs.has(identify(leaf)))?.[0]
+  const inputs = await leavesOf(() => stored && decodeBy(codec, stored))
+  if (!findLeaf(given, delivered, (place, value) => !inputs.has(identify(place, value)))) return undefined
+
+  const shown = [await leavesOf(() => stored && decode(home, stored)), await leavesOf(() => decode(from, bytes))]
+  return findLeaf(given, delivered, (place, value) => {
+    const leaf = identify(place, value)
+    return !inputs.has(leaf) && shown.some((leaves) => leaves.has(leaf))
+  })
 }
 
-/** Leaves out the indexes of the path, because a repair may remove an item from a list. */
-function identify([path, value]: readonly [string, unknown]): string {
-  return `${path.replace(/\[\d+]/g, '[]')} ${inspect(value)}`
+/** Uses the place and not the path, because a repair may remove an item from a list. */
+function identify(place: string, value: unknown): string {
+  return `${place} ${typeof value} ${typeof value === 'object' ? inspect(value) : String(value)}`
 }
 
 /** A payload that does not decode has no leaves. */
-async function leavesOf(read: () => unknown): Promise<Leaves> {
-  const leaves = new Map<string, unknown>()
-  const seen = new Set<unknown>()
-  const open: [path: string, value: unknown][] = [['payload', await unlessRefused(read)]]
-  // The loop also visits the values that it adds.
-  for (const [path, value] of open) {
-    if (!isContainer(value)) {
-      if (value !== undefined) leaves.set(path, value)
-    } else if (!seen.has(value)) {
-      seen.add(value)
-      for (const [name, item] of Object.entries(value))
-        open.push([Array.isArray(value) ? `${path}[${name}]` : `${path}.${name}`, item])
-    }
-  }
+async function leavesOf(read: () => unknown): Promise<ReadonlySet<string>> {
+  const leaves = new Set<string>()
+  findLeaf(await unlessRefused(read), undefined, (place, value) => !leaves.add(identify(place, value)))
   return leaves
-}
-
-/** An instance of a user's class counts, but no `Date`, `Map` or `Uint8Array`. */
-function isContainer(value: unknown): value is object {
-  return Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]'
 }

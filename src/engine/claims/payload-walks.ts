@@ -1,0 +1,69 @@
+/**
+ * Compares two payloads field by field. A payload may be large or deep, so no walk recurses.
+ */
+import { isDeepStrictEqual } from 'node:util'
+
+type Container = Readonly<Record<string, unknown>>
+
+/** A value in one payload, and its `twin` at the same path in the other. */
+interface Spot {
+  readonly path: string
+  readonly place: string
+  readonly value: unknown
+  readonly twin: unknown
+}
+
+/** Like `isDeepStrictEqual`, but a field that is `undefined` may be absent, as in `json()`. And -0 equals 0. */
+export function isAlike(first: unknown, second: unknown): boolean {
+  const seen = new Set<unknown>()
+  const open = [[first, second]]
+  // The loop also visits the pairs that it adds.
+  for (const [one, other] of open) {
+    if (one === other || seen.has(one)) continue
+    if (isContainer(one) && isContainer(other) && Object.getPrototypeOf(one) === Object.getPrototypeOf(other)) {
+      seen.add(one)
+      const names = [...Object.keys(one), ...Object.keys(other).filter((name) => !Object.hasOwn(one, name))]
+      for (const name of names) open.push([one[name], other[name]])
+    } else if (!isDeepStrictEqual(one, other)) return false
+  }
+  return true
+}
+
+/**
+ * Returns the path of the first leaf of `payload` that `other` does not have at that path, and that fits. A leaf is a
+ * value without fields or items. Its place is its path without the indexes.
+ */
+export function findLeaf(
+  payload: unknown,
+  other: unknown,
+  fits: (place: string, value: unknown) => boolean,
+): string | undefined {
+  const seen = new Set<unknown>()
+  const open: Spot[] = [{ path: 'payload', place: '', value: payload, twin: other }]
+  for (let spot = open.pop(); spot; spot = open.pop()) {
+    const { path, place, value, twin } = spot
+    if (!isContainer(value)) {
+      if (value !== undefined && !isDeepStrictEqual(value, twin) && fits(place, value)) return path
+    } else if (!seen.has(value)) {
+      seen.add(value)
+      addChildren(open, spot, value)
+    }
+  }
+  return undefined
+}
+
+/** Adds the fields or items that may differ from those of the twin. The first ends up on top. */
+function addChildren(open: Spot[], { path, place, twin }: Spot, parent: Container): void {
+  const [isList, others] = [Array.isArray(parent), isContainer(twin) ? twin : undefined]
+  for (const name of Object.keys(parent).reverse()) {
+    if (parent[name] === others?.[name]) continue
+    const step = isList ? `[${name}]` : `.${name}`
+    open.push({ path: path + step, place: place + (isList ? '[]' : step), value: parent[name], twin: others?.[name] })
+  }
+}
+
+/** An instance of a user's class counts, but no `Date`, `Map` or `Uint8Array`. */
+function isContainer(value: unknown): value is Container {
+  if (typeof value !== 'object') return false
+  return Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]'
+}

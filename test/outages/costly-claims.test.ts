@@ -129,6 +129,26 @@ describe('behind 503s', { tags: 'slow' }, () => {
     }),
   )
 
+  it('thirty tenants that are down leave the quota to a healthy one', () =>
+    inHours(async (helpers) => {
+      const options = { perKey: {}, rate: { limit: 1_000, perMs: HOUR } }
+      const { queue } = await orders(helpers, 1_200, options, (n) => `tenant ${n % 30}`)
+      const call = service(({ key }) => key !== 'healthy', unavailable)
+      const working = work(MINUTE, queue.source(), call)
+      for (const n of upTo(200)) await queue.enqueue(1_200 + n, { key: 'healthy' }).then(() => wait(200))
+      expect(await working).toMatchObject({ acked: 200 })
+    }))
+
+  it('a tenant that has recovered leaves its share to the next one', () =>
+    inHours(async (helpers) => {
+      const { queue } = await orders(helpers, 300, { perKey: {}, rate: { limit: 10_000, perMs: HOUR } }, () => 'anna')
+      const isRefused = ({ key, payload }) => (key === 'anna' ? now() < 10 * SECOND : payload < 1_200)
+      const working = work(MINUTE + 5 * SECOND, queue.source(), service(isRefused, unavailable))
+      await wait(MINUTE)
+      await queue.enqueueAll(upTo(220).map((n) => ({ payload: 1_000 + n, key: 'ben' })))
+      expect(await working).toMatchObject({ acked: 320 })
+    }))
+
   it('dropOldest with only maxBytes accepts each new message', () =>
     inHours(async (helpers) => {
       const { queue } = await orders(helpers, 0, dropping({ maxBytes: 50_000 }))

@@ -6,7 +6,8 @@
  *   - It has had no turn since it last was empty, and a new message has become its first.
  *   - That message is more urgent than one that still waits in the round.
  *
- * So a key with a backlog never gets two turns in a round. The waiting messages age, so new keys cannot keep a round from ending.
+ * So a key with a backlog never gets two turns in a round. In return, the first less urgent key of the round goes before the keys that
+ * join. Otherwise a steady stream of new keys would keep the round from ending, and each key with a backlog would starve.
  *
  * The message counts as if it arrived now, even if it was due earlier. So only a lower priority number lets a key join.
  * The rule applies at the end of an operation, because Redis and PostgreSQL store all messages of a batch at once.
@@ -20,16 +21,18 @@ import type { QueueStore } from './queue-store.js'
 export function admitUrgentKeys(queue: QueueStore): void {
   if (queue.newlyReady.length === 0) return
   const { keyQueues, gate } = queue
-  const isUrgent = new Map<number, boolean>()
+  const overtakenBy = new Map<number, string | undefined>()
+  let leastUrgent = -1
   for (const message of queue.newlyReady.splice(0)) {
     const { key = NO_KEY, priority } = message
     if (!mayJoin(keyQueues?.read(key), message, gate.turn)) continue
-    if (!isUrgent.has(priority)) isUrgent.set(priority, outranksRound(queue, priority))
-    if (isUrgent.get(priority))
-      changeKeyQueue(queue, key, (keyQueue) => {
-        keyQueue.turn = gate.turn
-      })
+    if (!overtakenBy.has(priority)) overtakenBy.set(priority, firstKeyBehind(queue, priority))
+    if (overtakenBy.get(priority) === undefined) continue
+    setTurn(queue, key, gate.turn)
+    leastUrgent = Math.max(leastUrgent, priority)
   }
+  const overtaken = overtakenBy.get(leastUrgent)
+  if (overtaken !== undefined) setTurn(queue, overtaken, gate.turn - 1)
 }
 
 /** Whether other keys have their turn in the present round, while this open key queue waits for the next. */
@@ -47,8 +50,17 @@ function mayJoin(keyQueue: KeyQueue | undefined, message: Message, presentTurn: 
   return rank === AGEING_RANK && arrival === message.arrival && restsUntil === 0 && claimed + waiting === 0
 }
 
-function outranksRound({ keyQueues, gate, settings, counters, now }: QueueStore, priority: number): boolean {
+function firstKeyBehind(
+  { keyQueues, gate, settings, counters, now }: QueueStore,
+  priority: number,
+): string | undefined {
   const arrivedAt = Math.max(now, counters.latestArrivalAt)
   const waitMs = sortKeyOf(priority, 0, settings.ageing).place
-  return keyQueues?.hasOpenBehind?.(gate.turn, arrivedAt, waitMs) ?? false
+  return keyQueues?.firstOpenBehind?.(gate.turn, arrivedAt, waitMs)
+}
+
+function setTurn(queue: QueueStore, key: string, turn: number): void {
+  changeKeyQueue(queue, key, (keyQueue) => {
+    keyQueue.turn = turn
+  })
 }

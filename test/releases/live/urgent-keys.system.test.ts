@@ -33,11 +33,11 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s, a proces
     return { old, takeAll, queue: new Queue<string>('q', { backend: store.backend() }) }
   }
 
-  it('claims a key that has joined the round first, and a key that has had its turn in the next round', async () => {
+  it('claims a key that has joined the round in that round, and a key that has had its turn in the next round', async () => {
     const { queue, takeAll } = await setUp('a4 a5 b5 c5')
     expect(await ackNext(queue)).toBe('a4')
     await queue.enqueueAll(entriesOf('a0 d1'))
-    expect(await takeAll()).toBe('d1 b5 c5 a0 a5')
+    expect(await takeAll()).toBe('b5 d1 c5 a0 a5')
     expect(await queue.stats()).toMatchObject({ ready: 0, claimed: 0, limited: 0, ackedTotal: 6 })
   })
 
@@ -45,7 +45,7 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s, a proces
     const { old, queue } = await setUp('a5 b5 c5')
     expect(await ackNext(queue)).toBe('a5')
     await old.ask('call', 'q', 'enqueueAll', entriesOf('d0'))
-    expect((await drainPayloads(queue)).join(' ')).toBe(kind === 'postgres' ? 'd0 b5 c5' : 'b5 c5 d0')
+    expect((await drainPayloads(queue)).join(' ')).toBe(kind === 'postgres' ? 'b5 d0 c5' : 'b5 c5 d0')
   })
 
   it('gives a key that floods with urgent messages no second turn in a round', async () => {

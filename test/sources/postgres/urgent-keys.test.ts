@@ -28,5 +28,5 @@ it.each([
 
   await rig.client(server.url).enqueue('migrates', { delayMs: HOUR_MS })
   await send('after', 0)
-  expect(await drainPayloads(service)).toEqual(['after', 'c', 'd', 'before'])
+  expect(await drainPayloads(service)).toEqual(['c', 'after', 'd', 'before'])
 })

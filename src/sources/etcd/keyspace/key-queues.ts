@@ -113,16 +113,16 @@ export class KeyQueues implements KeyQueueStore {
     return []
   }
 
-  hasOpenBehind(turn: number, arrivedAt: number, waitMs: number): boolean {
+  firstOpenBehind(turn: number, arrivedAt: number, waitMs: number): string | undefined {
     const rowAt = (place: number): string => this.names.row('open', [AGEING_RANK, turn, place])
     const [from, end] = [rowAt(arrivedAt + waitMs + 1), this.names.row('open', [AGEING_RANK, turn + 1])]
-    if (this.totals.front >= end) return false
+    if (this.totals.front >= end) return undefined
     // The start names the read. Unlike `from`, it is the same when the operation runs again a moment later.
     const start = rowAt(this.messages.stored.latestArrivalAt + waitMs)
     for (let count = 1; ; count *= 8) {
       const rows = this.plan.range(start, end, count, { from, likelyEnds: [], isLean: true })
-      if (rows.some(({ key }) => key >= from)) return true
-      if (rows.length < count) return false
+      const row = rows.find(({ key }) => key >= from)
+      if (row || rows.length < count) return row && spreadIn(row).key
     }
   }
 

@@ -20,7 +20,9 @@ DECLARE
   arrived_at bigint := greatest(s.written_at, s.latest_arrival_at);
   front_place bigint := CASE WHEN s.fronts[1][2] = s.turn THEN s.fronts[1][3] END;
   last_place bigint;
-  joining key_queues;
+  joined_place bigint;
+  joining record;
+  moved key_queues;
 BEGIN
   IF NOT written @> '[{"state":"ready"}]' THEN
     RETURN s;
@@ -36,15 +38,29 @@ BEGIN
   END IF;
 
   FOR joining IN
-    SELECT k.*
+    SELECT k AS key_queue, arrived_at + floor(r.priority * s.ageing_step_ms + 0.5) AS place
     FROM jsonb_to_recordset(written) r(id text, state text, key text, priority int),
       key_queue_of(s, coalesce(r.key, '')) k
     WHERE r.state = 'ready' AND arrived_at + floor(r.priority * s.ageing_step_ms + 0.5) < last_place
       AND k.is_open AND k.turn > s.turn AND k.rank = ${AGEING_RANK} AND k.first_id = r.id
       AND k.cooldown_until = 0 AND k.claimed + k.waiting = 0
   LOOP
-    joining.turn := s.turn;
-    s := save_key_queue(s, joining);
+    moved := joining.key_queue;
+    moved.turn := s.turn;
+    s := save_key_queue(s, moved);
+    joined_place := greatest(joined_place, joining.place);
   END LOOP;
-  RETURN s;
+  IF joined_place IS NULL THEN
+    RETURN s;
+  END IF;
+
+  -- The first less urgent key goes before those that have joined, so that the round ends.
+  SELECT * INTO moved
+  FROM key_queues
+  WHERE queue = s.queue AND is_open AND rank = ${AGEING_RANK} AND turn = s.turn
+    AND place >= greatest(joined_place + 1, front_place)
+  ORDER BY place, arrival
+  LIMIT 1;
+  moved.turn := s.turn - 1;
+  RETURN save_key_queue(s, moved);
 END $$;`

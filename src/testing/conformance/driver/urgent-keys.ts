@@ -1,5 +1,6 @@
 /**
  * With `ageing`, a key that has had no turn joins the present round if its new message is more urgent than that round.
+ * The first less urgent key goes before it, so that the round ends.
  */
 import assert from 'node:assert/strict'
 import type { Claim } from '../../../contract/driver.js'
@@ -40,33 +41,32 @@ async function waitsForNextRound(stage: Stage, id: string): Promise<boolean> {
 }
 
 const URGENT: readonly Scenario[] = [
-  limited(`a code starts next, while a newsletter goes to ${CUSTOMERS} keys`, BOTH, async (stage) => {
+  limited(`a code waits for one message at most, while a newsletter goes to ${CUSTOMERS} keys`, BOTH, async (stage) => {
     await sendNewsletter(stage, 0, CUSTOMERS / 2)
     await ack(stage, await stage.one())
     await sendNewsletter(stage, CUSTOMERS / 2, CUSTOMERS)
-    const customers = {
-      'is new': 'newcomer',
-      'has had the newsletter': 'customer 0',
-      'waits for it in the present round': 'customer 1000',
-      'waits for it in the next round': 'customer 2000',
-    }
-    for (const [id, key] of Object.entries(customers)) {
+    const customers = [
+      ['is new', 'newcomer', ['news for customer 1']],
+      ['has had the newsletter', 'customer 0', ['news for customer 2']],
+      ['waits for it in the present round', 'customer 1000', []],
+      ['waits for it in the next round', 'customer 2000', ['news for customer 3']],
+    ] as const
+    for (const [id, key, before] of customers) {
       await stage.put({ id, key })
-      assert.deepEqual(await claimIds(stage, 1), [id])
+      assert.deepEqual(await claimIds(stage, before.length + 1), [...before, id])
     }
-    assert.deepEqual(await claimIds(stage, 1), ['news for customer 1'])
+    assert.deepEqual(await claimIds(stage, 1), ['news for customer 4'])
   }),
 
   limited(
     'urgent messages of several keys all join the round, in the order of their priorities',
     BOTH,
     async (stage) => {
-      await putRanked(stage, 'a5 b5 c5')
+      await putRanked(stage, 'a5 b5 c5 d5')
       await work(stage, 'a5')
-      await putRanked(stage, 'd0')
-      await putRanked(stage, 'e2')
-      await putRanked(stage, 'f1 g5 h0')
-      await assertClaims(stage, 'd0 h0 f1 e2 b5 c5 g5')
+      await putRanked(stage, 'e0')
+      await putRanked(stage, 'f2 g1 h5 i0')
+      await assertClaims(stage, 'b5 c5 e0 i0 g1 f2 d5 h5')
     },
   ),
 
@@ -77,28 +77,28 @@ const URGENT: readonly Scenario[] = [
       await putRanked(stage, 'a5 b5 c5')
       await work(stage, 'a5')
       await putRanked(stage, 'a0')
-      await assertClaims(stage, 'a0 b5 c5')
+      await assertClaims(stage, 'b5 a0 c5')
     },
   ),
 
   limited('a forwarded message joins the round of its new queue', BOTH, (stage) =>
     onStage(stage.bench, {}, async (other) => {
-      await putRanked(stage, 'a5 b5')
+      await putRanked(stage, 'a5 b5 d5')
       await work(stage, 'a5')
       await other.put({ id: 'login' })
       const message = { id: 'c0', key: 'c', bytes: Buffer.from('1'), priority: 0, delayMs: 0 }
       await other.settle(await other.one(), { kind: 'ack', carry: [{ queue: stage.name, message }] })
-      await assertClaims(stage, 'c0 b5')
+      await assertClaims(stage, 'b5 c0 d5')
     }),
   ),
 
   waitingScenario('a delayed message joins the round when its delay ends', (bench) =>
     onStage(bench, BOTH, async (stage) => {
-      await putRanked(stage, 'a5 b5 c5 d5')
+      await putRanked(stage, 'a5 b5 c5 d5 f5')
       await work(stage, 'a5')
       await stage.put({ id: 'e0', key: 'e', delayMs: 20 })
       await bench.pass(100)
-      assert.ok([...(await claimIds(stage, 1)), ...(await claimIds(stage, 1))].includes('e0'))
+      assert.ok([...(await claimIds(stage, 1)), ...(await claimIds(stage, 2))].includes('e0'))
     }),
   ),
 ]
@@ -122,15 +122,26 @@ const FAIR: readonly Scenario[] = [
   ),
 
   limited('a key that floods with urgent messages joins the round once', BOTH, async (stage) => {
-    await putRanked(stage, 'a5 b5 c5')
+    await putRanked(stage, 'a5 b5 c5 e5')
     await work(stage, 'a5')
     await putRanked(stage, 'd1 d1x d1y')
-    await work(stage, 'd1')
+    await work(stage, 'b5 d1')
     await putRanked(stage, 'd0')
-    await work(stage, 'b5 c5 d0 d1x')
+    await work(stage, 'c5 e5 d0 d1x')
   }),
 
-  waitingScenario('urgent messages of ever new keys delay a bulk message only until it has aged', (bench) =>
+  limited('a steady stream of urgent keys starves neither a bulk key nor an urgent backlog', BOTH, async (stage) => {
+    await putRanked(stage, 'a0 a0x a0y b5 b5x')
+    await work(stage, 'a0')
+    const started: string[] = []
+    for (const n of range(20)) {
+      await stage.put({ id: `code ${n}`, key: `customer ${n}` })
+      started.push(...(await claimIds(stage, 1)))
+    }
+    assert.equal(started.filter((id) => !id.startsWith('code')).join(' '), 'b5 a0x b5x a0y')
+  }),
+
+  waitingScenario('a new key joins no round whose messages have aged', (bench) =>
     onStage(bench, { ...TURNS, ageing: { stepMs: 10, cap: 5 } }, async (stage) => {
       await putRanked(stage, 'a5 b5')
       await work(stage, 'a5')

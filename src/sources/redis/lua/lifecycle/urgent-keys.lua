@@ -12,6 +12,17 @@ local function join_round(queue, key, entry)
   local hasHadTurn = keyQueue.cooldownEndsAt ~= 0 or keyQueue.claimed + keyQueue.waiting > 0
   if hasHadTurn or keyQueue.turn <= turn or keyQueue.front ~= entry then return end
   KeyIndex.change(queue, { keyQueue }, function() keyQueue.turn = turn end)
+  return true
+end
+
+-- Lets the first key of the round behind this place go first. Only the rank of a probe finds a member within one score.
+local function advance_first_behind(queue, place)
+  local index, turn, probe = queue.keyIndex, queue.gate.turn, pack_struct('>d', place) .. '\255'
+  call('ZADD', index.open, turn, probe)
+  local rank = call('ZRANK', index.open, probe)
+  call('ZREM', index.open, probe)
+  local key = sub(call('ZRANGE', index.open, rank, rank)[1], PLACE_SIZE + ARRIVAL_SIZE + 1)
+  KeyIndex.change(queue, KeyIndex.read(queue, { key }), function(keyQueue) keyQueue.turn = turn - 1 end)
 end
 
 function UrgentKeys.admit_urgent_keys(queue)
@@ -20,11 +31,15 @@ function UrgentKeys.admit_urgent_keys(queue)
   local last = index.placeSize > 0 and call('ZRANGE', index.open, gate.turn, gate.turn, 'BYSCORE', 'REV', 'LIMIT', '0', '1')[1]
   if not last then return end
   local lastPlace, arrivedAt = unpack_struct('>d', last), math.max(now, math.floor(queue[LAST_ARRIVAL]))
+  local joinedPlace
   for entry, key in pairs(gate.newlyReady) do
     local rank, place, arrival = unpack_struct('>Hdd', entry)
-    local waitMs = place - math.floor(arrival)
-    if rank == 0 and arrivedAt + waitMs < lastPlace then join_round(queue, key, entry) end
+    local placeNow = arrivedAt + place - math.floor(arrival)
+    if rank == 0 and placeNow < lastPlace and join_round(queue, key, entry) then
+      joinedPlace = math.max(joinedPlace or placeNow, placeNow)
+    end
   end
+  if joinedPlace then advance_first_behind(queue, joinedPlace) end
 end
 
 -- Whether other keys have their turn in the present round, while this open key queue waits for the next.

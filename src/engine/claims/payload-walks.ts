@@ -3,7 +3,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 
-type Container = Readonly<Record<string, unknown>>
+type Container = Readonly<Record<string | symbol, unknown>>
 
 /** A value in one payload, and its `twin` at the same path in the other. */
 interface Spot {
@@ -13,20 +13,42 @@ interface Spot {
   readonly twin: unknown
 }
 
-/** Like `isDeepStrictEqual`, but a field that is `undefined` may be absent, as in `json()`. And -0 equals 0. */
+/**
+ * Like `isDeepStrictEqual`, but a field that is `undefined` may be absent, as in `json()`. And -0 equals 0.
+ * It also compares the results of `toJSON`, which show the private fields that a codec may write.
+ */
 export function isAlike(first: unknown, second: unknown): boolean {
-  const seen = new Set<unknown>()
+  // An object may occur at several paths, with another twin at each.
+  const twins = new Map<unknown, Set<unknown>>()
   const open = [[first, second]]
   // The loop also visits the pairs that it adds.
   for (const [one, other] of open) {
-    if (one === other || seen.has(one)) continue
-    if (isContainer(one) && isContainer(other) && Object.getPrototypeOf(one) === Object.getPrototypeOf(other)) {
-      seen.add(one)
-      const names = [...Object.keys(one), ...Object.keys(other).filter((name) => !Object.hasOwn(one, name))]
-      for (const name of names) open.push([one[name], other[name]])
-    } else if (!isDeepStrictEqual(one, other)) return false
+    if (one === other || twins.get(one)?.has(other)) continue
+    if (!isContainer(one) || !isContainer(other)) {
+      if (isDeepStrictEqual(one, other)) continue
+      return false
+    }
+    if (!haveSameClassAndJson(one, other)) return false
+    twins.set(one, (twins.get(one) ?? new Set()).add(other))
+    const names = [...namesIn(one), ...namesIn(other).filter((name) => !Object.hasOwn(one, name))]
+    for (const name of names) open.push([one[name], other[name]])
   }
   return true
+}
+
+function haveSameClassAndJson(one: Container, other: Container): boolean {
+  return Object.getPrototypeOf(one) === Object.getPrototypeOf(other) && isDeepStrictEqual(jsonOf(one), jsonOf(other))
+}
+
+function jsonOf(value: { readonly toJSON?: unknown }): unknown {
+  return typeof value.toJSON === 'function' ? value.toJSON() : undefined
+}
+
+function namesIn(value: Container): (string | symbol)[] {
+  const symbols = Object.getOwnPropertySymbols(value).filter((name) =>
+    Object.prototype.propertyIsEnumerable.call(value, name),
+  )
+  return [...Object.keys(value), ...symbols, ...(Array.isArray(value) ? ['length'] : [])]
 }
 
 /**

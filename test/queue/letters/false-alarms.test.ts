@@ -1,4 +1,4 @@
-/** The checks that protect a letter's payload must neither hold up a whole letter, nor cost much. */
+/** The checks that protect a letter's payload must hold up only a changed letter, and must cost little. */
 import { consume, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
@@ -73,6 +73,37 @@ describe.each([false, true])('with all: %s, a letter returns', (all) => {
     const codec = { ...gzip, name: 'lazy', decode: (stored) => ({ ...gzip.decode(stored), load() {} }) }
     const { home, from } = await route(ORDER, { codec }, { codec: gzip }, all)
     expect(await home.deadLetters.requeueAll({ from })).toEqual({ requeued: 1, left: [] })
+  })
+})
+
+describe('a letter stays if its schema would change it again', () => {
+  const NOWHERE = { zone: 'none' }
+  const zoneOf = (code) => (typeof code === 'string' ? { zone: code } : NOWHERE)
+  const TOKEN = Symbol('token')
+
+  class Money {
+    readonly #cents: number
+    constructor(euros: number) {
+      this.#cents = 100 * euros
+    }
+    toJSON() {
+      return this.#cents
+    }
+  }
+
+  it.each([
+    [
+      'behind an object that occurs twice',
+      { from: 'none', to: 'us' },
+      (order) => ({ ...order, from: zoneOf(order.from), to: zoneOf(order.to) }),
+      gzip,
+    ],
+    ['in the length of a list', { seats: 3 }, (order) => ({ ...order, seats: Array(Number(order.seats) || 0) }), v8],
+    ['under a symbol', { token: 'x' }, ({ token, ...order }) => ({ ...order, [TOKEN]: token }), gzip],
+    ['in a private field', {}, (order) => ({ ...order, amount: new Money(order.amount) }), gzip],
+  ])('%s', async (_, fields, change, codec) => {
+    const { home, from } = await route({ ...ORDER, ...fields }, { codec, schema: schemaOf(change) }, { codec }, false)
+    expect(await home.deadLetters.requeueAll({ from })).toMatchObject({ requeued: 0, left: [{ why: 'payload' }] })
   })
 })
 

@@ -118,6 +118,18 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
       await Promise.all([downFor(20_000), ...upTo(20).map((n) => frames(n * 1_000).then(() => edit(n)))])
       expect(await taken).toEqual([19, 24_000])
     }))
+
+  it('does not deliver a message that was cancelled during its delay, but the next one of its id', () =>
+    inOutage({}, async ({ queue, direct, backend, downFor, now }) => {
+      const slowCancel = backend.inject({ verb: 'cancel', kind: 'hold-request' })
+      void slowCancel.reached.then(() => frames(10)).then(() => slowCancel.release())
+      const taken = direct.take().then((payload) => [payload, now()])
+      const send = (payload) => queue.enqueue(payload, { id: 'mail', delayMs: 3_000 })
+      const undone = frames(1_000).then(() => queue.cancel('mail'))
+      await Promise.all([downFor(5_000), send('undone'), undone, frames(2_000).then(() => send('meant'))])
+      expect(await undone).toBe('cancelled')
+      expect(await taken).toEqual(['meant', expect.toSatisfy((at) => at < 8_000)])
+    }))
 })
 
 it('a publish that waits for a new group keeps its time', () =>

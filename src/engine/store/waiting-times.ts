@@ -19,6 +19,8 @@ export class WaitingTimes {
   #isNotedInThisTick = false
   /** For each id: the latest open enqueue that replaces a message of that id. */
   readonly #replacers = new Map<string, Entries>()
+  /** For each id: the latest open cancel, with its instant. */
+  readonly #cancels = new Map<string, { readonly at: number }>()
 
   constructor(readonly queue: { readonly clock: Clock; readonly hints: { readonly outage: Error | undefined } }) {}
 
@@ -30,6 +32,13 @@ export class WaitingTimes {
   delete(entries: Entries): void {
     for (const { id } of entries)
       if (id !== undefined && this.#replacers.get(id) === entries) this.#replacers.delete(id)
+  }
+
+  /** Notes a cancel for as long as it is open. */
+  whileCancelling<R>(id: string, cancelling: Promise<R>): Promise<R> {
+    const cancel = { at: this.queue.clock.now() }
+    this.#cancels.set(id, cancel)
+    return cancelling.finally(() => this.#cancels.get(id) === cancel && this.#cancels.delete(id))
   }
 
   /** Notes that the store has been down until now. */
@@ -45,13 +54,14 @@ export class WaitingTimes {
   /**
    * Returns the messages for one try of an enqueue that has waited since `since`.
    *
-   * A message keeps its times if a later enqueue replaces it. Otherwise a worker could claim the outdated message at
-   * once, and the newer one would be a duplicate.
+   * A message keeps its times if a later call replaces or cancels it. Otherwise a worker could claim the outdated
+   * message at once. The newer one would then be a duplicate, and the cancel would come too late.
    */
   messagesOf(entries: Entries, messages: readonly NewMessage[], since: number): readonly NewMessage[] {
     const waitedMsOf = (id: string): number => {
       if (this.queue.hints.outage) this.noteOutage()
-      const isOutdated = (this.#replacers.get(id) ?? entries) !== entries
+      const isCancelled = (this.#cancels.get(id)?.at ?? Number.NEGATIVE_INFINITY) >= since
+      const isOutdated = isCancelled || (this.#replacers.get(id) ?? entries) !== entries
       return isOutdated ? 0 : Math.max(0, Math.floor(this.#downAt - since))
     }
     if (this.queue.hints.outage) this.noteOutage()

@@ -3,6 +3,7 @@ import { bytes, consume, DecodeError, InvalidOptionError, RetryAfter } from 'mil
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { operatorOf } from '../../http/routes/operator.js'
+import { intercepted } from '../../support/intercepted.js'
 import { quiet } from '../../support/pipelines.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { failAll } from './routing.js'
@@ -78,6 +79,15 @@ describe('a new payload', () => {
     expect(warnings).toEqual(field ? [expect.stringContaining(field)] : [])
   })
 
+  it('gets no warning if the letter is purged before the payload is stored', async () => {
+    const { backend, home } = await shop()
+    const takeBack = (send) => home.deadLetters.purge('a').then(send)
+    const warnings: unknown[] = []
+    const options = { schema: SCHEMAS.converts, onWarning: (warning) => warnings.push(warning) }
+    const late = queueOn(intercepted({ takeBack }, backend), options, 'orders')
+    expect([await late.deadLetters.requeue('a', { payload: await bury(home) }), warnings]).toEqual([false, []])
+  })
+
   it('gets a warning if a worker forwards the output of its own schema', async () => {
     const { home, from, warnings } = await shop({}, { schema: SCHEMAS.converts })
     await failAll(home, from, { all: true })
@@ -118,12 +128,17 @@ describe('a move', () => {
 })
 
 it.each([
-  ['bytes', bytes()],
-  ['gzip', CODECS.gzip],
-])('broken JSON in a queue of %s never returns as a valid payload', async (_, codec) => {
+  ['bytes', bytes(), CODECS.json],
+  ['gzip', CODECS.gzip, CODECS.json],
+  // This codec keeps the bytes as a value, and a loose home would accept that value.
+  ['v8', CODECS.v8, CODECS.loose],
+])('broken JSON in a queue of %s never returns as a valid payload', async (_, codec, ofHome) => {
   const backend = memoryBackend()
   const raw = queueOn(backend, { codec: { ...bytes(), name: 'json' } }, 'orders')
-  const [home, from] = [queueOn(backend, { onWarning() {} }, 'orders'), queueOn(backend, { codec }, 'refused')]
+  const [home, from] = [
+    queueOn(backend, { codec: ofHome, onWarning() {} }, 'orders'),
+    queueOn(backend, { codec }, 'refused'),
+  ]
   await raw.enqueue(Buffer.from('{"amount":'))
   await failAll(home, from, { all: true })
   const left = [{ why: 'payload', count: 1 }]

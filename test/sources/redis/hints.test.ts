@@ -1,7 +1,9 @@
 /** Hints and replies travel on two connections. So either may overtake the other, and a hint may get lost. */
-import type { Backend } from 'millrace'
+import { type Backend, RequestFailedError } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { firstValueFrom } from 'rxjs'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { failAll } from '../../queue/letters/routing.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { withoutPoll } from '../../support/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
@@ -40,6 +42,18 @@ it('a cancel aborts the signal, although it came before the subscription, and th
   const delivery = await receiving
   await until('the signal aborts', () => delivery?.signal.aborted === true)
   expect(await delivery?.release()).toBe('settled')
+})
+
+it('a request that dies into another backend rejects with its own error, although the hint carries an ack', async () => {
+  const rig = new Rig(onTestFinished)
+  const backend = rig.backend((await rig.use(startRedis())).url)
+  const queue = rig.queue(backend)
+  const error = queue.request('a', { timeoutMs: 600_000 }).catch((error) => error)
+  await until('the request waits', async () => (await queue.size()) === 1)
+  // The server confirms subscriptions in their order.
+  await firstValueFrom(new DriverClient(backend, 'later').driver.arrivals())
+  await failAll(queue, rig.queue(memoryBackend()))
+  expect(await error).toEqual(new RequestFailedError('Error: no'))
 })
 
 describe('a lost hint', () => {

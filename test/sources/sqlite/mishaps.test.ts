@@ -106,6 +106,18 @@ it.each([false, true])(
   },
 )
 
+it('a clock that is set back lets a key with an urgent message join the round', async () => {
+  let aheadMs = 0
+  const backend = backendOn(databaseInStoppedTime(() => aheadMs))
+  const queue = queueOn(backend, { perKey: {}, ageing: { stepMs: DAY_MS } })
+  for (const key of 'abcd') await queue.enqueue('news', { key, priority: 5 })
+  await queue.tryTake()
+  await queue.enqueue('news', { key: 'e', priority: 5 })
+  aheadMs = -DAY_MS
+  await queue.enqueue('code', { key: 'e' })
+  expect([await queue.tryTake(), await queue.tryTake()]).toContain('code')
+})
+
 it('a clock that is set forward a day and back ends no live claim', async () => {
   let aheadMs = 0
   const owner = databaseInStoppedTime(() => aheadMs)

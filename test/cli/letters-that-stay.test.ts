@@ -41,6 +41,13 @@ it('retry --from --all names the own letters that stay, if they fit its filter',
   expect(await orders.stats()).toMatchObject({ ready: 4, dead: 0 })
 })
 
+it('retry --from --error offers a line that requeues only the own letters with that error', async () => {
+  const { command, orders } = await setUp()
+  await bury(orders, ['other'], 'no stock')
+  await paste((await command('retry orders --from refused --all --error zip --yes')).out, '--yes')
+  expect([await orders.get('own'), await orders.get('other')]).toMatchObject([{ state: 'ready' }, { state: 'dead' }])
+})
+
 it('dead --purge offers the line that deletes a routed letter, and not the way back', async () => {
   const { command, orders, refused } = await setUp()
   await paste((await command('dead orders --id order-1 --purge --yes')).out)

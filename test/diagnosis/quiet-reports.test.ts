@@ -186,6 +186,19 @@ describe('a worker with twenty queues', () => {
     }),
   )
 
+  it('publishes each report of its last queue, once it has stopped the others', () =>
+    scene(async ({ store, start, startOthers, feed }) => {
+      const others = new AbortController()
+      startOthers({ signal: others.signal })
+      void feed(start(), 1_000)
+      await wait(11_000)
+      others.abort()
+      await wait(5_000)
+      store.reports = 0
+      await wait(30_000)
+      expect(store.reports).toBe(6)
+    }))
+
   it('vanishes within 75 s of its last write', () =>
     scene(async ({ store, start, startOthers, read }) => {
       startOthers()

@@ -6,6 +6,7 @@ import type { QueueSummary } from '../../src/http/dashboard/answers.js'
 import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
 import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/format.js'
 import { layOut } from '../../src/page/text/json.js'
+import { asShown } from '../../src/page/text/letters.js'
 import { queueTitle } from '../../src/page/text/names.js'
 import { ownFramesOf } from '../../src/page/text/stack.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
@@ -188,4 +189,12 @@ it.each([
   [false, 'at JSON.parse (<anonymous>)'],
 ])('it is %s that a stack shows this frame unfolded: %s', (isShown, frame) => {
   expect(ownFramesOf(frame)).toEqual(isShown ? [frame] : [])
+})
+
+it('a routed letter shows the failure in its first queue, until a worker has failed on the letter itself', () => {
+  const origin = { queue: 'orders', id: 'a', reason: 'no funds', attempts: 3 }
+  const letter = { id: 'x', state: 'ready', attempt: 1, errors: [], origin }
+  expect(asShown(letter)).toMatchObject({ state: 'dead', attempt: 3, errors: ['no funds'] })
+  const retried = { state: 'ready', attempt: 2, errors: ['no mail server'] }
+  expect(asShown({ ...letter, ...retried })).toMatchObject(retried)
 })

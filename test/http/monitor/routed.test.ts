@@ -36,6 +36,15 @@ it('names the letters of each first queue, until they are gone', async () => {
   expect((await summaryOf('orders')).findings).toEqual([])
 })
 
+it('warns of a new letter behind an old one', async () => {
+  const { refused, summaryOf, pass } = await setUp(1)
+  pass(10 * MINUTE_MS)
+  await refused.add(1, letterOf('orders'))
+  expect((await summaryOf('orders')).findings).toMatchObject([
+    { severity: 'warning', sentence: expect.stringContaining('the latest 0 s ago') },
+  ])
+})
+
 it('says "at least" of letters that it has not all read', async () => {
   const { summaryOf } = await setUp(40)
   expect(await summaryOf('orders')).toMatchObject({

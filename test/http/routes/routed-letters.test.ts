@@ -63,6 +63,13 @@ it('groups routed letters as the OpenAPI file says', async () => {
   expect(faultsOf({ $ref: '#/components/schemas/RoutedLetters' }, routed)).toEqual([])
 })
 
+it('finds each letter by its first id, also while another search runs', async () => {
+  const { ask } = await setUp()
+  const ids = ['order-0', 'order-2']
+  const answers = await Promise.all(ids.map((id) => ask(`/queues/refused/search?originId=${id}`)))
+  expect(answers).toMatchObject(ids.map((id) => ({ messages: [{ origin: { id } }] })))
+})
+
 it('sends letters back that have died in the other queue too', async () => {
   const { ask, refused } = await setUp()
   await killAll(refused)

@@ -130,6 +130,21 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
       expect(await undone).toBe('cancelled')
       expect(await taken).toEqual(['meant', expect.toSatisfy((at) => at < 8_000)])
     }))
+
+  it.each([
+    [{}, 'purge', 1],
+    [{ key: 'anna' }, 'purgeKey', 1],
+    [{ key: 'ben' }, 'purgeKey', 0],
+    [{ state: 'dead' }, 'purge', 0],
+  ] as const)('keeps the delay of a message only if purge(%j) will delete it', (options, verb, purged) =>
+    inOutage({}, async ({ queue, direct, backend, downFor }) => {
+      const slowPurge = backend.inject({ verb, kind: 'hold-request' })
+      const sizeBeforePurge = slowPurge.reached.then(() => direct.stats()).finally(() => slowPurge.release())
+      const purging = frames(1_000).then(() => queue.purge(options))
+      await Promise.all([downFor(4_000), queue.enqueue('mail', { key: 'anna', delayMs: 3_000 })])
+      expect([await sizeBeforePurge, await purging]).toMatchObject([{ delayed: purged }, purged])
+    }),
+  )
 })
 
 it('a publish that waits for a new group keeps its time', () =>

@@ -10,6 +10,9 @@ import type { Entry } from '../../contract/queue.js'
 
 type Entries = readonly Entry<unknown>[]
 
+/** The messages that a call removes. Without an id and a key, those are all messages. */
+type Removed = Partial<Record<'id' | 'key', string | undefined>>
+
 export class WaitingTimes {
   /**
    * Each wait counts up to this one instant. With a clock reading for each message, a later message could lose a
@@ -19,8 +22,8 @@ export class WaitingTimes {
   #isNotedInThisTick = false
   /** For each id: the latest open enqueue that replaces a message of that id. */
   readonly #replacers = new Map<string, Entries>()
-  /** For each id: the latest open cancel, with its instant. */
-  readonly #cancels = new Map<string, { readonly at: number }>()
+  /** The latest open cancel of each id, and the latest open purge of each key or of the queue. */
+  readonly #removals = new Map<string, { readonly at: number }>()
 
   constructor(readonly queue: { readonly clock: Clock; readonly hints: { readonly outage: Error | undefined } }) {}
 
@@ -34,11 +37,11 @@ export class WaitingTimes {
       if (id !== undefined && this.#replacers.get(id) === entries) this.#replacers.delete(id)
   }
 
-  /** Notes a cancel for as long as it is open. */
-  whileCancelling<R>(id: string, cancelling: Promise<R>): Promise<R> {
-    const cancel = { at: this.queue.clock.now() }
-    this.#cancels.set(id, cancel)
-    return cancelling.finally(() => this.#cancels.get(id) === cancel && this.#cancels.delete(id))
+  /** Notes a cancel or a purge of delayed messages, for as long as that call is open. */
+  whileRemoving<R>(subject: Removed, removing: Promise<R>): Promise<R> {
+    const [name, removal] = [nameOf(subject), { at: this.queue.clock.now() }]
+    this.#removals.set(name, removal)
+    return removing.finally(() => this.#removals.get(name) === removal && this.#removals.delete(name))
   }
 
   /** Notes that the store has been down until now. */
@@ -54,14 +57,15 @@ export class WaitingTimes {
   /**
    * Returns the messages for one try of an enqueue that has waited since `since`.
    *
-   * A message keeps its times if a later call replaces or cancels it. Otherwise a worker could claim the outdated
-   * message at once. The newer one would then be a duplicate, and the cancel would come too late.
+   * A message keeps its times if a later call replaces or removes it. Otherwise a worker could claim the outdated
+   * message at once. The newer one would then be a duplicate, and the removal would come too late.
    */
   messagesOf(entries: Entries, messages: readonly NewMessage[], since: number): readonly NewMessage[] {
-    const waitedMsOf = (id: string): number => {
+    const isRemoved = (subject: Removed): boolean =>
+      (this.#removals.get(nameOf(subject))?.at ?? Number.NEGATIVE_INFINITY) >= since
+    const waitedMsOf = ({ id, key }: NewMessage): number => {
       if (this.queue.hints.outage) this.noteOutage()
-      const isCancelled = (this.#cancels.get(id)?.at ?? Number.NEGATIVE_INFINITY) >= since
-      const isOutdated = isCancelled || (this.#replacers.get(id) ?? entries) !== entries
+      const isOutdated = [{ id }, { key }, {}].some(isRemoved) || (this.#replacers.get(id) ?? entries) !== entries
       return isOutdated ? 0 : Math.max(0, Math.floor(this.#downAt - since))
     }
     if (this.queue.hints.outage) this.noteOutage()
@@ -69,21 +73,25 @@ export class WaitingTimes {
   }
 }
 
+function nameOf({ id, key = '' }: Removed): string {
+  return id === undefined ? `key ${key}` : `id ${id}`
+}
+
 /**
  * The times are getters, because a driver may keep a try until its store is back. The driver of etcd does so, and
  * reads the messages when it plans their transaction.
  */
-function withRunningTimes(message: NewMessage, waitedMsOf: (id: string) => number): NewMessage {
-  const { id, delayMs, maxDelayMs = delayMs, ttlMs } = message
+function withRunningTimes(message: NewMessage, waitedMsOf: (message: NewMessage) => number): NewMessage {
+  const { delayMs, maxDelayMs = delayMs, ttlMs } = message
   if (delayMs === 0 && ttlMs === undefined) return message
   const readyAfterMs = Math.min(delayMs, maxDelayMs)
   const running = {
     ...message,
     get delayMs() {
-      return Math.max(0, readyAfterMs - waitedMsOf(id))
+      return Math.max(0, readyAfterMs - waitedMsOf(message))
     },
   }
   if (ttlMs === undefined) return running
-  const ttlLeftMs = () => Math.min(ttlMs, Math.max(0, readyAfterMs + ttlMs - waitedMsOf(id)))
+  const ttlLeftMs = () => Math.min(ttlMs, Math.max(0, readyAfterMs + ttlMs - waitedMsOf(message)))
   return Object.defineProperty(running, 'ttlMs', { get: ttlLeftMs })
 }

@@ -1,5 +1,5 @@
 /** Runs the command that writes the figures of the manual as a tiny trial, on copies of the pages. */
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -15,10 +15,7 @@ const figures = (...args: string[]) =>
 
 function copyPages() {
   const folder = mkdtempSync(join(tmpdir(), 'figures-'))
-  cpSync(join(ROOT, 'README.md'), join(folder, 'README.md'))
-  mkdirSync(join(folder, 'docs/manual'), { recursive: true })
-  const places = Object.keys(PLACES).map((name) => `Prose.\n\n<!-- figures: ${name} -->\n<!-- end -->\n`)
-  writeFileSync(join(folder, PAGE), places.join('\n'))
+  for (const path of ['README.md', PAGE]) cpSync(join(ROOT, path), join(folder, path))
   return { folder, read: (path: string) => readFileSync(join(folder, path), 'utf8') }
 }
 

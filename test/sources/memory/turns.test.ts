@@ -1,0 +1,22 @@
+import { setImmediate } from 'node:timers/promises'
+import { Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { expect, it } from 'vitest'
+import { upTo } from '../../support/pipelines.js'
+
+const TURNS = 10
+
+it('two busy loops get equal shares of a store that lets the event loop turn', async () => {
+  const backend = memoryBackend()
+  await using first = new Queue('first', { backend })
+  await using second = new Queue('second', { backend })
+  await Promise.all([first.size(), second.size()])
+  let isOver = false
+  const looping = [first, second].map(async (queue) => {
+    while (!isOver) await queue.enqueue(1)
+  })
+  for (const _ of upTo(TURNS)) await setImmediate()
+  isOver = true
+  await Promise.all(looping)
+  expect(Math.abs((await first.size()) - (await second.size()))).toBeLessThanOrEqual(2 * TURNS)
+})

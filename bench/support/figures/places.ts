@@ -1,7 +1,7 @@
 /** The texts that `figures.ts` writes. Each has a place of its name in the page on performance. */
 import { versionOf } from '../header.js'
 import type { StepName } from './plan.js'
-import { figure, type Results, type Title, table } from './results.js'
+import { factor, figure, type Results, type Title, table } from './results.js'
 
 /** One run of all benches. */
 export type Run = Readonly<Record<StepName, Results>> & { readonly setting: Setting }
@@ -80,9 +80,9 @@ export function rateOf({ overview }: Run, store: string, contender: string, load
 function summary(run: Run): string {
   const { headline, waking, payloads, quiet } = run
   const rate = (store: Store, ours: string, peer: string, load?: string): string =>
-    figure(rateOf(run, store, ours, load) / rateOf(run, store, peer, load))
+    factor(rateOf(run, store, ours, load) / rateOf(run, store, peer, load))
   const ratio = (results: Results, title: Title, ours: string, peer: string, quantity?: string): string =>
-    figure(results.median(title, ours, quantity) / results.median(title, peer, quantity))
+    factor(results.median(title, ours, quantity) / results.median(title, peer, quantity))
   const latency = (store: Store, peer: string): string =>
     ratio(waking, `latency of millrace/${store}`, `millrace/${store}`, peer, 'p50 ms')
   const [boss, batches] = ['pg-boss with groups', 'graphile-worker with batches']
@@ -165,7 +165,7 @@ function backlog({ redisDepth, postgresDepth, sqliteDepth }: Run): string {
     return Number(medians[long]) / Number(medians[0])
   }
   const ratios = [ratioOf(redisDepth, 2), 1 / ratioOf(postgresDepth, 1, 'claim and ack, ms'), ratioOf(sqliteDepth, 1)]
-  return table([STORES.redis, STORES.postgres, STORES.sqlite], [ratios.map(figure)])
+  return table([STORES.redis, STORES.postgres, STORES.sqlite], [ratios.map(factor)])
 }
 
 /** The column that only this store has, and its unit. */

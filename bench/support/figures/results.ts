@@ -48,6 +48,11 @@ export function figure(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: value < 10_000 ? 2 : 3 })
 }
 
+/** Like `figure`, but writes a tie as 1.0. */
+export function factor(ratio: number): string {
+  return figure(ratio).replace(/^\d$/, '$&.0')
+}
+
 /** A table of Markdown without padding, so that a new figure changes only its own line. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const lineOf = (cells: readonly string[]): string => `|${cells.map((cell) => (cell ? ` ${cell} ` : ' ')).join('|')}|`

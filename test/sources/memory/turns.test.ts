@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
@@ -15,7 +14,7 @@ it('two busy loops get equal shares of a store that lets the event loop turn', a
   const looping = [first, second].map(async (queue) => {
     while (!isOver) await queue.enqueue(1)
   })
-  for (const _ of upTo(TURNS)) await setImmediate()
+  for (const _ of upTo(TURNS)) await new Promise((resolve) => setImmediate(resolve))
   isOver = true
   await Promise.all(looping)
   expect(Math.abs((await first.size()) - (await second.size()))).toBeLessThanOrEqual(2 * TURNS)

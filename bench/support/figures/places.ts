@@ -98,7 +98,7 @@ function summary(run: Run): string {
 function setting({ setting: { version, date, host, programs } }: Run): string {
   return [
     `All figures come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
-    `That machine ran the workers and the servers: ${programs.join(', ')}.`,
+    `The same machine ran the workers and the servers: ${programs.join(', ')}.`,
     `The other libraries were ${PEERS.map((name) => `${name} ${versionOf(name)}`).join(', ')}.`,
   ].join('\n')
 }

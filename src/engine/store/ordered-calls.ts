@@ -117,6 +117,8 @@ class OrderedCall<T> extends StoreCall<T> {
     const orderedCalls = this.#orderedCalls
     const before = this.#before
     const behind = this.#behind
+    // An error that the caller keeps may keep this call alive. The link would keep all later calls alive too.
+    this.#behind = undefined
     if (before) before.#behind = behind
     if (behind) behind.#before = before
     else orderedCalls.last = before
@@ -124,7 +126,7 @@ class OrderedCall<T> extends StoreCall<T> {
     else if (!this.signal?.aborted) orderedCalls.gaveUpAt = orderedCalls.context.clock.now()
     if (before || !orderedCalls.isStalled) return
     orderedCalls.isStalled = !isAnswered && behind !== undefined
-    if (orderedCalls.isStalled) this.#sendTwo()
+    if (orderedCalls.isStalled) this.#sendTwo(behind)
     else for (let next = behind; next; next = next.#behind) next.send()
   }
 
@@ -132,9 +134,9 @@ class OrderedCall<T> extends StoreCall<T> {
    * Sends the first two changes that wait, in place of one that has given up. Behind a backlog of callers with a
    * timeout, the first change is always about to give up. So single tries would never get their answer in time.
    */
-  #sendTwo(): void {
+  #sendTwo(first: OrderedCall<unknown> | undefined): void {
     let count = 0
-    for (let next = this.#behind; next && count < 2; next = next.#behind) {
+    for (let next = first; next && count < 2; next = next.#behind) {
       if (!next.#isSuspended) continue
       next.#sendNow()
       count += 1

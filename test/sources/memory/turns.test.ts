@@ -1,6 +1,7 @@
+import { syncBuiltinESMExports } from 'node:module'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { upTo } from '../../support/pipelines.js'
 
 const TURNS = 10
@@ -18,4 +19,22 @@ it('two busy loops get equal shares of a store that lets the event loop turn', a
   isOver = true
   await Promise.all(looping)
   expect(Math.abs((await first.size()) - (await second.size()))).toBeLessThanOrEqual(2 * TURNS)
+})
+
+it('a store still answers after fake timers have dropped their callbacks', async () => {
+  const queue = new Queue('q', { backend: memoryBackend() })
+  await queue.size()
+  await new Promise(setImmediate)
+  const fake = vi.spyOn(process.getBuiltinModule('node:timers/promises'), 'setImmediate')
+  fake.mockReturnValue(new Promise(() => {}))
+  // The CommonJS build sees the fake without this call.
+  syncBuiltinESMExports()
+  await queue.enqueue(1).finally(() => {
+    fake.mockRestore()
+    syncBuiltinESMExports()
+  })
+  let hasTurned = false
+  setImmediate(() => (hasTurned = true))
+  while (!hasTurned) await queue.enqueue(2)
+  expect(await queue.take()).toBe(1)
 })

@@ -37,7 +37,10 @@ export function isAlike(first: unknown, second: unknown): boolean {
 }
 
 function haveSameClassAndJson(one: Container, other: Container): boolean {
-  return Object.getPrototypeOf(one) === Object.getPrototypeOf(other) && isDeepStrictEqual(jsonOf(one), jsonOf(other))
+  if (Object.getPrototypeOf(one) !== Object.getPrototypeOf(other)) return false
+  const json = jsonOf(one)
+  // A `toJSON` that adds a time gives another result at each call, so a difference proves nothing.
+  return isDeepStrictEqual(json, jsonOf(other)) || !isDeepStrictEqual(json, jsonOf(one))
 }
 
 function jsonOf(value: { readonly toJSON?: unknown }): unknown {

@@ -69,6 +69,20 @@ describe.each([false, true])('with all: %s, a letter returns', (all) => {
     expect(await home.deadLetters.requeueAll({ from })).toEqual({ requeued: 1, left: [] })
   })
 
+  it('if its toJSON adds a new stamp at each call', async () => {
+    let stamps = 0
+    class Order {
+      constructor(readonly amount: number) {}
+      toJSON() {
+        return { amount: this.amount, stamp: stamps++ }
+      }
+    }
+    const schema = schemaOf(({ amount }) => new Order(amount))
+    const { home, from } = await route(ORDER, { codec: gzip, schema }, { codec: gzip }, all)
+    expect(await home.deadLetters.requeueAll({ from })).toEqual({ requeued: 1, left: [] })
+    expect(await home.tryTake()).toEqual({ amount: 25 })
+  })
+
   it('if its own codec adds a new function at each decode', async () => {
     const codec = { ...gzip, name: 'lazy', decode: (stored) => ({ ...gzip.decode(stored), load() {} }) }
     const { home, from } = await route(ORDER, { codec }, { codec: gzip }, all)

@@ -145,6 +145,29 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
       expect([await sizeBeforePurge, await purging]).toMatchObject([{ delayed: purged }, purged])
     }),
   )
+
+  it.each([{}, { key: 'anna' }])('hides a delayed message from a purge of the ready ones, with %j', (options) =>
+    inOutage({}, async ({ queue, direct, downFor }) => {
+      const purging = frames(1_000).then(() => queue.purge({ state: 'ready', ...options }))
+      await Promise.all([downFor(4_000), queue.enqueue('mail', { key: 'anna', delayMs: 3_000 })])
+      expect(await purging).toBe(0)
+      expect(await direct.take()).toBe('mail')
+    }),
+  )
+
+  it.each([
+    ['pause', {}, 'pause'],
+    ['pause', { key: 'anna' }, 'pause'],
+    ['remove', { force: true }, 'purge'],
+  ] as const)('does not deliver a message after %s(%j) during its delay', (method, options, verb) =>
+    inOutage({ perKey: {} }, async ({ queue, direct, backend, downFor }) => {
+      const slowCall = backend.inject({ verb, kind: 'hold-request' })
+      const taken = slowCall.reached.then(() => direct.tryTake()).finally(() => slowCall.release())
+      const calling = frames(1_000).then(() => queue[method](options))
+      await Promise.all([downFor(4_000), queue.enqueue('mail', { key: 'anna', delayMs: 3_000 }), calling])
+      expect(await taken).toBeUndefined()
+    }),
+  )
 })
 
 it('a publish that waits for a new group keeps its time', () =>

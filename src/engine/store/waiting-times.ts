@@ -10,8 +10,8 @@ import type { Entry } from '../../contract/queue.js'
 
 type Entries = readonly Entry<unknown>[]
 
-/** The messages that a call removes. Without an id and a key, those are all messages. */
-type Removed = Partial<Record<'id' | 'key', string | undefined>>
+/** The messages that a call concerns. Without an id and a key, those are all messages. */
+type Subject = Partial<Record<'id' | 'key', string | undefined>>
 
 export class WaitingTimes {
   /**
@@ -22,8 +22,8 @@ export class WaitingTimes {
   #isNotedInThisTick = false
   /** For each id: the latest open enqueue that replaces a message of that id. */
   readonly #replacers = new Map<string, Entries>()
-  /** The latest open cancel of each id, and the latest open purge of each key or of the queue. */
-  readonly #removals = new Map<string, { readonly at: number }>()
+  /** The latest open call of `keepDuring` for each id, for each key, and for the queue. */
+  readonly #laterCalls = new Map<string, { readonly at: number }>()
 
   constructor(readonly queue: { readonly clock: Clock; readonly hints: { readonly outage: Error | undefined } }) {}
 
@@ -37,11 +37,11 @@ export class WaitingTimes {
       if (id !== undefined && this.#replacers.get(id) === entries) this.#replacers.delete(id)
   }
 
-  /** Notes a cancel or a purge of delayed messages, for as long as that call is open. */
-  whileRemoving<R>(subject: Removed, removing: Promise<R>): Promise<R> {
-    const [name, removal] = [nameOf(subject), { at: this.queue.clock.now() }]
-    this.#removals.set(name, removal)
-    return removing.finally(() => this.#removals.get(name) === removal && this.#removals.delete(name))
+  /** Lets the messages of earlier enqueues keep their times, while a call that deletes or pauses them is open. */
+  keepDuring<R>(subject: Subject, calling: Promise<R>): Promise<R> {
+    const [name, call] = [nameOf(subject), { at: this.queue.clock.now() }]
+    this.#laterCalls.set(name, call)
+    return calling.finally(() => this.#laterCalls.get(name) === call && this.#laterCalls.delete(name))
   }
 
   /** Notes that the store has been down until now. */
@@ -57,23 +57,23 @@ export class WaitingTimes {
   /**
    * Returns the messages for one try of an enqueue that has waited since `since`.
    *
-   * A message keeps its times if a later call replaces or removes it. Otherwise a worker could claim the outdated
-   * message at once. The newer one would then be a duplicate, and the removal would come too late.
+   * A message keeps its times if a later call replaces, deletes or pauses it. Otherwise a delayed message would arrive
+   * ready. A worker could claim that message before the call, and a purge of the ready messages would delete it.
    */
   messagesOf(entries: Entries, messages: readonly NewMessage[], since: number): readonly NewMessage[] {
-    const isRemoved = (subject: Removed): boolean =>
-      (this.#removals.get(nameOf(subject))?.at ?? Number.NEGATIVE_INFINITY) >= since
+    const hasLaterCall = (subject: Subject): boolean =>
+      (this.#laterCalls.get(nameOf(subject))?.at ?? Number.NEGATIVE_INFINITY) >= since
     const waitedMsOf = ({ id, key }: NewMessage): number => {
       if (this.queue.hints.outage) this.noteOutage()
-      const isOutdated = [{ id }, { key }, {}].some(isRemoved) || (this.#replacers.get(id) ?? entries) !== entries
-      return isOutdated ? 0 : Math.max(0, Math.floor(this.#downAt - since))
+      const keepsTimes = [{ id }, { key }, {}].some(hasLaterCall) || (this.#replacers.get(id) ?? entries) !== entries
+      return keepsTimes ? 0 : Math.max(0, Math.floor(this.#downAt - since))
     }
     if (this.queue.hints.outage) this.noteOutage()
     return messages.map((message) => withRunningTimes(message, waitedMsOf))
   }
 }
 
-function nameOf({ id, key = '' }: Removed): string {
+function nameOf({ id, key = '' }: Subject): string {
   return id === undefined ? `key ${key}` : `id ${id}`
 }
 

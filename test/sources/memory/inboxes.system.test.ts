@@ -4,6 +4,7 @@ import { Child } from '../../support/child.js'
 
 it('40 000 inboxes and groups that a program has left keep less than 50 bytes each', async () => {
   const program = await bundled(new URL('./children/inboxes.ts', import.meta.url))
-  const child = new Child(program, [], [process.execPath, '--expose-gc'])
+  // Machine code would take about 2 MB of the heap, whatever the number of inboxes.
+  const child = new Child(program, [], [process.execPath, '--expose-gc', '--max-opt=0'])
   expect(await child.hear()).toEqual({ taken: 'still there', groups: [] })
 })

@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { frames } from '../marbles/handlers.js'
-import { upTo } from '../support/pipelines.js'
+import { stopAt, upTo } from '../support/pipelines.js'
 
 const PATIENT = { waitForStoreMs: 3_600_000 }
 const UNAVAILABLE = 'BackendUnavailableError'
@@ -177,14 +177,15 @@ it('a publish that waits for a new group keeps its time', () =>
     expect([await (await topic.group('g')).take(), now()]).toEqual([1, 60_000])
   }))
 
-it('a wait for room does not count towards the time to live', () =>
-  play({ ...PATIENT, limits: { maxLength: 1 } }, async ({ queue, direct, downFor }) => {
-    await queue.enqueue('old')
-    const waiting = queue.enqueue('new', { waitForRoom: true, ttlMs: 10_000 })
+it.each(['limits', 'perKey'])('a wait for room under %s does not count towards the time to live', (setting) =>
+  play({ ...PATIENT, [setting]: { maxLength: 1 } }, async ({ queue, direct, downFor }) => {
+    await queue.enqueue('old', { key: 'anna' })
+    const waiting = queue.enqueue('new', { key: 'anna', waitForRoom: true, ttlMs: 10_000 })
     await frames(60_000)
     await Promise.all([downFor(1_000), direct.purge(), waiting])
     expect(await direct.tryTake()).toBe('new')
-  }))
+  }),
+)
 
 it('without the option, a message gets its full times after an outage', () =>
   play({}, async ({ queue, direct, downFor, now }) => {
@@ -204,6 +205,13 @@ describe('in a restart of 15 s', () => {
         downFor(15_000),
         frames(1).then(() => reply(direct)),
       ])
+      expect(outcome).toEqual({ state: 'done', result: 'reply' })
+    }))
+
+  it('outcome() outlasts waitForStoreMs once the store is back', () =>
+    play({ waitForStoreMs: 30_000 }, async ({ queue, direct, downFor }) => {
+      const { id } = await queue.enqueue(1, { delayMs: 60_000 })
+      const [, outcome] = await Promise.all([downFor(15_000), queue.outcome(id), reply(direct)])
       expect(outcome).toEqual({ state: 'done', result: 'reply' })
     }))
 
@@ -259,6 +267,15 @@ describe('in an outage without an end', () => {
       await down
     }),
   )
+
+  it('an aborted request stops trying long before its timeout', () =>
+    play(PATIENT, async ({ queue, downFor, endOf, backend }) => {
+      await queue.size()
+      await Promise.all([downFor(25_000), endOf(queue.request(1, { timeoutMs: 60_000, signal: stopAt(1_000) }))])
+      const before = backend.calls.length
+      await frames(10_000)
+      expect(backend.calls.slice(before)).toEqual([])
+    }))
 
   it.each([500, 20_000])('a request that has failed after %i ms stops trying, and is never stored', (timeoutMs) =>
     play(PATIENT, async ({ queue, direct, downFor, endOf, backend }) => {

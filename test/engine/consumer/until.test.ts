@@ -49,6 +49,22 @@ it('after a long delay, both workers end promptly, although only one gets the me
   expect(elapsed()).toBeLessThanOrEqual(60_000 + 50 + 200)
 })
 
+it('a source ends promptly after another consumer has retried the last message', async () => {
+  const { queue } = memoryQueue()
+  await queue.enqueue('a', { id: 'a' })
+  const first = await queue.receive()
+  const ending = workUntilIdle(queue)
+  await pass(1_000)
+  await first.requeue({ delayMs: HOUR_MS })
+  await pass(60_000)
+  const [, second] = await Promise.all([queue.retry('a'), queue.tryReceive()])
+  await pass(50)
+  await second.ack()
+  const elapsed = stopwatch()
+  await ending
+  expect(elapsed()).toBeLessThanOrEqual(200)
+})
+
 it('a source that has handled a message polls often again', async () => {
   const { queue } = memoryQueue()
   await queue.enqueue('a', { id: 'late', delayMs: HOUR_MS })

@@ -45,6 +45,13 @@ it('warns of a new letter behind an old one', async () => {
   ])
 })
 
+it('warns of a new letter behind more old ones than it reads', async () => {
+  const { refused, summaryOf, pass } = await setUp(40)
+  pass(10 * MINUTE_MS)
+  await refused.add(1, letterOf('orders'))
+  expect((await summaryOf('orders')).findings).toMatchObject([{ severity: 'warning' }])
+})
+
 it('says "at least" of letters that it has not all read', async () => {
   const { summaryOf } = await setUp(40)
   expect(await summaryOf('orders')).toMatchObject({

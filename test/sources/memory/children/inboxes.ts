@@ -18,6 +18,8 @@ for (let index = 0; index < 20_000; index += 1) {
 }
 // The program keeps no reference to this queue, but its consumer must go on.
 const waiting = new Queue('waited', options).take()
-while (heap() - before > 2_000_000) await sleep(50)
+// The last groups fit into the bound, so their time must pass even if the heap is small at once.
+do await sleep(2 * options.ephemeral.idleMs)
+while (heap() - before > 2_000_000)
 await new Queue('waited', options).enqueue('still there')
 process.send?.({ taken: await waiting, groups: await topic.groups() })

@@ -38,9 +38,13 @@ export function isAlike(first: unknown, second: unknown): boolean {
 
 function haveSameClassAndJson(one: Container, other: Container): boolean {
   if (Object.getPrototypeOf(one) !== Object.getPrototypeOf(other)) return false
-  const json = jsonOf(one)
-  // A `toJSON` that adds a time gives another result at each call, so a difference proves nothing.
-  return isDeepStrictEqual(json, jsonOf(other)) || !isDeepStrictEqual(json, jsonOf(one))
+  const [json, twin] = [jsonOf(one), jsonOf(other)]
+  if (isDeepStrictEqual(json, twin)) return true
+  // A `toJSON` may add a field that is new at each call, such as a time. Only the other fields show a change.
+  const varying = new Set<string>()
+  findLeaf(json, jsonOf(one), (place) => !varying.add(place))
+  const isSteady = (place: string): boolean => !varying.has(place)
+  return varying.size > 0 && !findLeaf(json, twin, isSteady) && !findLeaf(twin, json, isSteady)
 }
 
 function jsonOf(value: { readonly toJSON?: unknown }): unknown {

@@ -105,6 +105,12 @@ describe('a letter stays if its schema would change it again', () => {
     }
   }
 
+  class Receipt extends Money {
+    toJSON() {
+      return { amount: super.toJSON(), stamp: crypto.randomUUID() }
+    }
+  }
+
   it.each([
     [
       'behind an object that occurs twice',
@@ -115,6 +121,7 @@ describe('a letter stays if its schema would change it again', () => {
     ['in the length of a list', { seats: 3 }, (order) => ({ ...order, seats: Array(Number(order.seats) || 0) }), v8],
     ['under a symbol', { token: 'x' }, ({ token, ...order }) => ({ ...order, [TOKEN]: token }), gzip],
     ['in a private field', {}, (order) => ({ ...order, amount: new Money(order.amount) }), gzip],
+    ['in a private field beside a new stamp', {}, (order) => new Receipt(order.amount), gzip],
   ])('%s', async (_, fields, change, codec) => {
     const { home, from } = await route({ ...ORDER, ...fields }, { codec, schema: schemaOf(change) }, { codec }, false)
     expect(await home.deadLetters.requeueAll({ from })).toMatchObject({ requeued: 0, left: [{ why: 'payload' }] })

@@ -146,6 +146,16 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
     }),
   )
 
+  it.each([
+    ['a pause', (queue) => queue.pause().then(() => queue.resume())],
+    ['a purge of the delayed messages', (queue) => queue.purge({ state: 'delayed' })],
+  ])('lets a code expire, although %s follows', (_, call) =>
+    inOutage({}, async ({ queue, direct, downFor }) => {
+      await Promise.all([downFor(4_000), queue.enqueue('code', { ttlMs: 3_000 }), call(queue)])
+      expect(await direct.tryTake()).toBeUndefined()
+    }),
+  )
+
   it.each([{}, { key: 'anna' }])('hides a delayed message from a purge of the ready ones, with %j', (options) =>
     inOutage({}, async ({ queue, direct, downFor }) => {
       const purging = frames(1_000).then(() => queue.purge({ state: 'ready', ...options }))

@@ -37,7 +37,7 @@ export class WaitingTimes {
       if (id !== undefined && this.#replacers.get(id) === entries) this.#replacers.delete(id)
   }
 
-  /** Lets the messages of earlier enqueues keep their times, while a call that deletes or pauses them is open. */
+  /** Lets the messages of earlier enqueues keep their delay, while a call that deletes or pauses them is open. */
   keepDuring<R>(subject: Subject, calling: Promise<R>): Promise<R> {
     const [name, call] = [nameOf(subject), { at: this.queue.clock.now() }]
     this.#laterCalls.set(name, call)
@@ -57,19 +57,21 @@ export class WaitingTimes {
   /**
    * Returns the messages for one try of an enqueue that has waited since `since`.
    *
-   * A message keeps its times if a later call replaces, deletes or pauses it. Otherwise a delayed message would arrive
+   * A message keeps its delay if a later call replaces, deletes or pauses it. Otherwise a delayed message would arrive
    * ready. A worker could claim that message before the call, and a purge of the ready messages would delete it.
+   * Only a call for its id also keeps its time to live, because the message may outlast a pause or a purge.
    */
   messagesOf(entries: Entries, messages: readonly NewMessage[], since: number): readonly NewMessage[] {
     const hasLaterCall = (subject: Subject): boolean =>
       (this.#laterCalls.get(nameOf(subject))?.at ?? Number.NEGATIVE_INFINITY) >= since
-    const waitedMsOf = ({ id, key }: NewMessage): number => {
+    const waitedMsOf = ({ id }: NewMessage): number => {
       if (this.queue.hints.outage) this.noteOutage()
-      const keepsTimes = [{ id }, { key }, {}].some(hasLaterCall) || (this.#replacers.get(id) ?? entries) !== entries
-      return keepsTimes ? 0 : Math.max(0, Math.floor(this.#downAt - since))
+      const isOutdated = hasLaterCall({ id }) || (this.#replacers.get(id) ?? entries) !== entries
+      return isOutdated ? 0 : Math.max(0, Math.floor(this.#downAt - since))
     }
+    const keepsDelay = ({ key }: NewMessage): boolean => hasLaterCall({ key }) || hasLaterCall({})
     if (this.queue.hints.outage) this.noteOutage()
-    return messages.map((message) => withRunningTimes(message, waitedMsOf))
+    return messages.map((message) => withRunningTimes(message, waitedMsOf, keepsDelay))
   }
 }
 
@@ -81,14 +83,18 @@ function nameOf({ id, key = '' }: Subject): string {
  * The times are getters, because a driver may keep a try until its store is back. The driver of etcd does so, and
  * reads the messages when it plans their transaction.
  */
-function withRunningTimes(message: NewMessage, waitedMsOf: (message: NewMessage) => number): NewMessage {
+function withRunningTimes(
+  message: NewMessage,
+  waitedMsOf: (message: NewMessage) => number,
+  keepsDelay: (message: NewMessage) => boolean,
+): NewMessage {
   const { delayMs, maxDelayMs = delayMs, ttlMs } = message
   if (delayMs === 0 && ttlMs === undefined) return message
   const readyAfterMs = Math.min(delayMs, maxDelayMs)
   const running = {
     ...message,
     get delayMs() {
-      return Math.max(0, readyAfterMs - waitedMsOf(message))
+      return keepsDelay(message) ? readyAfterMs : Math.max(0, readyAfterMs - waitedMsOf(message))
     },
   }
   if (ttlMs === undefined) return running

@@ -136,7 +136,7 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
     [{ key: 'anna' }, 'purgeKey', 1],
     [{ key: 'ben' }, 'purgeKey', 0],
     [{ state: 'dead' }, 'purge', 0],
-  ] as const)('keeps the delay of a message only if purge(%j) will delete it', (options, verb, purged) =>
+  ] as const)('keeps the delay of a message only if purge(%j) could delete it', (options, verb, purged) =>
     inOutage({}, async ({ queue, direct, backend, downFor }) => {
       const slowPurge = backend.inject({ verb, kind: 'hold-request' })
       const sizeBeforePurge = slowPurge.reached.then(() => direct.stats()).finally(() => slowPurge.release())

@@ -11,7 +11,7 @@ import type { Entry } from '../../contract/queue.js'
 type Entries = readonly Entry<unknown>[]
 
 /** The messages that a call concerns. Without an id and a key, those are all messages. */
-type Subject = Partial<Record<'id' | 'key', string | undefined>>
+type Scope = Partial<Record<'id' | 'key', string | undefined>>
 
 export class WaitingTimes {
   /**
@@ -22,7 +22,7 @@ export class WaitingTimes {
   #isNotedInThisTick = false
   /** For each id: the latest open enqueue that replaces a message of that id. */
   readonly #replacers = new Map<string, Entries>()
-  /** The latest open call of `keepDuring` for each id, for each key, and for the queue. */
+  /** The latest open call of `keepDelaysDuring` for each id, for each key, and for the queue. */
   readonly #laterCalls = new Map<string, { readonly at: number }>()
 
   constructor(readonly queue: { readonly clock: Clock; readonly hints: { readonly outage: Error | undefined } }) {}
@@ -38,8 +38,8 @@ export class WaitingTimes {
   }
 
   /** Lets the messages of earlier enqueues keep their delay, while a call that deletes or pauses them is open. */
-  keepDuring<R>(subject: Subject, calling: Promise<R>): Promise<R> {
-    const [name, call] = [nameOf(subject), { at: this.queue.clock.now() }]
+  keepDelaysDuring<R>(scope: Scope, calling: Promise<R>): Promise<R> {
+    const [name, call] = [nameOf(scope), { at: this.queue.clock.now() }]
     this.#laterCalls.set(name, call)
     return calling.finally(() => this.#laterCalls.get(name) === call && this.#laterCalls.delete(name))
   }
@@ -62,8 +62,8 @@ export class WaitingTimes {
    * Only a call for its id also keeps its time to live, because the message may outlast a pause or a purge.
    */
   messagesOf(entries: Entries, messages: readonly NewMessage[], since: number): readonly NewMessage[] {
-    const hasLaterCall = (subject: Subject): boolean =>
-      (this.#laterCalls.get(nameOf(subject))?.at ?? Number.NEGATIVE_INFINITY) >= since
+    const hasLaterCall = (scope: Scope): boolean =>
+      (this.#laterCalls.get(nameOf(scope))?.at ?? Number.NEGATIVE_INFINITY) >= since
     const waitedMsOf = ({ id }: NewMessage): number => {
       if (this.queue.hints.outage) this.noteOutage()
       const isOutdated = hasLaterCall({ id }) || (this.#replacers.get(id) ?? entries) !== entries
@@ -75,7 +75,7 @@ export class WaitingTimes {
   }
 }
 
-function nameOf({ id, key = '' }: Subject): string {
+function nameOf({ id, key = '' }: Scope): string {
   return id === undefined ? `key ${key}` : `id ${id}`
 }
 

@@ -122,7 +122,6 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/recipes#a-loop-in-an-outage': 'manual/coroutines#a-loop-for-production',
   'manual/recipes#an-sdks-own-429': 'manual/outages#a-service-that-says-later',
   'manual/recipes#give-up-on-an-endpoint': 'manual/outages#watch-an-outage-and-end-it',
-  'manual/resuming': 'manual/splits#jobs-that-resume',
   'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',
   'manual/shared-limits#after-a-429': 'manual/rate-limits#after-a-429',
   'manual/upgrading#changed-defaults': 'manual/upgrading-older#changed-defaults',

@@ -262,7 +262,7 @@ export const RECIPES: Record<string, Recipe> = {
     names: (week, helpers) => ({ parcels: targetOf(week, helpers), pack: (order) => order }),
   },
   'a generator that yields its cursor': {
-    page: 'manual/splits',
+    page: 'manual/resuming',
     from: 'async function* importRows',
     until: 'await imports.runWorker',
     within: '$ await imports.runWorker(importRows, { resumable: true, signal })',
@@ -272,7 +272,7 @@ export const RECIPES: Record<string, Recipe> = {
     effects: NUMBERS,
   },
   'a handler that advances its cursor': {
-    page: 'manual/splits',
+    page: 'manual/resuming',
     from: 'imports.runWorker(async ({ payload, cursor',
     within: 'await $',
     queue: 'imports',

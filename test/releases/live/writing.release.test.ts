@@ -13,9 +13,11 @@ import {
   WITH_MARKS,
   WITH_OUTAGES,
   WITH_RECEIPTS,
+  WITH_ROUNDS,
   WITH_SPLITS,
   WITH_TURNS,
 } from '../versions.js'
+import { CENTURY_MS } from './children/shop.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'
 
@@ -60,6 +62,19 @@ async function writeRuns(release: string, store: Store): Promise<void> {
   await write(release, store, ['fillBank', 'unseen'])
 }
 
+/** Leaves a round in which the key `a` has had its turn. Each id is a key and a priority. */
+function writeRound(release: string, store: Store): Promise<void> {
+  const entries = ['a4', 'a5', 'b5', 'c5'].map((id) => ({ id, payload: id, key: id[0], priority: Number(id[1]) }))
+  return write(
+    release,
+    store,
+    ['call', 'round', 'configure', { perKey: {}, ageing: { stepMs: CENTURY_MS / 1_000 } }],
+    ['call', 'round', 'enqueueAll', entries],
+    ['hold', 'round'],
+    ['settle', 'ack'],
+  )
+}
+
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   [OLDEST]: (store) =>
     write(
@@ -98,6 +113,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_RECEIPTS.map((release) => [`${release}-letters`, (store) => write(release, store, ['fillLetters'])]),
   ),
+  ...Object.fromEntries(WITH_ROUNDS.map((release) => [`${release}-round`, (store) => writeRound(release, store)])),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])

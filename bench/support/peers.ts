@@ -3,7 +3,7 @@
  * bench download and compile them.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -38,7 +38,7 @@ export async function importPeer<T>(name: string): Promise<T | undefined> {
   try {
     const path = createRequire(join(PEERS_FOLDER, 'package.json')).resolve(name)
     // A package of this name further up is another version.
-    if (!path.startsWith(join(PEERS_FOLDER, 'node_modules'))) throw new Error('it is not installed')
+    if (!path.startsWith(realpathSync(join(PEERS_FOLDER, 'node_modules')))) throw new Error('it is not installed')
     return (await import(pathToFileURL(path).href)) as T
   } catch (error) {
     console.log(`bench/support/peers: going on without ${name}: ${error instanceof Error ? error.message : error}`)

@@ -1,6 +1,5 @@
 /** The worker processes of one contender. They keep their queue through all rounds. */
-import { type ChildProcess, fork } from 'node:child_process'
-import { once } from 'node:events'
+import { Remote } from '../remote.js'
 import type { Contender, Sample } from '../scenario.js'
 import { scaled } from '../trial.js'
 import { sum } from '../workflows/flows.js'
@@ -14,32 +13,15 @@ export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>>
   readonly messages?: number
 }
 
+const WORKER = new URL('worker-process.ts', import.meta.url)
 const WINDOW_MS = scaled(1_500)
 /** With larger payloads, a round has fewer messages, and so no more bytes. */
 const FULL_ROUND_BYTES = 2_000
-/** While a process awaits its turn, V8 would discard its optimised code. A busy worker keeps that code. */
-const STAY_WARM = ['--retain-maps-for-n-gc=1000', '--no-memory-reducer', '--no-flush-bytecode']
 
 let queues = 0
 
-function startWorker(name: string): ChildProcess {
-  const child = fork(new URL('worker-process.ts', import.meta.url), { execArgv: [...process.execArgv, ...STAY_WARM] })
-  return child.on('exit', (code) => {
-    if (code !== 0) throw new Error(`a worker of ${name} has failed`)
-  })
-}
-
-async function ask<V extends keyof Verbs>(
-  child: ChildProcess,
-  verb: V,
-  ...args: Parameters<Verbs[V]>
-): Promise<Awaited<ReturnType<Verbs[V]>>> {
-  child.send([verb, args])
-  return (await once(child, 'message'))[0].result
-}
-
 export class Fleet {
-  #children: ChildProcess[] = []
+  #children: Remote<Verbs>[] = []
   #place: Place | undefined
   #backlog = 0
 
@@ -53,8 +35,8 @@ export class Fleet {
   async start(workers: number): Promise<void> {
     const queue = `bench_${++queues}`
     this.#place = await this.store.newPlace(queue)
-    this.#children = Array.from({ length: workers }, () => startWorker(this.entrant.name))
-    for (const child of this.#children) await ask(child, 'open', this.entrant, this.#place.target, queue)
+    this.#children = Array.from({ length: workers }, () => new Remote(WORKER, this.entrant.name))
+    for (const child of this.#children) await child.ask('open', this.entrant, this.#place.target, queue)
   }
 
   /** Tops the backlog up, and measures one round. A `share` below 1 shortens the round. */
@@ -71,7 +53,7 @@ export class Fleet {
     await this.#place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
     const round = { lanes, ms, skipped, most, windowMs: fixed ? Number.MAX_SAFE_INTEGER : share * WINDOW_MS }
-    const results = await Promise.all(this.#children.slice(0, workers).map((child) => ask(child, 'work', round)))
+    const results = await Promise.all(this.#children.slice(0, workers).map((child) => child.ask('work', round)))
     const handled = sum(results.map((result) => result.handled))
     this.#backlog -= handled
     if (store.serverCpuUs) amounts['server CPU µs per message'] = ((await store.serverCpuUs()) - serverUs) / handled
@@ -84,8 +66,7 @@ export class Fleet {
   }
 
   async stop(): Promise<void> {
-    for (const child of this.#children) child.disconnect()
-    await Promise.all(this.#children.map((child) => once(child, 'exit')))
+    await Promise.all(this.#children.map((child) => child.end()))
     await this.#place?.remove?.()
   }
 
@@ -94,7 +75,7 @@ export class Fleet {
     const missing = backlog - this.#backlog
     if (missing <= 0) return {}
     const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const { first, last } = await ask(this.#children[0] as ChildProcess, 'fill', missing, keys, this.bytes)
+    const { first, last } = await (this.#children[0] as Remote<Verbs>).ask('fill', missing, keys, this.bytes)
     this.#backlog = backlog
     return {
       'enqueued/s': (1_000 * missing) / (last.at - first.at),

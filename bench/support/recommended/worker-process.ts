@@ -1,5 +1,6 @@
 /** One worker of a contender. It measures inside the handler, because a busy library may starve timers and messages. */
 import { documentOf, PAYLOAD } from '../messages.js'
+import { serve } from '../remote.js'
 import { type Client, type Entrant, openClient } from './entrants.js'
 
 /** etcd takes no more in one call. */
@@ -61,7 +62,4 @@ const verbs = {
 
 export type Verbs = typeof verbs
 
-process.on('message', async ([verb, args]: [keyof Verbs, unknown[]]) => {
-  process.send?.({ result: await Reflect.apply(verbs[verb], verbs, args) })
-})
-process.on('disconnect', () => process.exit())
+serve(verbs)

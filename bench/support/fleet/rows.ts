@@ -1,0 +1,79 @@
+/** Measures the rows of one entrant, on a server behind a slow network. */
+import { cpus } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type CountingProxy, PARSERS, startCounting } from '../counting-proxy.js'
+import type { Store } from '../recommended/stores.js'
+import { Remote } from '../remote.js'
+import type { Amounts } from '../scenario.js'
+import { scaled } from '../trial.js'
+import { sum } from '../workflows/flows.js'
+import { COLUMNS, type Entrant, ROUND_TRIP_MS } from './loads.js'
+import type { Verbs } from './service-process.js'
+
+export const WINDOW_MS = scaled(4_000)
+
+let queues = 0
+
+/** A large fleet needs longer to open its connections. On PostgreSQL, the first report opens one after 5 s. */
+function warmUpMs(workers: number): number {
+  return scaled(Math.min(5_500, 1_000 + 300 * workers))
+}
+
+async function startNetwork({ store, slow }: Entrant, target: string): Promise<[proxy: CountingProxy, url: string]> {
+  const url = new URL(target)
+  const proxy = await startCounting(Number(url.port), PARSERS[store])
+  proxy.delay(ROUND_TRIP_MS * slow)
+  url.port = String(proxy.port)
+  return [proxy, url.href.replace(/\/$/, '')]
+}
+
+/** The times of all cores since the machine has started. They include those of other programs. */
+function machineTimes(): Record<'idleMs' | 'allMs', number> {
+  const times = cpus().map((core) => core.times)
+  return { idleMs: sum(times.map(({ idle }) => idle)), allMs: sum(times.flatMap(Object.values)) }
+}
+
+/** Yields the figures of each size of the fleet, by their columns. The sizes must rise. */
+export async function* rowsOf(
+  entrant: Entrant,
+  store: Store,
+  sizes: readonly number[],
+): AsyncGenerator<[workers: number, figures: Amounts]> {
+  const queue = `fleet_${++queues}`
+  const place = await store.newPlace(queue)
+  const [ofWorkers, workersUrl] = await startNetwork(entrant, place.target)
+  const [ofProducer, producerUrl] = await startNetwork(entrant, place.target)
+  const service = new Remote<Verbs>(new URL('service-process.ts', import.meta.url), entrant.name)
+  await service.ask('open', entrant, producerUrl, queue)
+
+  async function measure(): Promise<Amounts> {
+    const readCounts = () => ({ workers: ofWorkers.totals.requests, producer: ofProducer.totals.requests })
+    const serverUs = (await store.serverCpuUs?.()) ?? 0
+    const first = { ...readCounts(), ...machineTimes() }
+    const window = await service.ask('measure', WINDOW_MS * entrant.slow)
+    const last = { ...readCounts(), ...machineTimes() }
+    const serverMs = (((await store.serverCpuUs?.()) ?? 0) - serverUs) / 1_000
+    return {
+      [COLUMNS.share]: window.share,
+      [COLUMNS.requests]: (last.workers - first.workers) / window.jobs,
+      [COLUMNS.producerRequests]: (last.producer - first.producer) / window.jobs,
+      [COLUMNS.serverMs]: serverMs / window.jobs,
+      [COLUMNS.nodeMs]: window.cpuMs / window.jobs,
+      [COLUMNS.enqueueMs]: window.enqueueMs,
+      [COLUMNS.slowEnqueueMs]: window.slowEnqueueMs,
+      [COLUMNS.failedEnqueues]: window.failedEnqueues,
+      [COLUMNS.machine]: 1 - (last.idleMs - first.idleMs) / Math.max(1, last.allMs - first.allMs),
+      [COLUMNS.loop]: window.loop,
+    }
+  }
+
+  for (const workers of sizes) {
+    await service.ask('fill', workers)
+    await place.tidy?.()
+    await service.ask('grow', workers, workersUrl)
+    await sleep(warmUpMs(workers))
+    yield [workers, await measure()]
+  }
+  await service.end()
+  await Promise.all([ofWorkers.stop(), ofProducer.stop(), place.remove?.()])
+}

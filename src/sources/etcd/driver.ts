@@ -33,6 +33,11 @@ export class EtcdDriver extends StoreDriver {
     return super.configure(changes).catch((error: unknown) => Promise.reject(withWayOut(error, changes)))
   }
 
+  /** Each waiting consumer has the exact time, from its claim or from the watch. */
+  othersKeepTime(): boolean {
+    return true
+  }
+
   book(key: string, request: BookRequest): Promise<BookReply> {
     return this.#bookings.book(key, request)
   }

@@ -73,6 +73,33 @@ for (const age of ['was used before', 'is new'])
     expect(dueAt - enqueuedAt).toBeLessThan(HOUR_MS - 9_000)
   })
 
+for (const ifExists of ['keep', 'replace'] as const)
+  scenarios.set(`a code that has expired frees its id for the next one, with ${ifExists}`, async (open) => {
+    const { queue, direct, cut, mend } = await open(PATIENT)
+    await queue.enqueue('warms the client up', { delayMs: HOUR_MS })
+    await cut()
+    // Only the first call is tried in an outage. The others follow its answer together.
+    const first = queue.enqueue('first', { delayMs: HOUR_MS })
+    const expired = queue.enqueue('expired', { id: 'code', ttlMs: 1_000 })
+    await pause(OUTAGE_MS)
+    const fresh = queue.enqueue('fresh', { id: 'code', ttlMs: HOUR_MS, ifExists })
+    const [{ status }] = await Promise.all([fresh, mend(), first, expired])
+    expect([status, await direct.tryTake(), await direct.tryTake()]).toEqual(['enqueued', 'fresh', undefined])
+  })
+
+scenarios.set('a delayed check does not pass the charge behind it', async (open) => {
+  const { queue, direct, cut, mend } = await open({ ...PATIENT, perKey: { concurrency: 1 } })
+  await queue.size()
+  await cut()
+  const calls = [
+    queue.enqueue('first', { delayMs: HOUR_MS }),
+    queue.enqueue('check', { key: 'anna', delayMs: 8_000 }),
+    queue.enqueue('charge', { key: 'anna' }),
+  ]
+  await Promise.all([pause(OUTAGE_MS).then(mend), ...calls])
+  expect([await direct.take(), await direct.take()]).toEqual(['charge', 'check'])
+})
+
 scenarios.set('a producer warns while its server is frozen', async (open) => {
   const warnings: string[] = []
   const { queue, direct, network, mend } = await open({ ...PATIENT, onWarning: ({ code }) => warnings.push(code) })

@@ -3,7 +3,7 @@
  *
  *   base-backend.ts    which queues are open, and which of them gets a warning
  *   store-driver.ts    the driver for backends whose rules run in this process: all but Redis
- *   store-clock.ts     the clock of memory and etcd, which follows a sleep of the host
+ *   store-clock.ts     the clocks of memory and etcd, which follow jumps of the wall clock
  *   reply-cache.ts     answers a repeated request with the first reply
  *   hint-board.ts      sends hints to the listeners in this process
  *   sorted-list.ts     keeps messages in an order, in memory

@@ -1,8 +1,9 @@
 /**
- * The clock of the stores that have none of their own: memory and etcd.
+ * The clocks of the stores that have none of their own: memory and etcd.
  *
- * It is the monotonic clock, plus the time for which the host has slept. Only the wall clock shows a sleep, by a jump forward, so
- * every such jump counts as one. This clock never goes back. Each store moves its leases by a jump, so that no live claim ends.
+ * Each is the monotonic clock, plus jumps of the wall clock. Only a jump forward shows that the host has slept, so both follow it.
+ * The clock of memory never goes back. The clock of etcd does, because it must agree with those of other processes once a wrong
+ * clock is corrected. Each store moves its leases by a jump, so that no live claim ends.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/clock.js'
@@ -16,30 +17,54 @@ const monotonicNow = performance.now.bind(performance)
 const ORIGIN = performance.timeOrigin
 
 let slept = 0
+let jumped = 0
 let comparedAt = 0
+let lastWall = wallNow()
 
-/** Epoch milliseconds. */
-export function storeNow(clock: Clock = REAL_CLOCK): number {
-  const now = clock.now()
-  // Once a millisecond, because an operation in memory takes little more time than to read the clocks.
-  if (Math.floor(now) !== comparedAt) {
-    comparedAt = Math.floor(now)
-    // The wall clock is read first, so a pause between the two readings is no jump.
-    const aheadMs = Math.floor(wallNow() - ORIGIN - monotonicNow())
-    if (aheadMs > slept + CLOCK_TOLERANCE_MS) slept = aheadMs
-  }
-  return storeTimeOf(now)
+/** The clock of memory, in epoch milliseconds. */
+export function storeNow(): number {
+  return epochTimeOf(readClocks(REAL_CLOCK)) + slept
 }
 
-/** Turns a reading of `Clock.now()` into an instant of this clock. */
-export function storeTimeOf(instant: number): number {
-  // The origins differ only under the fake timers of a test runner. This clock then shows their date.
-  return instant + (performance.timeOrigin - CLOCK_ORIGIN) + slept
-}
-
-/** The sum of all jumps, up to the last call of `storeNow`. */
+/** How far the clock of memory has jumped, up to the last reading of either clock. */
 export function sleptMs(): number {
   return slept
+}
+
+/** The clock of etcd, in epoch milliseconds. */
+export function sharedNow(clock: Clock): number {
+  return sharedTimeOf(readClocks(clock))
+}
+
+/** Turns a reading of `Clock.now()` into an instant of the clock of etcd. */
+export function sharedTimeOf(instant: number): number {
+  return epochTimeOf(instant) + jumped
+}
+
+/** The sum of the jumps of the clock of etcd, up to the last reading of either clock. A jump back is negative. */
+export function jumpedMs(): number {
+  return jumped
+}
+
+/** Returns `clock.now()`, and notes a jump of the wall clock. */
+function readClocks(clock: Clock): number {
+  const now = clock.now()
+  // Once a millisecond, because an operation in memory takes little more time than to read the clocks.
+  if (Math.floor(now) === comparedAt) return now
+  comparedAt = Math.floor(now)
+  // The wall clock is read first, so a pause between the two readings is no sleep.
+  const wall = wallNow()
+  const aheadMs = Math.floor(wall - ORIGIN - monotonicNow())
+  if (aheadMs > slept + CLOCK_TOLERANCE_MS) slept = aheadMs
+  // A test may have stopped the date before it has loaded this file. If etcd followed that date, no delay would end.
+  if (Math.abs(aheadMs - jumped) > CLOCK_TOLERANCE_MS && wall !== lastWall) jumped = aheadMs
+  lastWall = wall
+  return now
+}
+
+function epochTimeOf(instant: number): number {
+  // The origins differ only under the fake timers of a test runner. The stores then show their date.
+  return instant + (performance.timeOrigin - CLOCK_ORIGIN)
 }
 
 /** As `waitAtMost`. In real time it takes no global timer, because a close must end under the fake timers of a test runner too. */

@@ -11,7 +11,7 @@ import { Observable, type Subscriber } from 'rxjs'
 import { type Clock, every, type Timer } from '../../contract/clock.js'
 import type { Hint, LeaseState } from '../../contract/driver.js'
 import { HintBoard } from '../backend/hint-board.js'
-import { storeNow } from '../backend/store-clock.js'
+import { sharedNow } from '../backend/store-clock.js'
 import { ClaimOrder } from './claim-order.js'
 import type { EtcdClient, KeyValue } from './client/client.js'
 import { decodeHead, endOf } from './records.js'
@@ -116,7 +116,7 @@ export class EtcdHints {
       const { ready, fence } = value.numbers
       this.store.onChange(head, changes)
       this.#order.update(changes.by, fence)
-      this.board.publish({ ...changes, isReady: false }, storeNow(this.clock))
+      this.board.publish({ ...changes, isReady: false }, sharedNow(this.clock))
       if (ready === 0) this.#cancelWake()
       else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.waitList.turnMs)
     } catch {

@@ -23,8 +23,9 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * users change. It sets its own deadlines and retries, runs no gRPC interceptors, and obeys only the `grpcOptions` for host names,
  * TLS, proxies and tracing.
  *
- * If the wall clock jumps forward, as after a sleep of the host, delays count the jump as time that has passed. The backend ignores
- * a jump back, so restart the process after you have corrected a clock that was ahead.
+ * The backend follows each jump of the wall clock, as after a sleep of the host or a correction, and no live claim ends by a jump.
+ * What a process has stored with a wrong clock keeps that time. So after a clock was an hour ahead, the delays, cooldowns and starts of
+ * a `rate` from that time last an hour longer. If the process has stored a ready message then, no new one expires within that hour.
  *
  * `stats().oldestReadyAgeMs` and `whenFull: 'dropOldest'` consider at most 64 priorities, and with `ageing` the next 512 messages.
  *

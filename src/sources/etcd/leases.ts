@@ -7,7 +7,7 @@
  */
 import { type Clock, every, type Timer } from '../../contract/clock.js'
 import type { LeaseState } from '../../contract/driver.js'
-import { storeTimeOf } from '../backend/store-clock.js'
+import { sharedTimeOf } from '../backend/store-clock.js'
 import type { EtcdClient } from './client/client.js'
 
 /** A lease that no claim has used for this time is revoked. */
@@ -93,14 +93,14 @@ export class Leases {
   /** The instant at which a lease ends unless it is renewed, by the clock of the plans. */
   endOf(id: string): number | undefined {
     const kept = this.#live.get(id)
-    return kept && Math.floor(storeTimeOf(kept.until))
+    return kept && Math.floor(sharedTimeOf(kept.until))
   }
 
   /** Counts from the answer of etcd. From the request, a lease would always be worn on a slow network. */
   isWorn(id: string, at: number): boolean {
     const kept = this.#live.get(id)
     if (!kept?.isKeptAlive) return false
-    return at > storeTimeOf(kept.confirmedAt) + checkMsOf(kept)
+    return at > sharedTimeOf(kept.confirmedAt) + checkMsOf(kept)
   }
 
   /** Renews all leases. One by one, each could wear out while etcd renews the next. */

@@ -172,7 +172,7 @@ export type ShownRow = readonly [key: string, value?: string]
 export interface HolderRecord {
   /** The number of its last transaction. After a lost answer it shows whether etcd has stored the writes. */
   readonly txnNumber: number
-  /** How far the clock of the process had jumped when it wrote the record. Absent if it never had. */
+  /** How far the clock of the process had jumped when it wrote the record. Negative if it was set back, and absent for 0. */
   readonly sleptMs?: number
   readonly at: number
   readonly claims: readonly ClaimRow[]
@@ -245,10 +245,14 @@ export function decodeHolder(stored: Buffer): HolderRecord {
   return holderRecords.get(stored) ?? decode<HolderRecord>(stored).value
 }
 
-/** The claims of this process, with their ends moved by the jumps of its clock since it wrote the record. */
-export function ownClaimsIn(record: HolderRecord, sleptMs: number): readonly ClaimRow[] {
-  const jumpMs = sleptMs - (record.sleptMs ?? 0)
-  return jumpMs === 0 ? record.claims : record.claims.map((row) => ({ ...row, dueAt: row.dueAt + jumpMs }))
+/**
+ * The claims of this process, with their ends moved by the jumps of its clock since it wrote the record. An end that another
+ * process has set never moves back, because that process may have had the right time. Its lease still ends such a claim.
+ */
+export function ownClaimsIn(record: HolderRecord, jumpedMs: number): readonly ClaimRow[] {
+  const jumpMs = jumpedMs - (record.sleptMs ?? 0)
+  if (jumpMs === 0) return record.claims
+  return record.claims.map((row) => (row.extender && jumpMs < 0 ? row : { ...row, dueAt: row.dueAt + jumpMs }))
 }
 
 export function encodeHead(head: Head, changes: HeadChanges): Buffer {

@@ -1,8 +1,9 @@
 /** A cluster of three members. One dies, freezes or is cut off while consumers wait and work. */
 import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { REAL_CLOCK } from '../../../src/contract/clock.js'
 import { CALL_BOUND_MS } from '../../../src/engine/store/store-call.js'
-import { storeNow } from '../../../src/sources/backend/store-clock.js'
+import { sharedNow } from '../../../src/sources/backend/store-clock.js'
 import { eventsOf } from '../../support/events.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { expectStats } from '../../support/queues.js'
@@ -121,7 +122,7 @@ async function holdOne(backend: Backend): Promise<Delivery<string>> {
 
 /** Waits until etcd has begun a new term of the lease. A renewal of a claim reaches its lease once a second. */
 function untilRenewed(delivery: Delivery<string>): Promise<void> {
-  const oldEnd = storeNow() + LEASE_MS
+  const oldEnd = sharedNow(REAL_CLOCK) + LEASE_MS
   return until('the lease is renewed', async () => {
     expect(await delivery.extend(1)).toBe('extended')
     return delivery.leaseExpiresAt > oldEnd

@@ -7,7 +7,7 @@
  *
  * A token is `holder.fence.secret`. Earlier releases read only its first two parts, and make tokens without the third.
  */
-import { sleptMs } from '../../backend/store-clock.js'
+import { jumpedMs } from '../../backend/store-clock.js'
 import type { ClaimRecord, Message } from '../../lifecycle/message.js'
 import type { Plan } from '../plan.js'
 import {
@@ -75,7 +75,7 @@ export class Claims {
   readonly progress: Progress
   readonly #byHolder = new Map<string, Holding>()
   readonly #changed = new Map<string, Holding>()
-  readonly #sleptMs = sleptMs()
+  readonly #jumpedMs = jumpedMs()
   #expired: readonly HeldClaim[] | undefined
 
   constructor(
@@ -195,7 +195,7 @@ export class Claims {
       const record: HolderRecord = {
         ...(stored
           ? decodeHolder(stored)
-          : { txnNumber: txnNumber ?? 0, ...(this.#sleptMs > 0 && { sleptMs: this.#sleptMs }) }),
+          : { txnNumber: txnNumber ?? 0, ...(this.#jumpedMs !== 0 && { sleptMs: this.#jumpedMs }) }),
         at: this.now,
         claims: [...this.#claimsOf(name).values()],
       }
@@ -238,7 +238,7 @@ export class Claims {
     const isOwn = holder === this.plan.holder
     const stored = this.plan.get(this.keys.holders + holder, !isOwn)
     const record = stored && decodeHolder(stored)
-    const rows = record && isOwn ? ownClaimsIn(record, this.#sleptMs) : (record?.claims ?? [])
+    const rows = record && isOwn ? ownClaimsIn(record, this.#jumpedMs) : (record?.claims ?? [])
     // Only the rows count. The rest of a record changes its size with each transaction.
     const bytes = stored ? stored.length - stored.indexOf('[', 4) - 2 : 0
     const holding = { claims: new Map(rows.map((row) => [row.id, row])), storedBytes: bytes, bytes }

@@ -5,7 +5,7 @@
 import type { BookReply, BookRequest } from '../../../contract/bookings.js'
 import { type Clock, sleep } from '../../../contract/clock.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
-import { storeNow } from '../../backend/store-clock.js'
+import { sharedNow } from '../../backend/store-clock.js'
 import { type Booked, book, isRead } from '../../lifecycle/bookings.js'
 import type { EtcdClient, KeyValue } from '../client/client.js'
 import { isLeaseGone } from '../client/errors.js'
@@ -103,7 +103,7 @@ export class EtcdBookings {
     requests: readonly BookRequest[],
     skewMs: number,
   ): { readonly replies: readonly BookReply[]; readonly value: Buffer; readonly keepMs: number } {
-    const now = storeNow(this.clock)
+    const now = sharedNow(this.clock)
     const { state, toRecord } = this.clocks.convert(stored && decode<LimitRecord>(stored.value).value, now, skewMs)
     const steps: Booked[] = []
     for (const request of requests) steps.push(book(steps.at(-1)?.state ?? state, now, request))

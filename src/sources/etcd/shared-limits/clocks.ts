@@ -9,6 +9,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import type { Permit } from '../../../contract/bookings.js'
+import { jumpedMs } from '../../backend/store-clock.js'
 import type { Booked, Bookings } from '../../lifecycle/bookings.js'
 
 /**
@@ -45,15 +46,17 @@ export interface Converted {
 }
 
 export class Clocks {
-  readonly #own = randomBytes(6).toString('base64url')
+  readonly #id = randomBytes(6).toString('base64url')
   /** How far each other clock was ahead of ours at least, and when. */
   readonly #bounds = new Map<string, { readonly aheadMs: number; readonly at: number }>()
 
   /** Assumes that no clock is more than `skewMs` behind ours. */
   convert(record: LimitRecord | undefined, now: number, skewMs: number): Converted {
     this.#learn(record?.clocks ?? {}, now)
+    // The bounds hold only for a clock that never goes back. So our clock has another name after each jump.
+    const own = `${this.#id}${jumpedMs() || ''}`
     const aheadMs = (by: string): number =>
-      by === this.#own ? 0 : Math.max(this.#boundOf(by, now), by === FASTEST ? 0 : -skewMs)
+      by === own ? 0 : Math.max(this.#boundOf(by, now), by === FASTEST ? 0 : -skewMs)
     const ours = ({ until, by }: Ending): number => until - aheadMs(by)
     const paceMs = aheadMs(FASTEST)
     const state = record && {
@@ -68,11 +71,10 @@ export class Clocks {
     // An unchanged permit keeps the clock of its author. Otherwise each new writer would add its own margin for skew.
     const unchanged = new Map(state?.permits.map((permit, index) => [textOf(permit), record?.permits[index]]))
     const toRecord = ({ state: next, expiresAt }: Booked): LimitRecord => {
-      const permits = next.permits.map((permit) => unchanged.get(textOf(permit)) ?? { by: this.#own, ...permit })
-      const cooling =
-        next.coolsUntil === state?.coolsUntil ? record?.cooldown : { until: next.coolsUntil, by: this.#own }
+      const permits = next.permits.map((permit) => unchanged.get(textOf(permit)) ?? { by: own, ...permit })
+      const cooling = next.coolsUntil === state?.coolsUntil ? record?.cooldown : { until: next.coolsUntil, by: own }
       const cooldown = next.coolsUntil > now ? cooling : undefined
-      const names = [FASTEST, this.#own, ...[cooldown, ...permits].flatMap((each) => each?.by ?? [])]
+      const names = [FASTEST, own, ...[cooldown, ...permits].flatMap((each) => each?.by ?? [])]
       const clocks = Object.fromEntries(names.map((name) => [name, now + aheadMs(name)]))
       const pace = { dueAt: next.dueAt + paceMs, fullUntil: next.fullUntil + paceMs, expiresAt: expiresAt + paceMs }
       return { limit: next.limit, perMs: next.perMs, ...pace, cooldown, permits, clocks }

@@ -1,0 +1,33 @@
+/** A worker whose wall clock the test sets. Each message from the test is one call, and gets one answer. */
+import '../../backend/children/wall-clock.js'
+import { Queue } from 'millrace'
+import { etcdBackend } from 'millrace/etcd'
+import { DriverClient } from '../../../support/driver-client.js'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+import { wallClock } from '../../backend/children/wall-clock.js'
+
+keepSteadyTime()
+
+const [hosts, prefix] = process.argv.slice(2)
+const backend = etcdBackend({ hosts, prefix })
+const queue = new Queue<string>('q', { backend })
+const client = new DriverClient(backend, 'q')
+const limit = new DriverClient(backend, '@limit/api')
+
+const calls = {
+  async setClock(offMs: number) {
+    wallClock.offMs = offMs
+    await queue.size()
+  },
+  stopClock() {
+    wallClock.stoppedAt = Date.now()
+  },
+  enqueue: (payload, options) => queue.enqueue(payload, options),
+  tryTake: () => queue.tryTake(),
+  take: () => queue.take(),
+  claim: () => client.one({ leaseMs: 600_000 }).then(({ id, token }) => ({ id, token })),
+  ack: (claim) => client.driver.settle([{ kind: 'ack', ...claim }], client.token()).then(([{ state }]) => state),
+  book: (wish) => limit.driver.book('', { wish }),
+}
+
+process.on('message', async ({ nth, name, args }) => process.send?.({ nth, answer: await calls[name](...args) }))

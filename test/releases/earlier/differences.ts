@@ -385,4 +385,16 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The tests expect a warning to list each cure. It now names the likeliest, and the page for the others.',
     line: 'Some texts of warnings and errors have changed',
   },
+  {
+    tests: {
+      bfeafa80: [
+        'takes the rest of the wait off the time to live',
+        'delivers the last of the messages that replace each other',
+        'does not deliver a message that was cancelled during its delay',
+        'keeps the delay of a message only if purge',
+      ],
+    },
+    reason: 'The tests expect that an outage uses up a whole delay. A message now keeps the last 5 s of its delay.',
+    line: 'may end up to 10 s late',
+  },
 ]

@@ -6,6 +6,6 @@ import { openFiles } from '../../examples/bad-day/pipeline.js'
 export async function playBadDays(store: string, signal: AbortSignal): Promise<void> {
   const backend = openBackend(store)
   const files = openFiles(backend)
-  while (!signal.aborted) await playDay({ store, signal, send: (file) => files.enqueue(file, { key: file.tenant }) })
+  await playDay({ store, signal, isOnShow: true, send: (file) => files.enqueue(file, { key: file.tenant }) })
   await backend.close()
 }

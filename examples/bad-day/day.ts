@@ -1,5 +1,5 @@
 /** Plays the bad day: three files with troubles, then a small file each second for a minute, a deploy each 20 s, and an outage. */
-import { addAbortListener } from 'node:events'
+import { addAbortListener, once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startApi } from './api.js'
 import { Fleet } from './fleet.js'
@@ -14,6 +14,8 @@ export interface DayOptions {
   readonly scaled?: (amount: number) => number
   /** Ends the day early. Otherwise it ends when each file but the hanging one is saved. */
   readonly signal?: AbortSignal
+  /** Repeats the day until `signal` aborts. A deploy then waits for the new workers' first reports, so a dashboard always has a pipeline to draw. */
+  readonly isOnShow?: boolean
 }
 
 export interface Day {
@@ -36,10 +38,12 @@ export async function playDay({
   worker = WORKER,
   scaled = (all) => all,
   signal,
+  isOnShow = false,
 }: DayOptions): Promise<Day> {
   const api = await startApi(scaled(30_000))
-  const fleet = new Fleet(worker, [store, api.url])
+  const fleet = new Fleet(worker, [store, api.url], isOnShow ? 'reported' : 'ready')
   const end = new AbortController()
+  const ended = once(end.signal, 'abort')
   using _listener = signal && addAbortListener(signal, () => end.abort())
   const goesOnAfter = (ms: number) => sleep(ms, true, { signal: end.signal }).catch(() => false)
   const files: Day['files'][number][] = []
@@ -63,7 +67,12 @@ export async function playDay({
       if (n === filesBeforeOutage) api.beginOutage(scaled(OUTAGE_MS))
       await upload(`small-${n % 12}`, 5 + ((n * 7) % 30), n < filesBeforeOutage)
     }
-    void Promise.all(saves).then(() => end.abort())
+  }
+
+  async function keepUploading(): Promise<void> {
+    do await uploadAll().then(() => Promise.race([Promise.all(saves.splice(0)), ended]))
+    while (isOnShow && !end.signal.aborted)
+    end.abort()
   }
 
   async function keepDeploying(): Promise<void> {
@@ -75,7 +84,7 @@ export async function playDay({
   }
 
   await fleet.deploy()
-  await Promise.all([uploadAll(), keepDeploying()])
+  await Promise.all([keepUploading(), keepDeploying()])
   await fleet.stop()
   api.close()
   const needed = files.reduce((sum, { rows }) => sum + rows, 0)

@@ -10,11 +10,14 @@ export class Fleet {
   constructor(
     readonly program: URL | string,
     readonly args: readonly string[],
+    /** The message with which a new worker takes over from the old ones. */
+    readonly takeover: 'ready' | 'reported',
   ) {}
 
-  /** Starts new workers. When they are ready, it stops the old ones. */
+  /** Starts new workers. When they have taken over, it stops the old ones. */
   async deploy(): Promise<void> {
-    const stops = await Promise.all(Array.from({ length: SIZE }, () => this.#startWorker()))
+    const awaited = this.#stops.length > 0 ? this.takeover : 'ready'
+    const stops = await Promise.all(Array.from({ length: SIZE }, () => this.#startWorker(awaited)))
     await this.stop()
     this.#stops = stops
   }
@@ -23,13 +26,14 @@ export class Fleet {
     await Promise.all(this.#stops.map((stop) => stop()))
   }
 
-  async #startWorker(): Promise<() => Promise<void>> {
+  async #startWorker(awaited: string): Promise<() => Promise<void>> {
     // Detached, so that a Ctrl-C reaches only the parent.
     const worker = fork(this.program, this.args, { detached: true })
     const exit = once(worker, 'exit').then(([code, signal]) => {
       if (code !== 0) throw new Error(`a worker has ended with ${code ?? signal}`)
     })
-    await Promise.race([once(worker, 'message'), exit])
+    const sent = new Promise((resolve) => worker.on('message', (message) => message === awaited && resolve(message)))
+    await Promise.race([sent, exit])
     return () => {
       worker.kill('SIGTERM')
       return exit

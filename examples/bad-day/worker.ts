@@ -13,6 +13,7 @@ const backend = openBackend(store)
 const working = runWorker(importFiles(backend, new Client(apiUrl)), {
   signal: orphaned.signal,
   onFailure() {}, // the dashboard shows them
+  onReport: () => process.connected && process.send?.('reported'),
 })
 process.send?.('ready')
 await working

@@ -135,27 +135,3 @@ describe('during a claim, a merged source', () => {
     }),
   )
 })
-
-describe('lanes wait for a possible burst of an urgent source during 5 % of the time, with a credit of 2 s', () => {
-  it.each([
-    ['a wait of 99 ms leaves credit', [99], 0, true],
-    ['a wait of 100 ms uses it up', [100], 0, false],
-    ['short waits add up', [40, 40, 40], 0, false],
-    ['a wait of 200 ms is not paid off after 2,000 ms', [200], 2_000, false],
-    ['a wait of 200 ms is paid off after 2,001 ms', [200], 2_001, true],
-    ['a claim for which no lane waits costs nothing', [100, 100], 0, true],
-  ])('%s', (_, trips, idleMs, isInLine) =>
-    play({ isUrgent: true }, ({ clock, roundTrip }) => {
-      for (const ms of trips) roundTrip(ms, 0)
-      clock.advance(idleMs)
-      expect(roundTrip(1, 0)).toBe(isInLine)
-    }),
-  )
-
-  it('the claims of a backlog cost nothing', () =>
-    play({ isUrgent: true }, ({ roundTrip }) => {
-      roundTrip(1, 2)
-      roundTrip(200, 0)
-      expect(roundTrip(1, 0)).toBe(true)
-    }))
-})

@@ -65,6 +65,22 @@ describe('priority', () => {
       expect((await run(pipe(jobs, work), { signal: stopAt(2_000) })).acked).toBeGreaterThan(120)
     }))
 
+  it('holds at the start of a burst again, some seconds after a trickle', () =>
+    marbles(async (helpers) => {
+      const urgent = await filled(helpers, 'U', 0, { latencies: { claim: { request: 40, reply: 40 } } })
+      const bulk = await filled(helpers, 'b', 400)
+      for (const n of upTo(20)) void wait(100 * n).then(() => urgent.enqueue('trickle'))
+      let began: string[] = []
+      void wait(6_100).then(() => {
+        began = []
+        return urgent.enqueueAll(upTo(12).map(() => ({ payload: 'U' })))
+      })
+      // All lanes become free during one round trip.
+      const work = mergeMap(({ payload }, index) => began.push(payload) && wait(200 - (now() % 200) + (index % 4)), 4)
+      await run(pipe(merge([urgent.source(), [bulk.source(), { priority: 1 }]]), work), { signal: stopAt(8_000) })
+      expect(began.join('')).toMatch(/^U{12}b+$/)
+    }))
+
   it('shares one level by weight', () =>
     marbles(async (helpers) => {
       const [urgent, a, b] = [

@@ -1,8 +1,9 @@
 /**
  * Sizes the calls with which `toQueue` stores parts in a bounded queue, unless it has `waitForRoom`.
  *
- * Calls with many parts outrun any worker, and would overflow a queue whose workers keep up with one part for each call. So these bursts
- * only fill the free room. The time that they have saved is then spent on waiting for more room. After that, parts go one by one.
+ * Say a file has 600 rows, and the target holds 100. Its worker keeps up with single rows, but one call with 500 rows would
+ * overflow the queue. So such a call, a *burst*, takes only the rows that fit. When none fit, the writer waits for room: at
+ * most as long as single calls would have taken, and never over 10 s. Then the rows go one by one.
  */
 import { sizeOf } from '../../contract/ceilings.js'
 import { sleep } from '../../contract/clock.js'

@@ -53,8 +53,14 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
     .toMatchObject({ status: { state: 'done' } })
   expect(await call(`queues/invoices/explain?id=${invoices.id}`)).toMatchObject({ state: 'done' })
   expect(await call('queues/payouts/explain?id=payout-1001')).toMatchObject({ state: 'done' })
-  const steps = async () => (await call('queues/files/history')).pipelines?.[0]?.steps.map(({ name }) => name)
+  const looks = []
+  const look = async () => looks[looks.push((await call('queues/files/history')).pipelines?.[0]) - 1]
+  const steps = async () => (await look())?.steps.map(({ name }) => name)
   await expect.poll(steps, WAITING).toEqual(expect.arrayContaining(['split', 'embed', 'save']))
+  // The pipeline stays while a deploy replaces its workers.
+  const { startedAt } = looks.splice(0).at(-1)
+  await expect.poll(async () => (await look())?.startedAt, WAITING).toBeGreaterThan(startedAt + 10_000)
+  expect(looks).not.toContain(undefined)
   const [, warnings] = /warnings are in (.*)/.exec(output)
   await expect.poll(() => readFileSync(warnings, 'utf8'), WAITING).toContain('MILLRACE_')
   expect(output).toMatch(/#key=.*\n$/)

@@ -7,6 +7,8 @@ import type { HeldClaim } from '../claims/held-claim.js'
 
 export interface Offer {
   readonly claims: readonly HeldClaim[]
+  /** The last subscriber that has got the offer, and the subscribers downstream of that one. */
+  chain: readonly Subscriber<unknown>[]
   /** The `Offers` that has made this offer. */
   readonly offers: {
     onBegan(offer: Offer): void

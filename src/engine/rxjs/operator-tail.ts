@@ -12,6 +12,7 @@ import { holdsValues, letComplete, noteWiring, watchWork } from './wiring.js'
 const feedsOf = new WeakMap<Link, Set<OperatorTail>>()
 
 export class OperatorTail extends Tail {
+  declare isAtWork: ReturnType<typeof watchWork>
   /** Called when a result has reached a plain `subscribe()`, and the operators on its way have no work left. */
   readonly idleListeners = new Set<() => void>()
   /** The open subscriptions of this pipeline, which include this one. */
@@ -41,6 +42,12 @@ export class OperatorTail extends Tail {
       if (feed.chain.indexOf(behind[1] as Link) > feed.#firstResults) feed.onSecondHandler()
   }
 
+  /** The next operators downstream of this tail. */
+  static after({ place }: Tail): OperatorTail | undefined {
+    const { tail } = place.border
+    return tail instanceof OperatorTail ? tail : tail && OperatorTail.after(tail)
+  }
+
   /** `handle` works on a message, for this subscriber. So only the operators behind that one get results. */
   onHandle(subscriber: Link, origin: Origin): void {
     if (this.origin) return
@@ -48,12 +55,15 @@ export class OperatorTail extends Tail {
     const index = this.chain.findIndex((link) => behind.includes(link))
     this.#firstResults = index < 0 ? this.chain.length : index
     this.isAtWork = watchWork(this.chain.slice(this.#firstResults + 1))
+    // A step of Millrace may stand between this flow and `handle`. Then the operators after that step have their own tail.
+    if (index < 0) OperatorTail.after(this)?.onHandle(subscriber, origin)
     this.onHandler(origin, false)
   }
 
   /** The subscription has ended. `isCut`: by an unsubscribe, or by an error behind it. */
   onClosed(isCut: boolean): void {
-    if (isCut && this.origin && this.isAtWork()) this.onCut('unsubscribed')
+    // If `take` ends only the input of `handle`, the operators downstream go on with their work.
+    if (isCut && this.origin && this.isAtWork(({ closed }) => closed)) this.onCut('unsubscribed')
     this.#feeds.delete(this)
     this.end()
   }

@@ -1,7 +1,7 @@
 /**
  * Follows a chain of subscribers of RxJS, to find the sink at its end, and to end a chain that subscribes again and again.
  */
-import { type Observer, Subscriber, type TeardownLogic } from 'rxjs'
+import { type Observer, Subscriber, type Subscription, type TeardownLogic } from 'rxjs'
 import type { Clock } from '../../contract/clock.js'
 import { isSubscriber } from '../async/subscriber.js'
 import { Scope, type ScopeOptions } from '../consumer/scope.js'
@@ -18,6 +18,8 @@ export class ScopedSubscriber<T> extends Subscriber<T> {
   constructor(
     readonly scope: Scope,
     observer: Observer<T>,
+    /** Closes when the steps of Millrace downstream have left. That may be long after the last value. */
+    readonly reading: Subscription,
   ) {
     super(observer)
   }

@@ -1,7 +1,8 @@
 /** The warnings of how a pipeline is built, read and stopped. */
 import type { PrefetchObstacle } from '../../../contract/events.js'
+import { describeName } from '../../../contract/safe-text.js'
 import { USE_MARBLES } from '../../../contract/test-scheduler.js'
-import type { Causes, OfError } from './cause.js'
+import type { Causes, OfError, OfMessage } from './cause.js'
 import { describeReason } from './describe.js'
 
 const RESULTS_LOST =
@@ -20,7 +21,7 @@ export const PIPELINES = {
   credit: {
     code: 'MILLRACE_CREDIT',
     text: ({ limit }: { limit: number }) =>
-      `${limit} deliveries are unsettled, so no more come. Settle each, or give the source a larger credit.`,
+      `${limit} deliveries are unsettled, so no more come. Settle each, or give the source a larger credit. To gather messages, use batch instead.`,
   },
   /** The operator cannot ask for more messages, because its function does not use `handle`. */
   'no-handle': {
@@ -44,6 +45,13 @@ export const PIPELINES = {
       'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, ' +
       'and may come back for ever, so messages now come one at a time. ' +
       'To limit the time of a handler, write handle(work, { timeoutMs }).',
+  },
+  /** An RxJS operator has passed a message on after its source had ended. */
+  'too-late': {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `message ${describeName(id)} goes back to its queue, because an operator such as take had ended its source while another ` +
+      'RxJS operator held the message. Do async work upstream of the handler in mapPayload.',
   },
   /** A `killSignal` or the end of the grace has ended the operators. */
   grace: {

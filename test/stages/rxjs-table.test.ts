@@ -45,6 +45,7 @@ const HABITS: Record<string, Habit> = {
   switchMap: (source, work) => source.pipe(rx.switchMap(handle(work))),
   bufferCount: before(rx.bufferCount(3)),
   bufferTime: (source, work) => source.pipe(rx.bufferTime(100_000), rx.concatMap(handle(work))),
+  toArray: before(rx.toArray()),
   share: (source, work) =>
     source.pipe(rx.share(), (all) => rx.merge(...upTo(2).map(() => pipe(all, mergeMap(work, 2))))),
   timeout: (source, work) => {
@@ -109,9 +110,11 @@ describe('the table of the operators of RxJS', () => {
   })
 
   it.each([
-    ['filter', /Import mergeMap and filter from millrace/],
+    ['filter', /^(?!.*Import).*use the filter of millrace/],
     ['partition', /docs\/manual\/rxjs\.md/],
-    ['map', /docs\/manual\/rxjs\.md/],
+    ['map', /^(?!.*Import).*use mapPayload.*docs\/manual\/rxjs\.md/],
+    ['bufferCount', /^(?!.*(Import|credit)).*use batch/],
+    ['bufferTime', /^(?!.*credit).*use batch/],
     ['share', /Use broadcast/],
     ['timeout', /^(?!.*switchMap).*timeoutMs/],
   ])('the warning for %s names what to take, or the table', async (name, advice) => {

@@ -12,6 +12,8 @@ import type { Reader } from '../events/causes/handlers.js'
 const FIRST_SETTLEMENT_MS = 500
 
 export class StallWatch {
+  /** Whether the flow is known to have a handler of Millrace. */
+  feedsHandler = (): boolean => false
   #reportedAt = Number.NEGATIVE_INFINITY
   #firstSettlement: Timer | undefined
   #skipped: { readonly held: HeldClaim; readonly timer: Timer } | undefined
@@ -65,7 +67,8 @@ export class StallWatch {
 
   #readerOf(held: HeldClaim): Reader {
     if (this.context.options.isSingle) return 'receive'
-    return held.isLeftByLoop ? 'loop' : 'pipeline'
+    if (held.isLeftByLoop) return 'loop'
+    return this.feedsHandler() ? 'before-handler' : 'pipeline'
   }
 
   get #quietSince(): number {

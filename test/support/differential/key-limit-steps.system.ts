@@ -26,10 +26,14 @@ const limits = fc
   .map(withoutAbsent)
   .map((given) => (Object.keys(given).length > 0 ? given : null))
 
-const setLimits = step('set the limits of a key', fc.tuple(someKey, limits), async (player, [key, chosen], by) => {
-  await player.driver(by).setKeyLimits?.(key, chosen)
-  return [await player.driver(by).keyLimits?.('k'), await player.driver(by).listKeyLimits?.({ limit: 2 })]
-})
+export const setLimits = step(
+  'set the limits of a key',
+  fc.tuple(someKey, limits),
+  async (player, [key, chosen], by) => {
+    await player.driver(by).setKeyLimits?.(key, chosen)
+    return [await player.driver(by).keyLimits?.('k'), await player.driver(by).listKeyLimits?.({ limit: 2 })]
+  },
+)
 
 export const keyLimitSteps = ofSteps(
   {

@@ -135,14 +135,20 @@ describe('waking', () => {
   })
 
   describe.each([
-    ['a quick claim', {}],
-    ['an exact claim', { rate: { limit: 100, perMs: 1 } }],
-  ])('%s that ends the backlog', (_, options) => {
+    ['a quick claim', false],
+    ['an exact claim', true],
+  ])('%s that ends the backlog', (_, isExact) => {
     async function withBacklog() {
       const rig = new Rig(onTestFinished)
-      const producer = rig.client(server.url, options)
+      const producer = rig.client(server.url)
       await producer.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const member = await idleMember(rig.backend(server.url))
+      // Only an exact call can end a message whose time to live is over.
+      if (isExact) {
+        await producer.enqueue('expired', { id: 'expired', ttlMs: 3_600_000 })
+        await server.query(`UPDATE ${rig.schema}.messages SET due_at = 1 WHERE id = 'expired';
+          UPDATE ${rig.schema}.queue_states SET ready_due_from = 1`)
+      }
       return { producer, member, stage: new Stage(server, rig) }
     }
 

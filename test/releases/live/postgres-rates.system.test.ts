@@ -6,7 +6,6 @@ import { withOldSchema } from '../../sources/postgres/operating/old-schema.js'
 import { Rig } from '../../sources/postgres/operating/rig.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { until } from '../../support/wait.js'
 import { TODAY } from '../versions.js'
 import { Process } from './process.js'
 

@@ -65,6 +65,28 @@ it('a busy queue keeps one state, and at most twice its outcomes', async () => {
   expect(await rowsIn('queue_states')).toBe(1)
 })
 
+it('an ack in a queue without outcomes writes no row, and the rows of other ends go too', async () => {
+  const { client, driver, enqueue, finish, rowsIn } = await open('bare', {
+    retention: { outcomesMs: 0, maxOutcomes: 9 },
+  })
+  await server.query(`ALTER TABLE millrace.messages ADD CHECK (queue <> 'bare' OR state <> 'done') NOT VALID`)
+  await finish(['a', 'b'])
+  await enqueue(['a', 'b'])
+  const { id, token } = await client.one({ leaseMs: HOUR_MS })
+  await Promise.all([driver.cancel('b', client.token()), driver.settle([{ id, token, kind: 'ack' }], client.token())])
+  await enqueue(['c', 'd'])
+  const [c, d] = await client.claim(2, { leaseMs: HOUR_MS })
+  const ends = [
+    { id: c.id, token: c.token, kind: 'dead-letter', reason: 'no', movedTo: 'other' },
+    { id: d.id, token: d.token, kind: 'ack' },
+  ]
+  await driver.settle(ends, client.token())
+  expect(await rowsIn('messages')).toBe(0)
+  await driver.configure({ retention: DEFAULT_SETTINGS.retention })
+  expect(await driver.outcome('d', false)).toEqual({ state: 'unknown' })
+  expect(await client.stats()).toMatchObject({ ackedTotal: 4, cancelledTotal: 1 })
+})
+
 it('a removal deletes the rows of keys, also that of a paused key', async () => {
   const { driver, finish, rowsIn } = await open('keys', { perKey: { concurrency: 1, whenFailed: 'wait' } })
   await finish(['used'])

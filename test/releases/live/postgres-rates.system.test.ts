@@ -41,7 +41,10 @@ async function workOnce(by: Process, max: number): Promise<number[]> {
   return claims.map(({ leaseExpiresAt }) => leaseExpiresAt - HOUR_MS)
 }
 
-describe.each([['the queue', false]])('a rate of %s', (_, perKey) => {
+describe.each([
+  ['the queue', false],
+  ['each key', true],
+])('a rate of %s', (_, perKey) => {
   it('counts the starts of both releases, through the migration and through changes by either', async () => {
     const hourly = (limit) => ({ rate: { limit, perMs: HOUR_MS, perKey } })
     const { old, today, migrate } = await setUp(hourly(9))

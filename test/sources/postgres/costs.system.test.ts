@@ -77,6 +77,7 @@ describe.for([
   ['plain messages', {}, () => ({})],
   ['priorities', {}, (number) => ({ priority: number % 3 })],
   ['a rate', { rate }, () => ({})],
+  ['a rate for each key', { rate: { ...rate, perKey: true } }, (number) => ({ key: `k${number % 2}` })],
   ['few keys', { perKey }, (number) => ({ key: `k${number % 2}` })],
   ['a limit for each key', { perKey: { ...perKey, maxLength: 100 } }, (number) => ({ key: `k${number >> 2}` })],
   ['a key for each message', { perKey }, (number) => ({ key: `k${number}` })],

@@ -1,7 +1,8 @@
 /**
- * Stores the limits of single keys. SQL applies only their `concurrency`, because a queue with a rate for each key makes exact calls.
+ * Stores the limits of single keys, and reads their `concurrency` and their `rate`.
  */
 import { passOnTableGrants } from './grants.js'
+import { rateFieldIn } from './rates.js'
 
 /**
  * `limits` is the JSON of a `KeyLimits`. It is a text, because `jsonb` cannot hold the character 0. `key` has escapes and the encoding of the
@@ -20,7 +21,16 @@ export function ownConcurrency(key: string): string {
   return `CASE WHEN s.has_key_limits AND s.key_concurrency > 0 THEN concurrency_of(s.queue, ${key}) END`
 }
 
+/** The `limit` of the rate of a key: its own, or that of the queue. */
+export function rateLimitOf(key: string): string {
+  return `coalesce(CASE WHEN s.has_key_limits THEN rate_limit_of(s.queue, ${key}) END, s.rate_limit)`
+}
+
 export const KEY_LIMIT_FUNCTIONS = `
+CREATE OR REPLACE FUNCTION rate_limit_of(queue_name text, name text) RETURNS int LANGUAGE plpgsql STABLE AS $$ BEGIN
+  RETURN (SELECT ${rateFieldIn('limits', 'limit')} FROM key_limits WHERE (queue, key) = (queue_name, name));
+END $$;
+
 CREATE OR REPLACE FUNCTION concurrency_of(queue_name text, name text) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
   RETURN (SELECT concurrency FROM key_limits WHERE (queue, key) = (queue_name, name));
 END $$;

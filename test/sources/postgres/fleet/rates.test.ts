@@ -11,6 +11,8 @@ import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.j
 import { until } from '../../../support/wait.js'
 import { withOldSchema } from '../operating/old-schema.js'
 import { Rig } from '../operating/rig.js'
+import { Stage } from '../posts/stage.js'
+import { idleMember, type Member, nextWaits } from './member.js'
 
 ignorePostgresStalls()
 
@@ -56,7 +58,10 @@ function passTime({ schema }: Rig, ms: number) {
     UPDATE ${schema}.key_queues SET ${starts}, due_at = due_at - ${ms}`)
 }
 
-describe.each([['the queue', false]])('a rate of %s', (_, perKey) => {
+describe.each([
+  ['the queue', false],
+  ['each key', true],
+])('a rate of %s', (_, perKey) => {
   const hourly = (limit) => ({ limit, perMs: HOUR_MS, perKey })
 
   it('needs no exact call for an enqueue, a claim, a retry, an ack, a sweep or the end of a window', async () => {
@@ -195,5 +200,99 @@ describe.each([['the queue', false]])('a rate of %s', (_, perKey) => {
     // The first call copies the rate into the state, and the second one reads that.
     expect([await claimOne(), await claimOne(), await claimOne()]).toEqual([1, 1, 0])
     expect(await worker.claim(9, LONG)).toHaveLength(1)
+  })
+})
+
+describe('a rate of each key', () => {
+  const rate = { limit: 1, perMs: HOUR_MS, perKey: true }
+
+  /** The tenths of an hour after which a member would claim, by its next hint. */
+  async function nextWait(member: Member): Promise<number> {
+    const [ms] = await nextWaits([member])
+    return Math.round((10 * ms) / HOUR_MS)
+  }
+
+  /** Fulfils when the member has got the notices of all earlier calls, and forgets them. */
+  async function forgetHints({ schema }: Rig, member: Member): Promise<unknown[]> {
+    await server.query(`NOTIFY ${schema}, '{"queue":"jobs","cancelled":["last"]}'`)
+    await until('the last hint has come', () => member.hints.some(({ id }) => id === 'last'))
+    return member.hints.splice(0).slice(0, -1)
+  }
+
+  it.each([
+    ['in the line', 'waiters'],
+    ['outside the line, as after an exact claim', 'NULL'],
+  ])('tells a process %s when a new message can start', async (_, waiters) => {
+    const { rig, producer, add, client } = await open(rate)
+    const worker = client()
+    await add(1)
+    await settle(worker, await worker.claim(1, LONG))
+    const member = await idleMember(rig.backend(server.url))
+    await server.query(`UPDATE ${rig.schema}.queue_states SET waiters = ${waiters}`)
+    await producer.enqueue('a', { key: 'k' })
+    expect(await nextWait(member)).toBe(10)
+  })
+
+  it('tells a waiting process when a key opens whose claim has ended, although the state has an earlier time', async () => {
+    const { rig, add, client } = await open(rate, { perKey: { concurrency: 1 } })
+    const worker = client()
+    await add(2)
+    const claims = await worker.claim(1, LONG)
+    const member = await idleMember(rig.backend(server.url))
+    await server.query(`UPDATE ${rig.schema}.queue_states SET keys_due_from = written_at + ${HOUR_MS / 2}`)
+    await settle(worker, claims)
+    expect(await nextWait(member)).toBe(10)
+  })
+
+  it.each([
+    ['a quick call', (producer) => producer.enqueue('a', { key: 'k' })],
+    ['an exact call', (producer) => producer.stats()],
+  ])('wakes a waiting process when %s opens a key', async (_, call) => {
+    const { rig, producer, add, client } = await open(rate)
+    await add(2)
+    await client().one(LONG)
+    const member = await idleMember(rig.backend(server.url))
+    await passTime(rig, HOUR_MS + 1)
+    await call(producer)
+    await until('the process wakes', () => member.hints.some(({ kind }) => kind === 'ready'))
+  })
+
+  it('sends no notice when a key becomes empty, or when a closed key gets more messages', async () => {
+    const { rig, add, client } = await open(rate)
+    const [worker, member] = [client(), await idleMember(rig.backend(server.url))]
+    await add(1)
+    const claims = await worker.claim(1, LONG)
+    await forgetHints(rig, member)
+    await settle(worker, claims)
+    expect(await forgetHints(rig, member)).toEqual([])
+    await add(1)
+    await forgetHints(rig, member)
+    await add(1)
+    expect(await forgetHints(rig, member)).toEqual([])
+  })
+
+  it('keeps an empty key until its starts do not count any more', async () => {
+    const { rig, add, client } = await open(rate)
+    const worker = client()
+    const keysAfter = async (ms) => {
+      await passTime(rig, ms)
+      await worker.driver.sweep(100)
+      return server.query(`SELECT key FROM ${rig.schema}.key_queues WHERE unused_since IS NULL`)
+    }
+    await add(1)
+    await settle(worker, await worker.claim(1, LONG))
+    expect([await keysAfter(HOUR_MS / 2), await keysAfter(HOUR_MS)]).toEqual([[{ key: 'k' }], []])
+  })
+
+  it('lets an enqueue pass a busy lock, and holds its message back', async () => {
+    const { rig, producer, add, client } = await open(rate)
+    const worker = client()
+    await add(1)
+    await settle(worker, await worker.claim(1, LONG))
+    await new Stage(server, rig).whileLocked(() =>
+      producer.enqueueAll([...'kll'].map((key) => ({ payload: 'a', key }))),
+    )
+    const work = async () => expect(await worker.claim(9, LONG)).toMatchObject([{ key: 'l' }])
+    expect(await exactCallsOf(work)).toBe(0)
   })
 })

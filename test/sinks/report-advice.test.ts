@@ -178,6 +178,37 @@ it.each([
   }),
 )
 
+describe('if slow lanes also wait for the store, as in a fleet on etcd,', () => {
+  const PRICE = /other workers cannot take prefetched messages, and a crash costs each of them an attempt/i
+  const behind = (ms: number) => ({
+    latencies: { claim: { request: ms, reply: 0 }, settle: { request: ms, reply: 0 } },
+  })
+
+  it.each([
+    ['a third', 25, 'step'],
+    ['most', 100, 'round-trip'],
+  ])('for %s of their time, the report advises a prefetch and gives its price', (_, ms, kind) =>
+    marbles(async (helpers) => {
+      const [, before] = await reportsOf(helpers, 80, [save(taking(50), 1)], behind(ms))
+      const [, after] = await reportsOf(helpers, 80, [save(taking(50), 1, { prefetch: 10 })], behind(ms))
+      expect(before.bottleneck).toMatchObject({ kind, remedy: expect.stringMatching(PRICE) })
+      expect(before.bottleneck.remedy).toContain('a prefetch, or a larger one')
+      expect(after.steps[1].perSecond).toBeGreaterThan(1.3 * before.steps[1].perSecond)
+      expect(after.bottleneck.remedy).not.toContain('prefetch')
+    }),
+  )
+
+  it.each([
+    ['the wait is short', behind(5)],
+    ['the queue would turn it off', { ...behind(25), maxDeliveries: 2 }],
+  ])('the report advises lanes and no prefetch when %s', (_, options) =>
+    marbles(async (helpers) => {
+      const [, { bottleneck }] = await reportsOf(helpers, 80, [save(taking(50), 1)], options)
+      expect(bottleneck.remedy).toBe('Give it more lanes, or make its calls quicker.')
+    }),
+  )
+})
+
 it('advises no prefetch that the queue would turn off', () =>
   marbles(async (helpers) => {
     const trip = { request: 50, reply: 50 }

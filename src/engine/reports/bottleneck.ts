@@ -78,7 +78,7 @@ function findPacing(suspects: Readings, readings: Readings, isStarved: boolean):
   if (loadOf(slowest) < storeShare) return { ...slowStore(slowest, storeShare), change: 'prefetch' }
   const finding = slowStep(slowest)
   if (isStarved || finding.kind === 'limit' || slowest.step.working >= NEARLY_SATURATED) return finding
-  return { ...finding, ...remedyForTurns(slowest, readings) }
+  return { ...finding, storeShare, ...remedyForTurns(slowest, readings) }
 }
 
 /** The share of its time in which a step waits for the claims of its own source. */

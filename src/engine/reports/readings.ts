@@ -27,6 +27,8 @@ export interface Finding extends Pick<Bottleneck, 'kind' | 'key' | 'sentence'> {
   readonly change?: Change['kind'] | undefined
   /** The steps to change. Default: `at`. */
   readonly targets?: Readings
+  /** The share of its time in which a slow step waits for the store. */
+  readonly storeShare?: number
   /** Default: the text for the `change`. */
   readonly remedy?: string
 }

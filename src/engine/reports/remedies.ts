@@ -6,12 +6,13 @@
 import type { Bottleneck, Change } from '../../contract/report.js'
 import { describeName } from '../../contract/safe-text.js'
 import { findDoubt } from './doubts.js'
-import { type Finding, hasLanes, nameOf, type Reading, type Readings, SATURATED } from './readings.js'
+import { type Finding, hasLanes, NOTABLE, nameOf, percent, type Reading, type Readings, SATURATED } from './readings.js'
 
 const REMEDIES: Record<Change['kind'], (target: string) => string> = {
   'more-lanes': (target) => `Give ${target} more lanes, or make ${target === 'it' ? 'its' : 'their'} calls quicker.`,
   'fewer-lanes': () => 'Halve its lanes until the timeouts end.',
-  prefetch: (target) => `Give ${target} a prefetch, or a larger one.`,
+  prefetch: (target) =>
+    `Give ${target} a prefetch, or a larger one. Other workers cannot take prefetched messages, and a crash costs each of them an attempt.`,
   'look-ahead': () =>
     'Its batches are small, because many keys share their room. Give batch a lookAhead of size times the number of keys.',
   'isolate-key': () => 'Give the queue perKey, and use runWorker or isolateKeys.',
@@ -32,13 +33,21 @@ export function advise(finding: Finding, readings: Readings): Bottleneck {
   if (doubt) return { ...facts, sentence: `${sentence} ${doubt}`, remedy: '' }
   const names = targets.every((each) => each === at) ? 'it' : targets.map(nameOf).join(' and ')
   const steps = targets.map(({ index }) => index)
-  const text = remedy ?? REMEDIES[change](names) + lookAheadAdvice(finding, readings) + maxAdvice(finding, targets)
+  const additions = lookAheadAdvice(finding, readings) + maxAdvice(finding, targets) + storeAdvice(finding, readings)
+  const text = remedy ?? REMEDIES[change](names) + additions
   return { ...facts, remedy: text, change: { kind: change, steps } }
 }
 
 function maxAdvice({ change }: Finding, targets: Readings): string {
   const capped = targets.filter(({ adaptive }) => adaptive && change === 'more-lanes')
   return capped.map((each) => ` ${nameOf(each)} has reached the max of adaptive, so raise that max.`).join('')
+}
+
+/** A prefetch fills the lanes that a slow step has already. That helps where its service allows no more of them. */
+function storeAdvice({ at, change, storeShare = 0 }: Finding, readings: Readings): string {
+  if (!at || change !== 'more-lanes' || storeShare < NOTABLE) return ''
+  if (readings.some(({ prefetchOff }) => prefetchOff)) return ''
+  return ` The lanes of ${nameOf(at)} also wait for the store ${percent(storeShare)} of the time. ${REMEDIES.prefetch(nameOf(at))}`
 }
 
 /** A keyed limit that holds up its input has a full look-ahead. The worker cannot see which keys wait upstream of that limit. */

@@ -1,124 +1,134 @@
 /**
- * Workers, pipelines and workflows beside those of the last release, 5,000 lanes beside 500, and the heap.
+ * The processor time of each feature beside the last release, at a usual size and at ten times that.
  *
- * Words choose the rows: `release beside`, `release worker redis`, `release pipeline`, or `release memory closures --rounds 41`.
+ * The default run is in memory and on Redis. Words choose the stores and the loads of `support/release/features.ts`, as
+ * in `release memory fan-out` or `release postgres`. `--commit` names another build. A ratio of 1.5 or more is marked.
+ * Processor time suffers little from a busy machine, but confirm a marked load by running it alone.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/releases/live/build-release.js'
-import { MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
-import { Server } from './support/redis/server.js'
-import { besideCommit, contender, type Store } from './support/release/beside.js'
-import type { Job } from './support/release/child.js'
-import { LAST_RELEASE } from './support/release/last.js'
-import { runBench } from './support/runner.js'
-import type { Scenario } from './support/scenario.js'
-import { chosen, scaled } from './support/trial.js'
+import { headerOf } from './support/header.js'
+import { installServers } from './support/peers.js'
+import { STORES, type Store } from './support/recommended/stores.js'
+import type { Verbs } from './support/release/feature-process.js'
+import { FEATURES, type Feature, LANES } from './support/release/features.js'
+import { buildInTemp, LAST_RELEASE } from './support/release/last.js'
+import { Remote } from './support/remote.js'
+import { formatNumber, formatTable } from './support/report.js'
+import { pairedRatio, quantile } from './support/statistics.js'
+import { chosenOf, isTrial, refuseUnknown, scaled } from './support/trial.js'
 
-const { values, positionals } = parseArgs({
-  options: { commit: { type: 'string', default: LAST_RELEASE }, rounds: { type: 'string', default: '11' } },
+const STORE_NAMES = ['memory', 'sqlite', 'redis', 'postgres'] as const
+type StoreName = (typeof STORE_NAMES)[number]
+
+const SIZES = [scaled(100), 10 * scaled(100)]
+const MARKED_RATIO = 1.5
+/** A round repeats a load until it has taken this processor time, so that one garbage collection changes little. */
+const ROUND_US = scaled(80_000)
+const ROUNDS = isTrial ? 1 : 3
+/** A ratio from `DOUBTFUL_RATIO` on gets more rounds, because the compiler and the collector can double a short round. */
+const [DOUBTFUL_RATIO, DOUBTFUL_ROUNDS] = [1.25, isTrial ? 1 : 9]
+/** No further round of a size begins after this time. */
+const MAX_MS = 10_000
+
+const { values: options, positionals: words } = parseArgs({
+  options: { commit: { type: 'string', default: LAST_RELEASE } },
   allowPositionals: true,
 })
-const rounds = Number(values.rounds)
-if (!Number.isInteger(rounds) || rounds < 1)
-  throw new Error(`--rounds must be a positive integer, not ${values.rounds}`)
+const features = Object.keys(FEATURES) as Feature[]
+refuseUnknown(words, [...STORE_NAMES, ...features])
 
-/** The operations of a round. Short rounds keep the builds close in time, so a busy host slows down all. */
-const COUNTS = {
-  memory: { oneLane: 30_000, manyLanes: 40_000, closures: 2_500, messageSteps: 1_200 },
-  sqlite: { oneLane: 1_500, manyLanes: 5_000, closures: 800, messageSteps: 500 },
-  redis: { oneLane: 1_000, manyLanes: 8_000, closures: 800, messageSteps: 500 },
-  postgres: { oneLane: 150, manyLanes: 2_000, closures: 320, messageSteps: 160 },
+/** One build, with its own process and its own server. */
+interface Side {
+  readonly root: string
+  readonly name: StoreName
+  readonly store: Store
+  readonly process: Remote<Verbs>
 }
 
-const server = await Server.start()
-const beside = besideCommit(values.commit, server)
+let places = 0
 
-function row(subject: string, ...args: Parameters<typeof beside>): Scenario {
-  const scenario = beside(...args)
-  return { ...scenario, title: `${subject} ${scenario.title}`, rounds, goal: { contender: 'today', ratio: 0.95 } }
+async function startSide(root: string, name: StoreName): Promise<Side> {
+  const program = new URL('support/release/feature-process.ts', import.meta.url)
+  return { root, name, store: await STORES[name](), process: new Remote(program, root) }
 }
 
-/** Two pipelines of today's build. The goal is that `load` takes at most `times` the time of `baseline`. */
-function costOf(load: Job['load'], baseline: Job['load'], times: number, store: Store, operations: number): Scenario {
-  const job = { root: ROOT, store, lanes: 10, count: scaled(operations) }
-  return {
-    title: `pipeline: ${store}, ${load} beside ${baseline}, ${job.count} operations`,
-    baseline,
-    rounds,
-    staysWarm: true,
-    goal: { contender: load, ratio: 1 / times },
-    contenders: [load, baseline].map((each) => contender(server, each, { ...job, load: each })),
+/** Opens a load on an empty store. Returns the function that closes it. */
+async function open({ root, name, store, process }: Side, feature: Feature, size: number): Promise<() => unknown> {
+  const { target, remove } = await store.newPlace(`bench_${++places}`)
+  await process.ask('open', { root, store: name, backendArgs: target ? [target] : [] }, feature, size)
+  return () => process.ask('close').then(remove)
+}
+
+/** Returns the µs of the process and the server for one operation. */
+async function runRound({ store, process }: Side, size: number): Promise<number> {
+  const serverUs = async (): Promise<number> => (await store.serverCpuUs?.()) ?? 0
+  let [us, operations] = [0, 0]
+  while (us < ROUND_US) {
+    await process.ask('prepare')
+    const before = await serverUs()
+    us += (await process.ask('run')) + (await serverUs()) - before
+    operations += size
   }
+  return us / operations
 }
 
-function withManyLanes(store: Store): Scenario {
-  const job = { root: ROOT, store, load: 'draining', count: scaled(50_000) } as const
-  return {
-    title: `many lanes: ${store}, ${job.count} messages`,
-    baseline: '500 lanes',
-    rounds: 3,
-    contenders: [5_000, 500].map((lanes) => contender(server, `${lanes} lanes`, { ...job, lanes })),
+/** Both builds run at the same time, so a busy machine slows down both. */
+async function compare(sides: readonly Side[], feature: Feature, size: number): Promise<[number, number, number]> {
+  const closers = await Promise.all(sides.map((side) => open(side, feature, size)))
+  const runBoth = (): Promise<number[]> => Promise.all(sides.map((side) => runRound(side, size)))
+  // The usual size comes first, and warms the code up for both sizes.
+  if (size === SIZES[0] && !isTrial) await runBoth()
+  const [today, earlier]: [number[], number[]] = [[], []]
+  const endsAt = performance.now() + MAX_MS
+  let ratio: number
+  do {
+    const [own = 0, other = 0] = await runBoth()
+    today.push(own)
+    earlier.push(other)
+    ratio = pairedRatio(today, earlier).median
+  } while (today.length < (ratio < DOUBTFUL_RATIO ? ROUNDS : DOUBTFUL_ROUNDS) && performance.now() < endsAt)
+  await Promise.all(closers.map((close) => close()))
+  return [quantile(today, 0.5), quantile(earlier, 0.5), ratio]
+}
+
+/** Prints the table of one store, and returns its marked loads. */
+async function report(name: StoreName, roots: readonly string[]): Promise<string[]> {
+  const sides = await Promise.all(roots.map((root) => startSide(root, name)))
+  const rows = [['', ...SIZES.flatMap((size) => [`${size}: today`, options.commit, 'ratio'])]]
+  const marked: string[] = []
+  for (const feature of chosenOf(words, features)) {
+    const row: string[] = [feature]
+    for (const size of SIZES) {
+      const [today, earlier, ratio] = await compare(sides, feature, size)
+      const isMarked = ratio >= MARKED_RATIO
+      if (isMarked) marked.push(`${name} ${feature} at ${size}`)
+      row.push(formatNumber(today), formatNumber(earlier), `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
+    }
+    rows.push(row)
   }
+  await Promise.all(sides.map((side) => side.process.end()))
+  console.log(`\n## ${name}\n\n${formatTable(rows)}`)
+  return marked
 }
 
-const scenarios: Scenario[] = [
-  ...(['memory', 'sqlite', 'redis', 'postgres'] as const).flatMap((store) => [
-    row('worker', store, 1, COUNTS[store].oneLane, 'working'),
-    row('worker', store, 100, COUNTS[store].manyLanes, 'working'),
-    row('workflow', store, 16, COUNTS[store].closures, 'closures'),
-    row('workflow', store, 16, COUNTS[store].messageSteps, 'message steps'),
-  ]),
-  row('worker', 'memory', 10, 40_000, 'draining'),
-  row('worker', 'redis', 10, 5_000, 'working'),
-  row('worker', 'etcd', 100, 1_000, 'working'),
-  ...(['keys in turn', 'random keys'] as const).flatMap((load) => [
-    row('perKey', 'sqlite', 10, 3_000, load),
-    row('perKey', 'redis', 10, 4_000, load),
-  ]),
-  costOf('keys in turn', 'keys without turns', 1 / 0.65, 'redis', 10_000),
-  row('pipeline', 'memory', 10, 10_000, 'three stages'),
-  row('pipeline', 'memory', 10, 15_000, 'timeoutMs'),
-  row('pipeline', 'memory', 10, 40_000, 'a split'),
-  row('pipeline', 'memory', 10, 40_000, 'a resumable split'),
-  costOf('a resumable split', 'a split', 1.25, 'memory', 40_000),
-  costOf('a resumable split', 'a split', 1.25, 'redis', 40_000),
-  costOf('a bulkhead', 'a stage', 1, 'memory', 15_000),
-  ...(['ackWithin at once', 'ackWithin in turn'] as const).map((load) => ({
-    ...row('transactions', 'postgres', 2, 5_000, load),
-    rounds: 1,
-    isCold: true,
-  })),
-  row('producer', 'sqlite', 1, 3_000, 'enqueueing'),
-  row('producer', 'sqlite', 100, 10_000, 'enqueueing'),
-  row('producer', 'redis', 1, 1_500, 'enqueueing'),
-  row('producer', 'redis', 100, 10_000, 'enqueueing'),
-  ...(['enqueueing keys', 'enqueueing under perKey'] as const).flatMap((load) => [
-    row('keyed batch', 'redis', 100, 5_000, load),
-    row('keyed message', 'redis', 1, 1_000, load),
-  ]),
-  ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),
-  {
-    title: `heap: ${MESSAGES_THROUGH_ONE_SOURCE.name}`,
-    baseline: MESSAGES_THROUGH_ONE_SOURCE.name,
-    contenders: [MESSAGES_THROUGH_ONE_SOURCE],
-    rounds: 1,
-    isCold: true,
-  },
-]
-
-await runBench({
-  title: `today beside ${values.commit}: a full queue with a no-op async handler, and runs of ten steps`,
-  payload: '200 bytes of JSON; a number for a step and for the heap',
-  durability: "none; SQLite with 'normal'; etcd on disk",
-  packages: ['millrace', 'better-sqlite3', 'ioredis', 'pg', 'rxjs'],
-  notes: [
-    '"today again" is a second process of the same build. Its difference from "today" is the noise of this run',
-    'Goal for the CPU per operation with 5000 lanes: at most that with 500',
-    'Goal for the server CPU of a keyed batch: at most 0.6 times that of 0.7.0 (--commit 45f73e93)',
-    "The CPU is that of the contender's process; the Redis server has a column of its own",
-  ],
-  scenarios: chosen(scenarios, positionals),
-})
-await server.stop()
-// This also ends the servers of etcd and PostgreSQL.
+installServers()
+const roots = [ROOT, buildInTemp(options.commit)]
+console.log(
+  headerOf({
+    title: `The processor time of each feature, today and in ${options.commit}`,
+    payload: '200 bytes of JSON; a number for a step',
+    durability: 'SQLite and PostgreSQL wait for the disk, and Redis has no persistence',
+    packages: ['millrace', 'rxjs'],
+    notes: [
+      `A load has ${SIZES.join(' or ')} operations, such as messages or steps, and mostly ${LANES} lanes of empty handlers.`,
+      'A figure is the µs of the process and its server for one operation, as the median of the rounds.',
+    ],
+    scenarios: [],
+  }),
+)
+const marked: string[] = []
+for (const name of chosenOf(words, STORE_NAMES, ['memory', 'redis'])) marked.push(...(await report(name, roots)))
+console.log(`\nAt least ${MARKED_RATIO} times the processor time: ${marked.join(', ') || 'no load'}.`)
+// This also ends the servers.
 process.exit()

@@ -19,6 +19,22 @@ export function chosen(scenarios: readonly Scenario[], words = process.argv.slic
   return scenarios.filter(({ title }) => words.every((word) => title.includes(word)))
 }
 
+/** The choices that the words name. If they name none, the usual ones. */
+export function chosenOf<T extends string>(
+  words: readonly string[],
+  choices: readonly T[],
+  usual = choices,
+): readonly T[] {
+  const named = choices.filter((choice) => words.includes(choice))
+  return named.length > 0 ? named : usual
+}
+
+/** A misspelt word would otherwise choose nothing, and so start the whole bench. */
+export function refuseUnknown(words: readonly string[], known: readonly string[]): void {
+  const unknown = words.find((word) => !known.includes(word))
+  if (unknown) throw new RangeError(`a word must be one of ${known.join(', ')}, not ${unknown}`)
+}
+
 /** The same for all contenders. By a number of messages, a fast one would get less time than the compiler needs. */
 const WARM_UP_MS = scaled(2_000)
 

@@ -1,11 +1,4 @@
 /** The process of one contender. Its argument is a `Job`. It answers `'prepare'` when a round can begin, and `'run'` with a sample. */
-import { randomUUID } from 'node:crypto'
-import { createRequire } from 'node:module'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import type { Backend } from 'millrace'
-import type { Client } from 'pg'
-import type { Payload } from '../messages.js'
 import { timed } from '../scenario.js'
 import {
   ackingWithin,
@@ -22,6 +15,7 @@ import {
   withTimeout,
   working,
 } from './loads.js'
+import { openBuild, type Target } from './open-build.js'
 import { arraysOfRows, downloads, rows, rowsInEffect, rowsInPMap, rowsInReadable } from './rows.js'
 
 const LOADS = {
@@ -58,11 +52,7 @@ const LOADS = {
   'downloads under runWorker': downloads('runWorker'),
 }
 
-export interface Job {
-  /** The folder with the `dist` of the build. */
-  readonly root: string
-  readonly store: 'memory' | 'sqlite' | 'redis' | 'postgres' | 'etcd'
-  readonly backendArgs: readonly unknown[]
+export interface Job extends Target {
   readonly load: keyof typeof LOADS
   readonly lanes: number
   readonly count: number
@@ -71,26 +61,7 @@ export interface Job {
 const job: Job = JSON.parse(process.argv[2] as string)
 process.once('disconnect', () => process.exit())
 
-function load<Module>(entry: string): Promise<Module> {
-  return import(pathToFileURL(join(job.root, 'dist', entry, 'index.js')).href)
-}
-
-function importPeer<Module>(name: string): Promise<Module> {
-  return import(pathToFileURL(createRequire(join(job.root, 'bench/support/peers/package.json')).resolve(name)).href)
-}
-
-async function connect(): Promise<Client> {
-  const pg: typeof import('pg') = createRequire(join(job.root, 'package.json'))('pg')
-  const client = new pg.Client(job.backendArgs[0] as string)
-  await client.connect()
-  return client
-}
-
-const millrace = await load<typeof import('millrace')>('.')
-const factories = await load<Record<`${Job['store']}Backend`, (...args: unknown[]) => Backend>>(`sources/${job.store}`)
-const backend = factories[`${job.store}Backend`](...job.backendArgs)
-const queue = new millrace.Queue<Payload>(randomUUID().slice(0, 8), { backend })
-const round = await LOADS[job.load]({ millrace, backend, queue, load, importPeer, connect }, job.lanes, job.count)
+const round = await LOADS[job.load](await openBuild(job, new AbortController().signal), job.lanes, job.count)
 
 process.on('message', async (request) => {
   if (request === 'prepare') await round.prepare?.()

@@ -6,12 +6,15 @@ import type { Run, Task } from 'millrace/workflow'
 import type { Client } from 'pg'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
 import type { Amounts } from '../scenario.js'
+import { numbers, sum } from '../workflows/flows.js'
 
 export interface Build {
   readonly millrace: typeof import('millrace')
   readonly backend: Backend
   /** Stays open between the rounds, because a new connection would measure the compiler. */
   readonly queue: Queue<Payload>
+  /** Aborts after the last round. */
+  readonly signal: AbortSignal
   load<Module>(entry: string): Promise<Module>
   importPeer<Module>(name: string): Promise<Module>
   /** Opens a connection of the program's own, if the store is PostgreSQL. */
@@ -34,7 +37,7 @@ const ETCD_MAX_BATCH = 500
 const STEPS_PER_RUN = 10
 const EVENTS_PER_TRANSACTION = 500
 
-async function work(): Promise<void> {}
+export async function work(): Promise<void> {}
 
 export function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
   return () => fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))), ETCD_MAX_BATCH)
@@ -111,7 +114,7 @@ export const working: Load = ({ queue }, concurrency, count) => ({
   },
 })
 
-const KEYS = 50
+export const KEYS = 50
 
 type KeySettings = Pick<QueueOptions<Payload>, 'perKey'>
 
@@ -180,10 +183,34 @@ export const closures: Load = (...args) => chains((run, value) => run.do('add', 
 
 export const messageSteps: Load = (...args) => chains((run, value, task) => run.step('add', task, value), ...args)
 
+const FAN_OUT_LANES = 100
+
+/** One run awaits all its steps at once: with a `run.step` for each, or with one `run.map`. An operation is a step. */
+export function fanningOut(verb: 'step' | 'map'): Load {
+  return async ({ backend, queue, signal, load }, _, count) => {
+    const { Task, Workflow } = await load<typeof import('millrace/workflow')>('workflow')
+    const task = new Task<number, number>(`${queue.name}-steps`, { backend })
+    const workflow = new Workflow<null, number>(queue.name, { backend })
+    const inputs = numbers(count)
+    const stepsOf = (run: Run): Promise<number[]> =>
+      verb === 'map'
+        ? run.map('add', task, inputs)
+        : Promise.all(inputs.map((input) => run.step(`add ${input}`, task, input)))
+    void task.work(async ({ payload }) => payload + 1, { concurrency: FAN_OUT_LANES, signal })
+    void workflow.work(async (run) => sum(await stepsOf(run)), { signal })
+    return {
+      async run() {
+        const outcome = await workflow.outcome((await workflow.start(null)).id)
+        assert.deepEqual(outcome, { state: 'done', result: sum(inputs) + count })
+      },
+    }
+  }
+}
+
 /** An operation is a step. Each lane starts a run, checks its result, and starts the next. */
 async function chains(
   addOne: (run: Run, value: number, task: Task<number, number>) => Promise<number>,
-  { backend, queue, load }: Build,
+  { backend, queue, signal, load }: Build,
   concurrency: number,
   count: number,
 ): Promise<Round> {
@@ -195,8 +222,8 @@ async function chains(
     for (let step = 0; step < steps; step += 1) value = await addOne(run, value, task)
     return value
   }
-  void task.work(async ({ payload }) => payload + 1, { concurrency })
-  void workflow.work(chain, { concurrency })
+  void task.work(async ({ payload }) => payload + 1, { concurrency, signal })
+  void workflow.work(chain, { concurrency, signal })
 
   let left = 0
   async function lane(): Promise<void> {

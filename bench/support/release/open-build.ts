@@ -1,0 +1,39 @@
+import { randomUUID } from 'node:crypto'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Backend } from 'millrace'
+import type { Client } from 'pg'
+import type { Payload } from '../messages.js'
+import type { Build } from './loads.js'
+
+export interface Target {
+  /** The folder with the `dist` of the build. */
+  readonly root: string
+  readonly store: 'memory' | 'sqlite' | 'redis' | 'postgres' | 'etcd'
+  readonly backendArgs: readonly unknown[]
+}
+
+/** Imports a build, and opens a new queue with it. */
+export async function openBuild({ root, store, backendArgs }: Target, signal: AbortSignal): Promise<Build> {
+  function load<Module>(entry: string): Promise<Module> {
+    return import(pathToFileURL(join(root, 'dist', entry, 'index.js')).href)
+  }
+
+  function importPeer<Module>(name: string): Promise<Module> {
+    return import(pathToFileURL(createRequire(join(root, 'bench/support/peers/package.json')).resolve(name)).href)
+  }
+
+  async function connect(): Promise<Client> {
+    const pg: typeof import('pg') = createRequire(join(root, 'package.json'))('pg')
+    const client = new pg.Client(backendArgs[0] as string)
+    await client.connect()
+    return client
+  }
+
+  const millrace = await load<typeof import('millrace')>('.')
+  const factories = await load<Record<`${Target['store']}Backend`, (...args: unknown[]) => Backend>>(`sources/${store}`)
+  const backend = factories[`${store}Backend`](...backendArgs)
+  const queue = new millrace.Queue<Payload>(randomUUID().slice(0, 8), { backend })
+  return { millrace, backend, queue, signal, load, importPeer, connect }
+}

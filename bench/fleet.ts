@@ -3,8 +3,8 @@
  *
  * The default run takes about five minutes, and needs Linux. Words choose the rows: stores, the loads of
  * `support/fleet/loads.ts`, libraries and numbers of workers, as in `fleet postgres keys key-rate 16` or `fleet Millrace`.
- * `--beside COMMIT` adds an earlier build, and `--beside last` the last release. For a small or busy machine, `--slow 3`
- * stretches the jobs, the network and the rates, and scales the figures back. The server then seems three times as quick.
+ * `--beside COMMIT` adds an earlier build, and `--beside last` the last release. `--slow 1` runs the load at its true
+ * speed, which needs a large machine. A factor above `USUAL_SLOW` helps on a busy one.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/releases/live/build-release.js'
@@ -23,9 +23,10 @@ import {
   type StoreName,
   titleOf,
   USUAL_LOADS,
+  USUAL_SLOW,
   usualFleets,
 } from './support/fleet/loads.js'
-import { rowsOf, WINDOW_MS } from './support/fleet/rows.js'
+import { rowsOf } from './support/fleet/rows.js'
 import { headerOf } from './support/header.js'
 import { installPeers, installServers } from './support/peers.js'
 import { STORES, type Store } from './support/recommended/stores.js'
@@ -33,34 +34,31 @@ import { buildInTemp, LAST_RELEASE } from './support/release/last.js'
 import { formatNumber, formatTable } from './support/report.js'
 import { record } from './support/results.js'
 import type { Amounts } from './support/scenario.js'
+import { chosenOf, isTrial, refuseUnknown } from './support/trial.js'
 
 const { values: options, positionals: words } = parseArgs({
-  options: { beside: { type: 'string' }, slow: { type: 'string', default: '1' } },
+  options: { beside: { type: 'string' }, slow: { type: 'string' } },
   allowPositionals: true,
 })
-const slow = Number(options.slow)
-if (!Number.isInteger(slow) || slow < 1) throw new RangeError(`--slow must be a positive integer, not ${options.slow}`)
-
-const isSize = (word: string): boolean => /^[1-9]\d*$/.test(word)
+const isCount = (word: string): boolean => /^[1-9]\d*$/.test(word)
+if (options.slow !== undefined && !isCount(options.slow))
+  throw new RangeError(`--slow must be a positive integer, not ${options.slow}`)
+const slowOf = (store: StoreName): number => Number(options.slow ?? (isTrial ? 1 : USUAL_SLOW[store]))
 const stores = Object.keys(PEERS) as StoreName[]
 const loads = Object.keys(LOADS) as LoadName[]
 const libraries = ['Millrace', ...Object.values(PEERS).flatMap(Object.keys)]
-const known: string[] = [...stores, ...loads, ...libraries]
-const unknown = words.find((word) => !isSize(word) && !known.includes(word))
-if (unknown) throw new RangeError(`a word must be a number of workers or one of ${known.join(', ')}, not ${unknown}`)
-const sizes = [...new Set(words.filter(isSize).map(Number))].sort((one, other) => one - other)
-
-/** The choices that the words name, or else the usual ones. */
-function chosenOf<T extends string>(choices: readonly T[], usual = choices): readonly T[] {
-  const named = choices.filter((choice) => words.includes(choice))
-  return named.length > 0 ? named : usual
-}
+refuseUnknown(
+  words.filter((word) => !isCount(word)),
+  [...stores, ...loads, ...libraries],
+)
+const sizes = [...new Set(words.filter(isCount).map(Number))].sort((one, other) => one - other)
 
 const commit = options.beside === 'last' ? LAST_RELEASE : options.beside
 const builds = { Millrace: ROOT, ...(commit && { [`Millrace of ${commit}`]: buildInTemp(commit) }) }
 
 function entrantsOf(store: StoreName, load: LoadName): Entrant[] {
-  return chosenOf(libraries).flatMap((library): Entrant[] => {
+  const slow = slowOf(store)
+  return chosenOf(words, libraries).flatMap((library): Entrant[] => {
     if (library === 'Millrace') return Object.entries(builds).map(([name, root]) => ({ name, store, load, root, slow }))
     return PEERS[store][library]?.includes(load) ? [{ name: library, store, load, slow }] : []
   })
@@ -116,21 +114,22 @@ console.log(
     durability: 'PostgreSQL and etcd wait for the disk, and Redis has no persistence',
     packages: ['millrace', 'bullmq', 'pg-boss', 'graphile-worker'],
     notes: [
-      `Each row is one window of ${(WINDOW_MS * slow) / 1_000} s${slow > 1 ? `, with all times stretched ${slow} times` : ''}. A share of 1 means that no lane ever waits.`,
+      'Each row is one window of a few seconds. A share of 1 means that no lane ever waits.',
+      'The times of a load are stretched, and the time of an enqueue is divided by the same factor.',
       'The requests and the processor times are those of one job. The times include the producer. An enqueue is a median.',
       'A row has measured THE MACHINE if its cores, or the one event loop of all workers, were nearly always busy.',
     ],
     scenarios: [],
   }),
 )
-for (const name of chosenOf(stores)) {
+for (const name of chosenOf(words, stores)) {
   let store: Store | undefined
-  for (const load of chosenOf(loads, USUAL_LOADS[name])) {
+  for (const load of chosenOf(words, loads, USUAL_LOADS[name])) {
     const entrants = entrantsOf(name, load)
     if (entrants.length === 0) continue
     // Each worker has its own pool of up to ten connections.
     store ??= await STORES[name]({ max_connections: '600' })
-    console.log(`\n## ${name}: ${load}\n`)
+    console.log(`\n## ${name}: ${load}, stretched by ${slowOf(name)}\n`)
     await report(store, entrants)
   }
 }

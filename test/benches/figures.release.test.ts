@@ -9,6 +9,7 @@ import { manifest, ROOT, run } from '../package/run.js'
 const PAGE = 'docs/manual/performance.md'
 const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
 const PLACE = /(?<=<!-- figures: \w+ -->).*?(?=<!-- end -->)/gs
+const FLEET_PLACE = /(?<=<!-- figures: fleet\w* -->).*?(?=<!-- end -->)/gs
 
 const figures = (...args: string[]) =>
   run(ROOT, ['node', '--expose-gc', '--import', 'tsx', 'bench/figures.ts', ...args], { env })
@@ -38,6 +39,22 @@ it('fills each place of the page, gives the README the same rates, and keeps all
   writeFileSync(join(folder, PAGE), oldPage)
   await figures('--into', folder, '--resume')
   expect(read(PAGE)).toBe(page)
+})
+
+it('writes the figures of the fleet alone, names their run, and keeps all other figures', {
+  timeout: 600_000,
+}, async () => {
+  const { folder, read } = copyPages()
+  const [oldPage, oldReadme] = [read(PAGE), read('README.md')]
+  await figures('--into', folder, '--only', 'fleet')
+  const [summary, table] = read(PAGE).match(FLEET_PLACE)
+
+  expect(read(PAGE).replaceAll(FLEET_PLACE, '')).toBe(oldPage.replaceAll(FLEET_PLACE, ''))
+  expect(read('README.md')).toBe(oldReadme)
+  expect(summary).toMatch(/16 workers\*\* reach \d/)
+  for (const library of ['BullMQ', 'pg-boss', 'graphile-worker'])
+    expect(table).toMatch(new RegExp(`${library} \\| \\d`))
+  expect(table).toContain(`One round of Millrace ${manifest.version} on `)
 })
 
 it('refuses to write the figures of a trial into the manual', () =>

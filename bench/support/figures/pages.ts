@@ -1,12 +1,16 @@
 /** Finds the places of the figures in the page on performance and in the README, and fills them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PLACES, type Run, rateOf } from './places.js'
+import { FLEET_PLACES } from './fleet-places.js'
+import { PLACES, rateOf } from './places.js'
+import type { Run } from './plan.js'
 import { figure } from './results.js'
 
 /** `pattern` matches the text that a run replaces, and nothing else. */
 interface Place {
   readonly pattern: RegExp
+  /** Needs only the results of the bench `fleet`. */
+  readonly isOfFleet?: boolean
   textOf(run: Run): string
 }
 
@@ -21,6 +25,7 @@ function rateAfter(words: string, store: string, contender: string): Place {
 const PAGES: Readonly<Record<string, readonly Place[]>> = {
   'docs/manual/performance.md': Object.entries(PLACES).map(([name, textOf]) => ({
     pattern: new RegExp(`(?<=<!-- figures: ${name} -->)(?:(?!<!--)[^])*(?=<!-- end -->)`, 'g'),
+    isOfFleet: name in FLEET_PLACES,
     textOf: (run) => `\n\n${textOf(run)}\n\n`,
   })),
   'README.md': [
@@ -43,12 +48,13 @@ export function checkPages(root: string): void {
   }
 }
 
-/** Changes no page if the run lacks a figure. */
-export function writePages(root: string, run: Run): void {
+/** Fills all places, or only those of the fleet. Changes no page if the run lacks a figure. */
+export function writePages(root: string, run: Run, only?: 'fleet'): void {
   checkPages(root)
   const pages = Object.entries(PAGES).map(([path, places]) => {
     let text = readFileSync(join(root, path), 'utf8')
-    for (const { pattern, textOf } of places) text = text.replace(pattern, () => textOf(run))
+    for (const { pattern, isOfFleet, textOf } of places)
+      if (!only || isOfFleet) text = text.replace(pattern, () => textOf(run))
     return { path, text }
   })
   for (const { path, text } of pages) writeFileSync(join(root, path), text)

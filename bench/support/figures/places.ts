@@ -1,19 +1,8 @@
 /** The texts that `figures.ts` writes. Each has a place of its name in the page on performance. */
 import { versionOf } from '../header.js'
-import type { StepName } from './plan.js'
+import { FLEET_PLACES } from './fleet-places.js'
+import type { Run } from './plan.js'
 import { factor, figure, type Results, type Title, table } from './results.js'
-
-/** One run of all benches. */
-export type Run = Readonly<Record<StepName, Results>> & { readonly setting: Setting }
-
-/** The code and the machine of a run. */
-export interface Setting {
-  readonly version: string
-  readonly date: string
-  readonly host: string
-  /** Node and the servers, each with its version. */
-  readonly programs: readonly string[]
-}
 
 const STORES = { redis: 'Redis', postgres: 'PostgreSQL', sqlite: 'SQLite', etcd: 'etcd', memory: 'memory' }
 type Store = keyof typeof STORES
@@ -97,7 +86,7 @@ function summary(run: Run): string {
 
 function setting({ setting: { version, date, host, programs } }: Run): string {
   return [
-    `All figures come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
+    `Unless a table names its run, the figures come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
     `The same machine ran the workers and the servers: ${programs.join(', ')}.`,
     `The other libraries were ${PEERS.map((name) => `${name} ${versionOf(name)}`).join(', ')}.`,
   ].join('\n')
@@ -241,4 +230,5 @@ export const PLACES = {
   memory,
   coldStart,
   workflows,
+  ...FLEET_PLACES,
 }

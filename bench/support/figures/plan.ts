@@ -1,4 +1,5 @@
 /** The benches behind the figures of the manual. */
+import type { Results } from './results.js'
 
 interface Step {
   /** The name of a bench, and its arguments. */
@@ -23,6 +24,19 @@ export const PLAN = {
   downloads: { command: ['cost', 'downloads:'], seconds: 20 },
   coldStart: { command: ['cold-start', 'on Redis'], seconds: 20 },
   workflows: { command: ['workflows'], seconds: 20 },
+  fleet: { command: ['fleet'], seconds: 4 },
 } satisfies Record<string, Step>
 
 export type StepName = keyof typeof PLAN
+
+/** One run of all benches. */
+export type Run = Readonly<Record<StepName, Results>> & { readonly setting: Setting }
+
+/** The code and the machine of a run. */
+export interface Setting {
+  readonly version: string
+  readonly date: string
+  readonly host: string
+  /** Node and the servers, each with its version. */
+  readonly programs: readonly string[]
+}

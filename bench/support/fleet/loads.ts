@@ -5,6 +5,11 @@ export const LANES = 10
 export const MEAN_JOB_MS = 300
 export const ROUND_TRIP_MS = 2
 export const KEYS = 200
+/**
+ * At their true speed, sixteen workers and their server need more than two cores. So the bench stretches the jobs, the
+ * network, the delays and the rates by these factors, and scales its times back. The code and the disk then seem quicker.
+ */
+export const USUAL_SLOW: Readonly<Record<StoreName, number>> = { redis: 3, postgres: 3, etcd: 4 }
 
 export type StoreName = 'redis' | 'postgres' | 'etcd'
 

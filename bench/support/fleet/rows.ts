@@ -7,16 +7,18 @@ import { Remote } from '../remote.js'
 import type { Amounts } from '../scenario.js'
 import { scaled } from '../trial.js'
 import { sum } from '../workflows/flows.js'
-import { COLUMNS, type Entrant, ROUND_TRIP_MS } from './loads.js'
+import { COLUMNS, type Entrant, LOADS, type Load, ROUND_TRIP_MS } from './loads.js'
 import type { Verbs } from './service-process.js'
-
-export const WINDOW_MS = scaled(4_000)
 
 let queues = 0
 
-/** A large fleet needs longer to open its connections. On PostgreSQL, the first report opens one after 5 s. */
-function warmUpMs(workers: number): number {
-  return scaled(Math.min(5_500, 1_000 + 300 * workers))
+/**
+ * A large fleet needs longer to open its connections: on PostgreSQL, the first report opens one after 5 s. Retries and
+ * delays must have begun to end at their steady rate.
+ */
+function warmUpMs({ load, slow }: Entrant, workers: number): number {
+  const { hasRetries }: Load = LOADS[load]
+  return scaled(Math.max(Math.min(5_000, 500 + 300 * workers), hasRetries ? 1_200 * slow : 0))
 }
 
 async function startNetwork({ store, slow }: Entrant, target: string): Promise<[proxy: CountingProxy, url: string]> {
@@ -46,11 +48,11 @@ export async function* rowsOf(
   const service = new Remote<Verbs>(new URL('service-process.ts', import.meta.url), entrant.name)
   await service.ask('open', entrant, producerUrl, queue)
 
-  async function measure(): Promise<Amounts> {
+  async function measure(ms: number): Promise<Amounts> {
     const readCounts = () => ({ workers: ofWorkers.totals.requests, producer: ofProducer.totals.requests })
     const serverUs = (await store.serverCpuUs?.()) ?? 0
     const first = { ...readCounts(), ...machineTimes() }
-    const window = await service.ask('measure', WINDOW_MS * entrant.slow)
+    const window = await service.ask('measure', ms)
     const last = { ...readCounts(), ...machineTimes() }
     const serverMs = (((await store.serverCpuUs?.()) ?? 0) - serverUs) / 1_000
     return {
@@ -71,8 +73,8 @@ export async function* rowsOf(
     await service.ask('fill', workers)
     await place.tidy?.()
     await service.ask('grow', workers, workersUrl)
-    await sleep(warmUpMs(workers))
-    yield [workers, await measure()]
+    await sleep(warmUpMs(entrant, workers))
+    yield [workers, await measure(scaled(workers === 1 ? 2_000 : 4_000))]
   }
   await service.end()
   await Promise.all([ofWorkers.stop(), ofProducer.stop(), place.remove?.()])

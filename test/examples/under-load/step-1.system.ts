@@ -1,0 +1,92 @@
+/** The program of step 1 in `from-bullmq.md`, which the pages on BullMQ and pg-boss build on. */
+import { EventEmitter } from 'node:events'
+import { type Backend, Queue } from 'millrace'
+import { expect } from 'vitest'
+import { evaluate, replaced, Samples } from './samples.js'
+import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.system.js'
+
+export const fromBullMq = new Samples('from-bullmq')
+const PROGRAM = fromBullMq.block('const worker = jobs.work(runJob')
+const PROCESSES = LANES / Number(/concurrency: (\d+)/.exec(PROGRAM)?.[1])
+/** Each process runs the whole program, which enqueues one mail with an id, and one PDF without. */
+export const PRINTED_JOBS = 1 + PROCESSES
+
+export interface Changes {
+  /** Edits the text of the program. */
+  readonly edit?: (program: string) => string
+  /** More names that the program sees, or other values for its own. */
+  readonly names?: object
+  /** Options that join or replace those of the program. */
+  readonly queue?: object
+  readonly worker?: object
+}
+
+/** Three copies of the program, each with its own connections, as three processes would run it. */
+export class Application {
+  /** The rows that `markFailed` has got. */
+  readonly marked: number[] = []
+  /** The queue of the first copy. */
+  jobs: Queue
+  readonly #process = new EventEmitter()
+  readonly #ends: Promise<unknown>[] = []
+
+  constructor(
+    readonly service: Service,
+    readonly connect: () => Backend,
+  ) {}
+
+  async start({ edit = (program) => program, names, queue, worker }: Changes = {}): Promise<this> {
+    const { service } = this
+    // `runWorker` listens to the real process, which a test cannot signal.
+    const stop = new AbortController()
+    this.#process.once('SIGTERM', () => stop.abort())
+    class ChangedQueue extends Queue {
+      constructor(_: string, options) {
+        super(service.name, { ...options, leaseMs: LEASE_MS, ...queue })
+      }
+      override work(handler, options) {
+        return super.work(handler, { ...options, ...worker })
+      }
+      override runWorker(handler, options) {
+        return super.runWorker(handler, { ...options, signal: stop.signal, ...worker })
+      }
+    }
+    const all = {
+      Queue: ChangedQueue,
+      redisBackend: () => this.backend(),
+      process: this.#process,
+      perform: ({ payload }) => 'at' in payload && service.perform(payload),
+      markFailed: async (row) => this.marked.push(row),
+      ...names,
+    }
+    const program = `${replaced(edit(PROGRAM), 'await worker', 'return { jobs, end: async () => { await worker')} } }`
+    for (let count = 0; count < PROCESSES; count += 1) {
+      const { jobs, end } = await evaluate(program, all)
+      this.jobs ??= jobs
+      this.#ends.push(end())
+    }
+    Promise.all(this.#ends).catch(() => {})
+    return this
+  }
+
+  /** Returns one more backend, as of another process. */
+  backend(): Backend {
+    const backend = this.connect()
+    this.service.cleanUps.push(() => backend.close())
+    return backend
+  }
+
+  /** Sends all jobs, and waits until they have ended. */
+  async run(send = (job) => this.jobs.enqueue({ kind: 'pdf', ...job }, { id: `job-${job.row}` })): Promise<void> {
+    await this.service.produce(send)
+    await this.service.untilIdle(this.jobs)
+  }
+
+  /** Stops the program. Each job must have had its calls, and the hook must have marked each failing job once. */
+  async stop({ attempts = 1 } = {}): Promise<void> {
+    this.#process.emit('SIGTERM')
+    await Promise.all(this.#ends)
+    this.service.expectCalls(attempts)
+    expect(sorted(this.marked)).toEqual(FAILING)
+  }
+}

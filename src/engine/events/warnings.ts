@@ -28,6 +28,8 @@ export function eventOf([cause, facts]: Problem): WarningEvent {
 
 export class Warnings {
   readonly #warnedAt = new Map<string, number>()
+  /** For each subject whose cause `sums` a fact: the sum that no warning has named yet. */
+  readonly #unreported = new Map<string, number>()
 
   constructor(
     readonly queue: string,
@@ -42,15 +44,25 @@ export class Warnings {
 
   /** Warns if the event shows a problem. A driver may have only a code and a text, and then its code counts as the cause. */
   onEvent(event: OwnEvent, problem: Problem | undefined = problemIn(event)): void {
-    if (problem) {
-      if (this.#takeTurn(subjectOf(problem))) this.warnNow(problem, event)
-    } else if (event.type === 'backend-warning' && this.#takeTurn(event.code)) this.#send(event, event.code, event)
+    if (problem) this.#onProblem(problem, event)
+    else if (event.type === 'backend-warning' && this.#takeTurn(event.code)) this.#send(event, event.code, event)
   }
 
   /** Warns whenever the last warning was. The caller limits the repeats. */
   warnNow(problem: Problem, event?: OwnEvent): void {
     const warning = eventOf(problem)
     this.#send(warning, `${warning.code}:${problem[0]}`, event ?? warning)
+  }
+
+  #onProblem(problem: Problem, event: OwnEvent): void {
+    const [cause, facts = {}] = problem
+    const { sums }: Cause = CAUSES[cause]
+    const subject = subjectOf(problem)
+    const isDue = this.#takeTurn(subject)
+    if (sums === undefined) return isDue ? this.warnNow(problem, event) : undefined
+    const sum = (this.#unreported.get(subject) ?? 0) + Reflect.get(facts, sums)
+    this.#unreported.set(subject, isDue ? 0 : sum)
+    if (isDue) this.warnNow([cause, { ...facts, [sums]: sum }] as Problem, event)
   }
 
   #takeTurn(subject: string): boolean {

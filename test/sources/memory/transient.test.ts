@@ -5,6 +5,7 @@ import { faultyBackend } from 'millrace/testing'
 import { VirtualTimeScheduler } from 'rxjs'
 import { expect, it, vi } from 'vitest'
 import { all, tick } from '../../../src/testing/conformance/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
 
 function inVirtualTime() {
   const scheduler = new VirtualTimeScheduler()
@@ -60,6 +61,27 @@ it('the last failure in an ephemeral queue promises no dead letter, and the gap 
     [{ message: expect.stringContaining('1 of its messages'), code: 'MILLRACE_GAP' }],
   ])
 })
+
+it('the warning of a gap also counts the losses since the last warning', () =>
+  onFakeClock(async () => {
+    const warnings: string[] = []
+    const onWarning = ({ message }) => warnings.push(/at least \d+/.exec(message)[0])
+    await using queue = new Queue('inbox', { backend: memoryBackend(), ephemeral: true, onWarning })
+    for (const [count, pauseMs] of [
+      [2, 10],
+      [30, 10],
+      [400, 60_000],
+      [1, 60_000],
+      [5, 10],
+    ]) {
+      await queue.enqueueAll(Array.from({ length: count }, () => ({ payload: 'old', ttlMs: 1 })))
+      await pass(10)
+      await queue.enqueue('new')
+      await queue.take()
+      await pass(pauseMs)
+    }
+    expect(warnings).toEqual(['at least 2', 'at least 431', 'at least 5'])
+  }))
 
 const backend = faultyBackend(memoryBackend())
 const queue = (options = {}) => new Queue('q', { backend, ...options })

@@ -4,6 +4,8 @@ export interface Cause {
   readonly code: WarningCode
   /** Names facts with few values, such as an operator. The warning for one value does not hide the warning for another. */
   readonly per?: string | readonly string[]
+  /** Names a fact that counts something. A warning gives its sum over all events since the last warning. */
+  readonly sums?: string
   /** Says what has happened, and what to do. */
   readonly text: (facts: never) => string
 }

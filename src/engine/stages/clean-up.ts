@@ -4,7 +4,9 @@
 import { isolate } from '../../contract/background.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
+import type { GiveUp } from '../claims/handlers.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import { Listener } from '../claims/listener.js'
 import { allOf, hasPromises } from '../work/results.js'
 
 /**
@@ -26,6 +28,8 @@ export async function runCleanUp(
   }
   const timer =
     timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs + options.graceMs, onLate, { unref: true })
+  const giveUp: GiveUp = new Listener(() => held.abortGivenUp())
+  held.handlers.onGiveUp(giveUp)
   held.beginWork()
   try {
     await Promise.race([callAndAwait(cleanUp), timeIsUp.promise])
@@ -33,6 +37,7 @@ export async function runCleanUp(
     reporter.emit({ type: 'error', error, cleanUpOf: claim.id })
   }
   timer?.stop()
+  giveUp.remove()
   held.endWork()
 }
 

@@ -83,12 +83,12 @@ export class GeneratorStage<V> implements Feeder {
     if (call.isOver) return
     // No consumer waits for a generator that holds no delivery, but its `finally` should run before the sink fulfils.
     const { wasStopped, graceEndsAt, options } = this.scope
-    const leftMs = wasStopped ? Math.max(0, graceEndsAt - this.#clock.now()) : graceMs
+    const leftMs = Math.max(wasStopped ? 0 : graceMs, graceEndsAt - this.#clock.now())
     const ending = this.#until(() => call.isOver)
-    const stopListening = onAbort(options.killSignal, () => call.end())
+    const stopListening = onAbort(options.killSignal, () => call.giveUp())
     await waitAtMost(this.#clock, leftMs, ending)
     stopListening()
-    call.end()
+    call.giveUp()
   }
 
   /** Rejects with an error of the whole flow. */

@@ -46,6 +46,11 @@ export function jumpedMs(): number {
   return jumped
 }
 
+/** Whether the clock of etcd has been further ahead than it is now. */
+export function hasGoneBack(): boolean {
+  return jumped < slept
+}
+
 /** Returns `clock.now()`, and notes a jump of the wall clock. */
 function readClocks(clock: Clock): number {
   const now = clock.now()

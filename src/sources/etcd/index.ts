@@ -24,8 +24,9 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * TLS, proxies and tracing.
  *
  * The backend follows each jump of the wall clock, as after a sleep of the host or a correction, and no live claim ends by a jump.
- * What a process has stored with a wrong clock keeps that time. So after a clock was an hour ahead, the delays, cooldowns and starts of
- * a `rate` from that time last an hour longer. If the process has stored a ready message then, no new one expires within that hour.
+ * What a process has stored with a wrong clock keeps that time. So after a clock was an hour ahead, the delays, the cooldowns and the
+ * starts of a `rate` for each key from that time last an hour longer. If the process has stored a ready message then, no new message
+ * expires within that hour.
  *
  * `stats().oldestReadyAgeMs` and `whenFull: 'dropOldest'` consider at most 64 priorities, and with `ageing` the next 512 messages.
  *

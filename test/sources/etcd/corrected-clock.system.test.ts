@@ -91,3 +91,14 @@ it('a delay ends under a stub of Date.now that stands still', async () => {
   await worker('enqueue', 'job', { delayMs: 2_500 })
   expect(await worker('take')).toBe('job')
 })
+
+it("a start with a wrong clock counts towards the queue's rate for one window", async () => {
+  const { queue, worker } = start()
+  await queue.configure({ rate: { limit: 1, perMs: 10 * MINUTE_MS } })
+  await queue.enqueueAll(['first', 'second'].map((id) => ({ id, payload: id })))
+  await worker('setClock', 2 * HOUR_MS)
+  expect(await worker('tryTake')).toBe('first')
+  await worker('setClock', 0)
+  const { limit, until } = await queue.explain('second')
+  expect([limit, Math.ceil((until - Date.now()) / (15 * MINUTE_MS))]).toEqual(['rate', 1])
+})

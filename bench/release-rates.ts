@@ -77,6 +77,7 @@ const scenarios: Scenario[] = [
   ]),
   costOf('keys in turn', 'keys without turns', 1 / 0.65, 'redis', 10_000),
   row('pipeline', 'memory', 10, 10_000, 'three stages'),
+  row('pipeline', 'memory', 10, 30_000, 'three RxJS operators'),
   row('pipeline', 'memory', 10, 15_000, 'timeoutMs'),
   row('pipeline', 'memory', 10, 40_000, 'a split'),
   row('pipeline', 'memory', 10, 40_000, 'a resumable split'),

@@ -28,6 +28,8 @@ buildSync({
   entryPoints: [join(ROOT, 'bench/support/release/child.ts')],
   outfile: CHILD,
   bundle: true,
+  // The loads must share RxJS with the build. The folder gets its node_modules with the earlier commit.
+  external: ['rxjs'],
   format: 'esm',
   platform: 'node',
 })

@@ -4,6 +4,7 @@ import { randomInt } from 'node:crypto'
 import type { Backend, Delivery, HandlerOptions, PartOptions, Queue, QueueOptions } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
 import type { Client } from 'pg'
+import * as rx from 'rxjs'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
 import type { Amounts } from '../scenario.js'
 import { numbers, sum } from '../workflows/flows.js'
@@ -60,6 +61,12 @@ export const threeStages: Load = ({ millrace: { drain, mapPayload, mergeMap, pip
     run: () => drain(pipe(queue.source(), stage, stage, stage, mergeMap(work, concurrency))),
   }
 }
+
+export const threeRxjsOperators: Load = ({ millrace: { drain, mergeMap, pipe }, queue }, lanes, count) => ({
+  prepare: filling(queue, count),
+  run: () =>
+    drain(pipe(queue.source(), rx.tap(rx.noop), rx.takeWhile(Boolean), rx.finalize(rx.noop), mergeMap(work, lanes))),
+})
 
 const ROWS_PER_FILE = 10_000
 

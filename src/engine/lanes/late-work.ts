@@ -11,7 +11,7 @@ import type { Deliveries } from '../claims/delivery.js'
 export class LateWork {
   readonly #running = new Map<Promise<unknown>, Deliveries>()
 
-  /** Follows the work if it is late. */
+  /** Follows the work of a stopped consumer, if its grace is over. */
   onWork(deliveries: Deliveries, working: Promise<void>): void {
     if (!deliveries[0]?.root.workload.isReleasing) return
     const ending: Promise<unknown> = working.catch(() => {}).then(() => this.#running.delete(ending))

@@ -16,6 +16,7 @@ const CURES_OF_A_STALL = [
   ...['filter', 'partition', 'map'].map((name) => `the warning for ${name} names what to take`),
   'waits for a second delivery gets a warning that names credit',
 ]
+const DELAYS_THAT_ARE_NO_NUMBERS = ['a delay of NaN means at once', 'a delay of Infinity means at once']
 const REWORDED = [
   'warns of text that is no UTF-8',
   'refuses ["q","{secret:1}"]',
@@ -396,5 +397,10 @@ export const DIFFERENCES: readonly Difference[] = [
     },
     reason: 'The tests expect that an outage uses up a whole delay. A message now keeps the last 5 s of its delay.',
     line: 'may end up to 10 s late',
+  },
+  {
+    tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, DELAYS_THAT_ARE_NO_NUMBERS])),
+    reason: 'The tests expect that such a delay means at once, which used up all attempts in no time.',
+    line: 'A retry delay that is no number',
   },
 ]

@@ -1,5 +1,6 @@
 /** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be fixed. */
 import { WITH_CLOSURES } from '../versions.js'
+import { REWORDED } from './reworded.js'
 
 interface Difference {
   /** For each release, a part of the title of each test. The compiler also checks a skipped type test, so list its error too. */
@@ -17,36 +18,6 @@ const CURES_OF_A_STALL = [
   'waits for a second delivery gets a warning that names credit',
 ]
 const DELAYS_THAT_ARE_NO_NUMBERS = ['a delay of NaN means at once', 'a delay of Infinity means at once']
-const REWORDED = [
-  'warns of text that is no UTF-8',
-  'refuses ["q","{secret:1}"]',
-  'stops at a line that is no JSON',
-  'stores each item of an array digit for digit',
-  'only the whole items of "[1]\\n[2]"',
-  'refuses an empty <',
-  'refuses an empty --',
-  'posts values, and shows a long run page by page',
-  'refuses ["{\\"codec\\":\\"json\\"}"]',
-  'meanwhile: has got the queue late',
-  'retry ends the wait of one step or of a child run',
-  'with another key, a finding names a remedy',
-  'names an id, or gets the cause: 3',
-  'refuses a copy of a delivery, and releases its message',
-  'refuses a source with autoAck before any claim, and a place behind the handler',
-  'fails one whose key or cost is bad',
-  'warns of a listenUrl that leads to another database',
-  'that is misspelt, and names its place',
-  'fails for a misspelt constant',
-  'with the cause: "redis://h/myapp"',
-  'with the cause: "redis://h/-1"',
-  'loses no row with ',
-  'a function that awaits no step is held',
-  'names the most frequent error of the dead letters, for an hour',
-  'is found before the first message dies',
-  'refuses keys at 501 messages without reading one',
-  'and names the way out for more',
-  'names their origin and their error, also after some have gone back',
-]
 
 export const DIFFERENCES: readonly Difference[] = [
   {

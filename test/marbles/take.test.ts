@@ -132,6 +132,15 @@ describe('take before an operator that drops or keeps messages', () => {
   })
 })
 
+it('take after a stage lets a handler that has acked run for longer than the grace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 5)
+    const mail = ({ ack, signal }: Delivery<number>) => ack().then(() => wait(300).then(() => signal.aborted))
+    const stage = mapPayload(rx.identity, { concurrency: 2 })
+    const flow = pipe(queue.source({ graceMs: 10 }), stage, rx.take(2), mergeMap(mail, 2), rx.toArray())
+    expect(await rx.lastValueFrom(flow)).toEqual([false, false])
+  }))
+
 it('take in one input of a merge releases the messages that its stage has prepared', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 5)

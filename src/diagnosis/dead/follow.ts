@@ -6,7 +6,7 @@ import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
 import type { Queue } from '../../queue.js'
 import { openQueue } from '../open.js'
-import { beginsWithLetter, findHolders, isHolder, type LetterState } from './routed.js'
+import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbidden } from './routed.js'
 
 export { asDeadLetter } from '../../queue/routed-letters.js'
 
@@ -44,7 +44,7 @@ export async function findMoved(
 /** Finds a whole message among the letters that `queue` holds, by either of its ids. Reads no other queue. */
 export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter | undefined> {
   const holder = openQueueOf(queue) as OpenQueue<unknown>
-  if (!(await holder.call(isHolder).catch(() => false))) return undefined
+  if (!(await unlessForbidden(holder.call(isHolder)))) return undefined
   const fits = ({ origin, id: heldId }: RoutedLetter) =>
     origin.queue !== queue.name && origin.part === undefined && (id === heldId || id === origin.id)
   for await (const letters of lettersIn(holder)) {

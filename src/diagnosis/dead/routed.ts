@@ -4,6 +4,7 @@
  * A home does not know its holders. So a queue counts as a holder if the first messages of a state include a letter.
  */
 import type { Backend, QueueStats, StoredMessage } from '../../contract/driver.js'
+import { BackendUnavailableError } from '../../contract/errors.js'
 import { holdsRecords } from '../../contract/names.js'
 import { type Origin, originOf } from '../../contract/origin.js'
 import type { WholeDriver } from '../../contract/whole-driver.js'
@@ -37,9 +38,14 @@ export async function beginsWithLetter(driver: WholeDriver, state: LetterState):
 /** Names the holders of a store. Leaves out the queues that the user may not list or read. */
 export async function findHolders(backend: Backend): Promise<string[]> {
   const holders: string[] = []
-  for (const name of await backend.queues().catch(() => []))
-    if (!holdsRecords(name) && (await onDriver(backend, name, isHolder).catch(() => false))) holders.push(name)
+  for (const name of (await unlessForbidden(backend.queues())) ?? [])
+    if (!holdsRecords(name) && (await unlessForbidden(onDriver(backend, name, isHolder)))) holders.push(name)
   return holders
+}
+
+/** Fulfils with `undefined` if the store refuses a read. An outage rejects, because it would hide letters that are there. */
+export function unlessForbidden<T>(read: Promise<T>): Promise<T | undefined> {
+  return read.catch((error) => (error instanceof BackendUnavailableError ? Promise.reject(error) : undefined))
 }
 
 export async function isHolder(driver: WholeDriver): Promise<boolean> {

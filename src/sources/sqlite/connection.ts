@@ -12,12 +12,11 @@ import {
   type SqliteDatabase,
   Statements,
 } from './database.js'
-import { asBackendError } from './errors.js'
 import { DiskReserve } from './file/disk-reserve.js'
 import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.js'
 import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
 import { hasWalResetBug } from './file/wal-reset-bug.js'
-import { checkVersion, namesIn, prepareTables, usableVersionOf } from './schema.js'
+import { checkVersion, prepareTables, usableVersionOf } from './schema.js'
 
 const CACHE_KIB = 16_384
 const FACTS = 'SELECT sqlite_version() AS version, page_size AS pageBytes FROM pragma_page_size'
@@ -76,34 +75,29 @@ export class Connection {
     return this.#statements
   }
 
-  /** The names of all queues. Refuses an old file, so that a tool which only looks at it does not lock its processes out. */
-  queueNames(): string[] {
-    const names = this.read((database) => {
-      const version = usableVersionOf(database)
-      if (version === undefined) return []
-      checkVersion(database, version)
-      return namesIn(database)
-    })
-    return names ?? []
-  }
-
-  /** Reads the database without creating or upgrading it. `undefined` if there is no file. */
+  /** Reads the database without creating or upgrading it. `undefined` if there is no file. Throws the error of SQLite. */
   read<T>(work: (database: SqliteDatabase) => T): T | undefined {
     const { target } = this
+    this.checkFiles()
+    const own = this.#statements?.database ?? target.shared
+    if (!own && !fileAt(target.path)) return undefined
+    checkNoDeletedIndex(target.path)
+    const database = own ?? target.open()
     try {
-      this.checkFiles()
-      const own = this.#statements?.database ?? target.shared
-      if (!own && !fileAt(target.path)) return undefined
-      checkNoDeletedIndex(target.path)
-      const database = own ?? target.open()
-      try {
-        return work(database)
-      } finally {
-        if (!own) database.close()
-      }
-    } catch (error) {
-      throw asBackendError(error, target.path)
+      return work(database)
+    } finally {
+      if (!own) database.close()
     }
+  }
+
+  /** As `read`, but `undefined` without our tables. Refuses an old file, so that a tool which only looks does not lock its processes out. */
+  readTables<T>(work: (database: SqliteDatabase) => T): T | undefined {
+    return this.read((database) => {
+      const version = usableVersionOf(database)
+      if (version === undefined) return undefined
+      checkVersion(database, version)
+      return work(database)
+    })
   }
 
   close(): void {

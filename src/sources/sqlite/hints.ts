@@ -18,7 +18,7 @@ import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.js'
 import { NEVER } from '../lifecycle/message.js'
 import type { Connection } from './connection.js'
 import type { Statements } from './database.js'
-import { asBackendError, asClaimError } from './errors.js'
+import { asBackendError, asClaimError, isBusy } from './errors.js'
 import { LogWatch } from './file/log-watch.js'
 import { type QueueRow, SELECT_QUEUE } from './statements/queue-row.js'
 import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.js'
@@ -50,10 +50,15 @@ export class SqliteHints {
   /** The last `data_version`, and its connection: versions of two connections cannot be compared. */
   #last: { readonly statements: Statements; readonly version: unknown } | undefined
   #isDown = false
+  /** A lock is an outage only after `busyTimeoutMs`. */
+  #failsSince: number | undefined
   /** How far the clock of the host was ahead of that of the timers, at the last commit or poll. */
   #clockOffset: number | undefined
 
-  constructor(readonly connection: Connection) {}
+  constructor(
+    readonly connection: Connection,
+    readonly busyTimeoutMs: number,
+  ) {}
 
   /** The hints of a queue. While there is a subscriber, a timer polls the file and keeps the process alive. */
   of(queue: string): Observable<Hint> {
@@ -91,6 +96,7 @@ export class SqliteHints {
     this.#logWatch.stop()
     clearInterval(this.#timer)
     this.#timer = undefined
+    this.#failsSince = undefined
   }
 
   #poll(): void {
@@ -104,7 +110,10 @@ export class SqliteHints {
       this.#followClock(statements.row(SELECT_NOW)?.[0] as number)
       if (this.#isDown) this.#publishToAll({ kind: 'up' })
       this.#isDown = false
+      this.#failsSince = undefined
     } catch (error) {
+      this.#failsSince ??= performance.now()
+      if (isBusy(error) && performance.now() - this.#failsSince < this.busyTimeoutMs) return
       const reason = asBackendError(error, this.connection.target.path)
       // A file that has never worked is a mistake in the setup, and not an outage.
       const hasWorked = this.#clockOffset !== undefined

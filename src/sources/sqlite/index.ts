@@ -3,6 +3,7 @@
  *
  *   backend.ts          puts the parts together
  *   group-commit.ts     runs the operations of one tick of the event loop in one transaction
+ *   lock-wait.ts        waits for a locked file
  *   transaction.ts      one transaction: its time and its queues
  *   statements/         one queue during a transaction, and its statements. Read sqlite-queue.ts first
  *   schema.ts           the tables

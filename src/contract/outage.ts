@@ -16,6 +16,8 @@ export interface OutlastOutagesOptions {
    * Names the service that a message needs, such as its host. If all keys use one database, return a constant. The function gets the
    * payload as it was stored, also for a part. Not async. Default: the key of the message.
    *
+   * Declare the type of the payload: `({ payload }: Delivery<Job>) => payload.kind`.
+   *
    * With `by`, the queue never cools down, because its next message may need another service. Each message is delayed alone.
    */
   by?(message: Pick<Delivery<unknown>, 'key' | 'headers' | 'payload'>): string | undefined

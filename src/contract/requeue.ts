@@ -9,6 +9,8 @@ export interface RepairOptions {
    * Makes the new payload from the stored one. It gets the payload as the producer has passed it, before the queue's
    * schema, so no value is converted twice. May be async. If it throws, the letter stays.
    *
+   * That input need not have the queue's type, so declare its type: `(order: Order) => ({ ...order, country })`.
+   *
    * The call rejects with a `DecodeError` if a letter of the queue itself does not decode. A routed letter that has lost
    * its stored payload stays, with the cause `'payload'`.
    */

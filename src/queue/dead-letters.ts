@@ -70,7 +70,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
    *
    * @example
    * ```ts
-   * await orders.deadLetters.requeue('order-7', { repair: (order: object) => ({ ...order, country: 'France' }) })
+   * await orders.deadLetters.requeue('order-7', { repair: (order: Order) => ({ ...order, country: 'France' }) })
    * ```
    */
   requeue(id: string, options: RepairOptions): Promise<boolean>

@@ -41,3 +41,9 @@ it('a repair declares the type of the stored input', async () => {
   expectTypeOf(await orders.deadLetters.requeue('a', { repair })).toEqualTypeOf<boolean>()
   expectTypeOf(await orders.deadLetters.requeue('a', { from: refused, repair })).toEqualTypeOf<RequeueReport>()
 })
+
+it('a repair may also declare the payload of its queue, or cast its input', async () => {
+  await orders.deadLetters.requeue('a', { repair: (order: Order) => ({ ...order, amount: 25 }) })
+  // An earlier version of the program may have stored another type.
+  await orders.deadLetters.requeue('a', { repair: (order) => ({ amount: (order as { euros: number }).euros }) })
+})

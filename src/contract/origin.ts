@@ -15,11 +15,30 @@ export interface Origin {
   readonly part?: string
 }
 
+/** The header with a letter's mark. Releases before 0.14.0 remove no other header from a letter that returns. */
+export const MARK_HEADER = 'millrace-transformed'
+
 /**
  * Marks a letter that would not return as it has left. Its payload is the output of a schema that would change or refuse
  * that output, or the codec of the other queue has changed the payload.
  */
-export const TRANSFORMED_HEADER = 'millrace-transformed'
+export const TRANSFORMED = 'true'
+
+/** Marks a letter that has kept its stored bytes. The mark is empty, so releases before 0.14.0 ignore it. */
+export const KEPT = ''
+
+/** Marks a letter whose bytes this codec has written. Releases before 0.14.0 leave such a letter where it is. */
+export function storedAs(codec: string): string {
+  return `stored as ${codec}`
+}
+
+export function markIn(headers: Headers | undefined): string | undefined {
+  return headers?.[MARK_HEADER]
+}
+
+export function isTransformed({ headers }: { readonly headers?: Headers | undefined }): boolean {
+  return markIn(headers) === TRANSFORMED
+}
 
 export function headersOfOrigin({ queue, id, reason, attempts }: Origin): Headers {
   return {
@@ -40,7 +59,7 @@ export function originOf(headers: Headers = {}): Origin | undefined {
 
 /** Returns the headers that a routed letter had in its first queue. */
 export function ownHeadersOf(headers: Headers | undefined, origin: Origin): Headers {
-  const added = [...Object.keys(headersOfOrigin(origin)), TRANSFORMED_HEADER]
+  const added = [...Object.keys(headersOfOrigin(origin)), MARK_HEADER]
   return Object.fromEntries(Object.entries(headers ?? {}).filter(([name]) => !added.includes(name)))
 }
 

@@ -3,7 +3,7 @@
  */
 import type { StoredMessage } from '../../contract/driver.js'
 import type { Advice } from '../../contract/finding.js'
-import { type Origin, TRANSFORMED_HEADER } from '../../contract/origin.js'
+import { isTransformed, type Origin } from '../../contract/origin.js'
 import { shellWord } from '../../contract/safe-text.js'
 import { ago } from '../words.js'
 
@@ -12,8 +12,8 @@ const TRANSFORMED =
   "A schema or a codec has changed this payload. A new payload must be the schema's input, as the producer enqueues it."
 
 /** Returns one warning if a repair that copies the letter's payload would convert it twice. Otherwise none. */
-export function payloadWarnings({ headers }: Pick<StoredMessage, 'headers'>): string[] {
-  return headers?.[TRANSFORMED_HEADER] ? [TRANSFORMED] : []
+export function payloadWarnings(letter: Pick<StoredMessage, 'headers'>): string[] {
+  return isTransformed(letter) ? [TRANSFORMED] : []
 }
 
 /** `orders as order-7`, or `files as part 3 of a.csv` */

@@ -41,8 +41,7 @@ function haveSameClassAndJson(one: Container, other: Container): boolean {
   const [json, twin] = [jsonOf(one), jsonOf(other)]
   if (isDeepStrictEqual(json, twin)) return true
   // A `toJSON` may add a field that is new at each call, such as a time. Only the other fields show a change.
-  const varying = new Set<string>()
-  findLeaf(json, jsonOf(one), (place) => !varying.add(place))
+  const varying = new Set(Array.from(differingLeaves(json, jsonOf(one)), ({ place }) => place))
   const isSteady = (place: string): boolean => !varying.has(place)
   return varying.size > 0 && !findLeaf(json, twin, isSteady) && !findLeaf(twin, json, isSteady)
 }
@@ -58,27 +57,32 @@ function namesIn(value: Container): (string | symbol)[] {
   return [...Object.keys(value), ...symbols, ...(Array.isArray(value) ? ['length'] : [])]
 }
 
-/**
- * Returns the path of the first leaf of `payload` that `other` does not have at that path, and that fits. A leaf is a
- * value without fields or items. Its place is its path without the indexes.
- */
+/** Returns the path of the first of the `differingLeaves` that fits. */
 export function findLeaf(
   payload: unknown,
   other: unknown,
   fits: (place: string, value: unknown) => boolean,
 ): string | undefined {
+  for (const { path, place, value } of differingLeaves(payload, other)) if (fits(place, value)) return path
+  return undefined
+}
+
+/**
+ * Lists the leaves of `payload` that `other` does not have at their path. A leaf is a value without fields or items. Its
+ * place is its path without the indexes.
+ */
+export function* differingLeaves(payload: unknown, other: unknown): Generator<Spot, undefined> {
   const seen = new Set<unknown>()
   const open: Spot[] = [{ path: 'payload', place: '', value: payload, twin: other }]
   for (let spot = open.pop(); spot; spot = open.pop()) {
-    const { path, place, value, twin } = spot
+    const { value, twin } = spot
     if (!isContainer(value)) {
-      if (value !== undefined && !isDeepStrictEqual(value, twin) && fits(place, value)) return path
+      if (value !== undefined && !isDeepStrictEqual(value, twin)) yield spot
     } else if (!seen.has(value)) {
       seen.add(value)
       addChildren(open, spot, value)
     }
   }
-  return undefined
 }
 
 /** Adds the fields or items that may differ from those of the twin. The first ends up on top. */

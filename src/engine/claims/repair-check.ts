@@ -4,21 +4,19 @@
  * Such a repair only gets a warning. If a schema turns 25 euros into 2,500 cents, a caller may still mean 2,500 euros.
  */
 import { inspect } from 'node:util'
-import { json } from '../../contract/codec.js'
 import { decodeBy, unlessRefused } from '../../contract/codec-calls.js'
+import { isTransformed } from '../../contract/origin.js'
 import type { Problem } from '../events/causes/index.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
-import { bytesForHome } from './letter-payload.js'
-import { findLeaf } from './payload-walks.js'
+import { bytesForHome, codecOf, type LetterContent } from './letter-format.js'
+import { differingLeaves, findLeaf } from './payload-walks.js'
 
-export interface RepairedLetter {
+export interface RepairedLetter extends LetterContent {
   /** The id in the first queue. */
   readonly id: string
-  /** The queue that holds the letter, and the letter's bytes in that queue. */
+  /** The queue that holds the letter. */
   readonly from: OpenQueue<unknown>
-  readonly bytes: Uint8Array
-  readonly isTransformed?: boolean
 }
 
 /** Returns the warning for a letter that returns to `home` with the bytes `repaired`, if it needs one. */
@@ -27,26 +25,27 @@ export async function checkRepair(
   letter: RepairedLetter,
   repaired: Uint8Array,
 ): Promise<Problem | undefined> {
-  const { id, from, isTransformed } = letter
+  const { id, from } = letter
   // An outage of a codec must not stop a repair for the sake of a warning.
   const field = home.options.schema && (await findConvertedTwice(home, letter, repaired).catch(() => undefined))
   if (field) return ['converted-twice', { id, field }]
   // The comparison needs the schema, and cannot see what another codec has changed.
   const isChecked = home.options.schema && from.codec?.name === home.codec?.name
-  return isTransformed && !isChecked ? ['unchecked-repair', { id }] : undefined
+  return isTransformed(letter) && !isChecked ? ['unchecked-repair', { id }] : undefined
 }
 
 /** Finds a value that the caller was shown and has kept, that was not stored, and that the schema changes again. */
 async function findConvertedTwice(
   home: OpenQueue<unknown>,
-  { from, bytes, isTransformed }: RepairedLetter,
+  letter: RepairedLetter,
   repaired: Uint8Array,
 ): Promise<string | undefined> {
-  const codec = home.codec ?? json()
+  const { from, bytes } = letter
+  const codec = codecOf(home)
   const [given, delivered] = [await decodeBy(codec, repaired), await decode(home, repaired)]
   if (!findLeaf(given, delivered, () => true)) return undefined
 
-  const stored = isTransformed ? undefined : await bytesForHome(home, from, bytes)
+  const stored = await bytesForHome(codec, codecOf(from), letter)
   const inputs = await leavesOf(() => stored && decodeBy(codec, stored))
   if (!findLeaf(given, delivered, (place, value) => !inputs.has(identify(place, value)))) return undefined
 
@@ -64,7 +63,6 @@ function identify(place: string, value: unknown): string {
 
 /** A payload that does not decode has no leaves. */
 async function leavesOf(read: () => unknown): Promise<ReadonlySet<string>> {
-  const leaves = new Set<string>()
-  findLeaf(await unlessRefused(read), undefined, (place, value) => !leaves.add(identify(place, value)))
-  return leaves
+  const leaves = differingLeaves(await unlessRefused(read), undefined)
+  return new Set(Array.from(leaves, ({ place, value }) => identify(place, value)))
 }

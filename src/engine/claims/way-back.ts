@@ -5,13 +5,16 @@
 import { claimedAtOf, sleep } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { BackendUnavailableError, describeValue } from '../../contract/errors.js'
-import { originOf, ownHeadersOf, TRANSFORMED_HEADER } from '../../contract/origin.js'
+import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/origin.js'
 import type { Entry } from '../../contract/queue.js'
+import { Unchecked } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { CALL_BOUND_MS } from '../store/store-call.js'
 import { isCopyOf, TICK_MS } from './copy-id.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { codecOf, read } from './letter-format.js'
+import { isAlike } from './payload-walks.js'
 import { checkRepair } from './repair-check.js'
 
 type Located = Pick<OpenQueue<never>, 'backend' | 'name'>
@@ -32,18 +35,45 @@ export function entryBack<U>({ claim }: HeldClaim, to: string, entry: Entry<U>):
   return { ...entry, priority, ...(key !== undefined && { key }), ...(Object.keys(headers).length > 0 && { headers }) }
 }
 
-/** Checks the payload of a message, and marks the message as a return as soon as its first queue can take it. */
-export async function asReturn<U>(held: HeldClaim, target: OpenQueue<U>, message: NewMessage): Promise<NewMessage> {
+/** Makes the message for an entry of `entryBack`, and marks the message as a return as soon as its first queue can take it. */
+export async function asReturn<U>(
+  held: HeldClaim,
+  target: OpenQueue<U>,
+  entry: Entry<U>,
+  prepare: (entry: Entry<U>) => Promise<NewMessage>,
+): Promise<NewMessage> {
   const { bytes, headers } = held.claim
-  const from = held.queue as OpenQueue<unknown>
-  const letter = { id: message.id, from, bytes, isTransformed: Boolean(headers?.[TRANSFORMED_HEADER]) }
-  const problem = await checkRepair(target as OpenQueue<unknown>, letter, message.bytes)
+  const [home, from] = [target as OpenQueue<unknown>, held.queue as OpenQueue<unknown>]
+  const namesFormat = markIn(headers) && !isTransformed(held.claim)
+  const wrapped = namesFormat ? await findWrapped(held, home, entry.payload) : undefined
+  const message = await prepare(wrapped?.isUntouched ? { ...entry, payload: wrapped.stored as U } : entry)
+  const { id } = message
+  const problem = wrapped ? undefined : await checkRepair(home, { id, from, bytes, headers }, message.bytes)
   if (problem) held.reporter.warn(...problem)
+  if (wrapped && !wrapped.isUntouched) held.reporter.warn('unchecked-repair', { id })
   if (!target.driver.takeBack) return message
   if (!canReach(held.queue, target)) await untilMoved(held, target, message.id)
   // If the message returned in the millisecond of its first arrival, its next dead letter would have this letter's id.
   if (claimedAtOf(held.claim) - held.claim.enqueuedAt < TICK_MS) await sleep(target.clock, TICK_MS)
   return { ...message, isReturn: true }
+}
+
+/**
+ * Finds a letter that has the format of its first queue, so that the wrong codec has decoded it for its worker. That
+ * worker has seen a wrapping such as `{ value, dates }`. If it has passed that on, or only unwrapped it, the stored bytes return.
+ */
+async function findWrapped(
+  held: HeldClaim,
+  home: OpenQueue<unknown>,
+  payload: unknown,
+): Promise<{ readonly stored: Unchecked; readonly isUntouched: boolean } | undefined> {
+  const { bytes, headers } = held.claim
+  await home.ready(endSignalOf(held))
+  const input = markIn(headers) === storedAs(codecOf(home).name) && (await read(codecOf(home), bytes))
+  if (!input) return undefined
+  const forms = [input, await read(codecOf(held.queue), bytes)]
+  const isUntouched = forms.some((form) => form && isAlike(form.value, payload))
+  return { stored: new Unchecked(bytes, input.value), isUntouched }
 }
 
 /** Waits for the second step of the move, which ends the message in its first queue. */

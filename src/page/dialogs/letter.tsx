@@ -1,6 +1,6 @@
 /** Sends one routed letter back, or repairs the payload of one dead letter. After a refusal the dialog stays open. */
 import { useState } from 'preact/hooks'
-import { TRANSFORMED_HEADER } from '../../contract/origin.js'
+import { isTransformed } from '../../contract/origin.js'
 import type { Content, DeadStep, Message } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
@@ -99,7 +99,7 @@ function LetterDialog(letter: Letter) {
 /** Warns if the editor may not begin with the payload that the first queue had stored. */
 function findDoubt({ origin, payload, headers }: Letter): string | undefined {
   const advice = 'Write the payload as its producer would enqueue it.'
-  if (headers?.[TRANSFORMED_HEADER]) return `A schema or a codec has changed this payload. ${advice}`
+  if (isTransformed({ headers })) return `A schema or a codec has changed this payload. ${advice}`
   if (!origin || !payload || payload.format === 'json') return undefined
   return `This text may have the format of the codec of the queue that holds the letter. ${advice}`
 }

@@ -1,8 +1,7 @@
 /** Draws the round trip of a dead letter: a message, two queues, a way out and a way back. */
-import { deserialize, serialize } from 'node:v8'
-import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { bytes, json } from 'millrace'
+import { codecsOfFiles, codecsOfValues, FILES } from './codecs.js'
 
 export function schemaOf(change) {
   const validate = (order) =>
@@ -18,22 +17,13 @@ export const SCHEMAS = {
   converts: schemaOf((order) => ({ ...order, amount: 100 * order.amount })),
 }
 
-export const CODECS = {
-  json: json(),
-  loose: json({ strict: false }),
-  gzip: {
-    name: 'gzip',
-    encode: (value) => gzipSync(JSON.stringify(value)),
-    decode: (stored) => JSON.parse(gunzipSync(stored).toString()),
-  },
-  // Returns the bytes in a payload as a view of the stored message.
-  v8: { name: 'v8', encode: serialize, decode: deserialize },
-  bytes: bytes(),
-}
+const [OF_VALUES, OF_FILES] = [codecsOfValues({ json }), codecsOfFiles({ bytes })]
+export const CODECS = { ...OF_VALUES, ...OF_FILES }
 
-/** Values that only the codec `v8` keeps. */
+/** Values that `json()` refuses. */
+const date = fc.date({ noInvalidDate: true })
 const rich = fc.oneof(
-  fc.date({ noInvalidDate: true }),
+  date,
   fc.uint8Array({ minLength: 1, maxLength: 4 }),
   fc.array(fc.string(), { minLength: 1, maxLength: 2 }).map((items) => new Set(items)),
 )
@@ -48,20 +38,27 @@ const anyTrip = fc.record({
   headers: optional(fc.dictionary(fc.constantFrom('trace', 'tenant'), name, { minKeys: 1, noNullPrototype: true })),
   amount: fc.integer({ min: 1, max: 200 }),
   plain,
+  date: optional(date),
   rich: optional(rich),
+  file: fc.constantFrom(...Object.values(FILES)),
   schema: fc.constantFrom(...Object.keys(SCHEMAS), 'converts'),
-  homeCodec: fc.constantFrom('json', 'json', 'loose', 'gzip', 'v8'),
-  otherCodec: fc.constantFrom('json', ...Object.keys(CODECS)),
+  homeCodec: fc.constantFrom('json', 'json', ...Object.keys(CODECS)),
+  otherCodec: fc.constantFrom('json', 'json', 'json', 'bytes', ...Object.keys(CODECS)),
   changesPayload: fc.boolean(),
   wayOut: fc.constantFrom('own', 'to', 'to', 'all', 'all'),
-  backends: fc.constantFrom('one in memory', 'two in memory', 'one file', 'one file twice', 'two files'),
+  backends: fc.constantFrom('one in memory', 'two in memory', 'one store', 'one store twice', 'two stores'),
   wayBack: fc.constantFrom('library', 'library at once', 'worker', 'command', 'dashboard'),
   /** Where a repair begins: with the stored input, with the payload that the caller is shown, or with the right input. */
   repair: fc.constantFrom('none', 'none', 'stored', 'shown', 'right'),
 })
 
-function isPossible({ otherCodec, wayOut, backends, wayBack, repair }): boolean {
-  if (wayOut === 'to' && otherCodec === 'bytes') return false
+function isPossible({ homeCodec, otherCodec, wayOut, backends, wayBack, repair }): boolean {
+  // Without `all`, the types let only files into a queue of files.
+  if (wayOut === 'to' && otherCodec in OF_FILES && !(homeCodec in OF_FILES)) return false
+  // A limit of the manual: a tool takes each unmarked letter in a queue of bytes for the stored message.
+  const isTool = wayBack === 'command' || wayBack === 'dashboard'
+  if (isTool && wayOut === 'to' && otherCodec === 'bytes' && homeCodec === 'zipped file') return false
+  if (homeCodec in OF_FILES && repair !== 'none') return false
   if (repair === 'stored' && wayBack !== 'library') return false
   if (wayBack === 'library at once') return repair === 'none'
   if (wayBack === 'worker') return wayOut !== 'own'
@@ -69,8 +66,16 @@ function isPossible({ otherCodec, wayOut, backends, wayBack, repair }): boolean 
   return wayBack === 'library' || !backends.endsWith('memory')
 }
 
-export const trips = anyTrip.filter(isPossible).map(({ amount, plain, rich, ...trip }) => {
-  const isRich = trip.homeCodec === 'v8' && rich !== undefined
-  const payload = { amount, country: ' Frnace ', note: 'fragile', items: ['a', 'b'], odd: isRich ? rich : plain }
-  return { ...trip, isRich, payload }
+export const trips = anyTrip.filter(isPossible).map(({ amount, plain, date, rich, file, ...trip }) => {
+  if (trip.homeCodec in OF_FILES) return { ...trip, schema: 'none', payload: file }
+  const odd = { v8: rich, sealed: rich, wrapped: date, revived: date }[trip.homeCodec] ?? plain
+  return { ...trip, payload: { amount, country: ' Frnace ', note: 'fragile', items: ['a', 'b'], odd } }
 })
+
+/** No short sample is sure to draw a codec that writes JSON, with a value that a queue of `json()` refuses. */
+export const TRIPS_OF_OWN_JSON = ['wrapped', 'revived', 'sealed'].flatMap((homeCodec) =>
+  ['library', 'command'].map((wayBack) => ({
+    ...{ id: 'a', priority: 0, payload: { amount: 25, at: new Date(0) }, schema: 'none', repair: 'none' },
+    ...{ homeCodec, otherCodec: 'json', backends: 'one store', wayOut: 'all', wayBack },
+  })),
+)

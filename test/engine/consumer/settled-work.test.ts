@@ -79,17 +79,14 @@ it.each([
   }),
 )
 
-it.each([['upstream', [rx.take(2), mapPayload(String, { concurrency: 2 })]]])(
-  'a take %s of a stage lets a handler that has acked outlast the grace',
-  (_, operators) =>
-    onFakeClock(async () => {
-      const { queue } = await filled('a', 'b')
-      const { sent, send } = mailer(30_000)
-      const ackFirst = mergeMap((delivery) => delivery.ack().then(() => send(delivery)), 2)
-      await run(queue.source().pipe(...operators, ackFirst))
-      expect(sent).toEqual(['a', 'b'])
-    }),
-)
+it('a take upstream of a stage lets a handler that has acked outlast the grace', () =>
+  onFakeClock(async () => {
+    const { queue } = await filled('a', 'b')
+    const { sent, send } = mailer(30_000)
+    const ackFirst = mergeMap((delivery) => delivery.ack().then(() => send(delivery)), 2)
+    await run(queue.source().pipe(rx.take(2), mapPayload(String, { concurrency: 2 }), ackFirst))
+    expect(sent).toEqual(['a', 'b'])
+  }))
 
 it.each([
   ['progress', (delivery) => delivery.progress()],

@@ -23,7 +23,8 @@ let lastWall = wallNow()
 
 /** The clock of memory, in epoch milliseconds. */
 export function storeNow(): number {
-  return epochTimeOf(readClocks(REAL_CLOCK)) + slept
+  // The origins differ only under the fake timers of a test runner. The stores then show their date.
+  return readClocks(REAL_CLOCK) + (performance.timeOrigin - CLOCK_ORIGIN) + slept
 }
 
 /** How far the clock of memory has jumped, up to the last reading of either clock. */
@@ -38,7 +39,7 @@ export function sharedNow(clock: Clock): number {
 
 /** Turns a reading of `Clock.now()` into an instant of the clock of etcd. */
 export function sharedTimeOf(instant: number): number {
-  return epochTimeOf(instant) + jumped
+  return instant + (performance.timeOrigin - CLOCK_ORIGIN) + jumped
 }
 
 /** The sum of the jumps of the clock of etcd, up to the last reading of either clock. A jump back is negative. */
@@ -65,11 +66,6 @@ function readClocks(clock: Clock): number {
   if (Math.abs(aheadMs - jumped) > CLOCK_TOLERANCE_MS && wall !== lastWall) jumped = aheadMs
   lastWall = wall
   return now
-}
-
-function epochTimeOf(instant: number): number {
-  // The origins differ only under the fake timers of a test runner. The stores then show their date.
-  return instant + (performance.timeOrigin - CLOCK_ORIGIN)
 }
 
 /** As `waitAtMost`. In real time it takes no global timer, because a close must end under the fake timers of a test runner too. */

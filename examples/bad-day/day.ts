@@ -41,7 +41,7 @@ export async function playDay({
   isOnShow = false,
 }: DayOptions): Promise<Day> {
   const api = await startApi(scaled(30_000))
-  const fleet = new Fleet(worker, [store, api.url], isOnShow ? 'reported' : 'ready')
+  const fleet = new Fleet(worker, [store, api.url])
   const end = new AbortController()
   const ended = once(end.signal, 'abort')
   using _listener = signal && addAbortListener(signal, () => end.abort())
@@ -78,7 +78,7 @@ export async function playDay({
   async function keepDeploying(): Promise<void> {
     const [beganAt, everyMs] = [performance.now(), scaled(20_000)]
     while (await goesOnAfter(everyMs - ((performance.now() - beganAt) % everyMs))) {
-      await fleet.deploy()
+      await fleet.deploy(isOnShow ? ended : undefined)
       deploys += 1
     }
   }

@@ -4,39 +4,45 @@ import { once } from 'node:events'
 
 const SIZE = 3
 
+interface Worker {
+  /** Fulfils at the worker's first report. */
+  readonly reported: Promise<unknown>
+  stop(): Promise<void>
+}
+
 export class Fleet {
-  #stops: (() => Promise<void>)[] = []
+  #workers: Worker[] = []
 
   constructor(
     readonly program: URL | string,
     readonly args: readonly string[],
-    /** The message with which a new worker takes over from the old ones. */
-    readonly takeover: 'ready' | 'reported',
   ) {}
 
-  /** Starts new workers. When they have taken over, it stops the old ones. */
-  async deploy(): Promise<void> {
-    const awaited = this.#stops.length > 0 ? this.takeover : 'ready'
-    const stops = await Promise.all(Array.from({ length: SIZE }, () => this.#startWorker(awaited)))
+  /** Starts new workers. When they are ready, it stops the old ones. Until `patience` fulfils, it also waits for their first reports. */
+  async deploy(patience?: Promise<unknown>): Promise<void> {
+    const workers = await Promise.all(Array.from({ length: SIZE }, () => this.#startWorker()))
+    await Promise.race([Promise.all(workers.map(({ reported }) => reported)), patience])
     await this.stop()
-    this.#stops = stops
+    this.#workers = workers
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#stops.map((stop) => stop()))
+    await Promise.all(this.#workers.map((worker) => worker.stop()))
   }
 
-  async #startWorker(awaited: string): Promise<() => Promise<void>> {
+  async #startWorker(): Promise<Worker> {
     // Detached, so that a Ctrl-C reaches only the parent.
     const worker = fork(this.program, this.args, { detached: true })
     const exit = once(worker, 'exit').then(([code, signal]) => {
       if (code !== 0) throw new Error(`a worker has ended with ${code ?? signal}`)
     })
-    const sent = new Promise((resolve) => worker.on('message', (message) => message === awaited && resolve(message)))
-    await Promise.race([sent, exit])
-    return () => {
-      worker.kill('SIGTERM')
-      return exit
+    await Promise.race([once(worker, 'message'), exit])
+    return {
+      reported: Promise.race([once(worker, 'message'), exit]),
+      stop() {
+        worker.kill('SIGTERM')
+        return exit
+      },
     }
   }
 }

@@ -53,7 +53,9 @@ async function exactCallsOf(work: () => Promise<unknown>): Promise<number> {
 
 /** Moves the starts, as if the server's clock had jumped forward by `ms`. */
 function passTime({ schema }: Rig, ms: number) {
-  const starts = `starts = nullif(ARRAY(SELECT unnest(starts) - ${ms}), '{}')`
+  const starts = ['starts', 'older_starts'].map(
+    (name) => `${name} = nullif(ARRAY(SELECT unnest(${name}) - ${ms}), '{}')`,
+  )
   return server.query(`UPDATE ${schema}.queue_states SET ${starts}, keys_due_from = keys_due_from - ${ms};
     UPDATE ${schema}.key_queues SET ${starts}, due_at = due_at - ${ms}`)
 }
@@ -155,6 +157,22 @@ describe.each([
     expect(await worker.claim(9, LONG)).toHaveLength(2)
     await passTime(rig, HOUR_MS / 2 + 1)
     expect(await worker.claim(9, LONG)).toHaveLength(2)
+  })
+
+  it('appends to a short array, and counts the older starts too, also through an exact call', async () => {
+    const { rig, producer, add, client } = await open(hourly(155))
+    const worker = client()
+    await add(200)
+    const [released] = await worker.claim(150, LONG)
+    await worker.claim(2, LONG)
+    await worker.claim(1, LONG)
+    const newest = `FROM ${rig.schema}.${perKey ? 'key_queues' : 'queue_states'} ORDER BY version DESC LIMIT 1`
+    expect(await server.query(`SELECT cardinality(starts) AS recent ${newest}`)).toEqual([{ recent: 3 }])
+    await settle(worker, [released], { kind: 'release', delivered: false })
+    expect(await worker.claim(9, LONG)).toHaveLength(3)
+    await producer.configure({ rate: null, perKey: { concurrency: null } })
+    await producer.configure({ rate: hourly(4) })
+    expect(await worker.claim(9, LONG)).toHaveLength(4)
   })
 
   it('wakes workers that do not poll for each start, and no window has too many', async () => {

@@ -13,7 +13,7 @@ import { comparable, firstDifference } from '../support/differential/comparable.
 import { keyLimitSettings, keyLimitSteps } from '../support/differential/key-limit-steps.system.js'
 import { keyOutageSettings, keyOutageSteps, markSteps } from '../support/differential/outage-steps.system.js'
 import { Player } from '../support/differential/player.system.js'
-import { rateSettings, rateSteps, windowSettings, windowSteps } from '../support/differential/rate-steps.system.js'
+import { longRates, shortRates } from '../support/differential/rate-steps.system.js'
 import { roundSettings, roundSteps } from '../support/differential/round-steps.system.js'
 import {
   deadSettings,
@@ -54,8 +54,6 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [stage, fc.tuple(settings, steps)],
     [having('claimLimits'), fc.tuple(limitedSettings, limitedSteps)],
     [having('claimLimits'), fc.tuple(turnSettings, turnSteps)],
-    [having('claimLimits'), fc.tuple(windowSettings, windowSteps)],
-    [having('keyLimits'), fc.tuple(rateSettings, rateSteps)],
     [having('keyLengths'), fc.tuple(roomSettings, queueRoomSteps)],
     [having('topics'), fc.tuple(roomSettings, roomSteps)],
     [having('topics'), fc.tuple(settings, topicSteps)],
@@ -68,7 +66,8 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('keyLimits'), fc.tuple(keyLimitSettings, keyLimitSteps)],
     [having('keyAgeing'), withAgeing(turnSettings, turnSteps)],
     [having('keyAgeing'), withAgeing(roomSettings, queueRoomSteps)],
-    [having('keyAgeing'), withAgeing(rateSettings, rateSteps)],
+    [having('keyAgeing'), longRates],
+    [having('keyAgeing'), shortRates],
     [having('keyAgeing'), fc.tuple(urgentSettings, urgentSteps)],
   ] as const
   for (const [players, kind] of kinds) {

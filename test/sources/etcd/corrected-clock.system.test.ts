@@ -42,6 +42,17 @@ it.each([2, -2])('after a clock was %i hours ahead, new messages have their righ
   expect(Math.round(((await queue.get('own')).dueAt - Date.now()) / HOUR_MS)).toBe(1)
 })
 
+it('a clock that is set back warns of the delays from before, and a retry ends such a delay', async () => {
+  const { worker } = start()
+  await worker('setClock', HOUR_MS)
+  await worker('enqueue', 'job', { id: 'a', delayMs: MINUTE_MS })
+  expect(await worker('warnings')).toEqual([])
+  await worker('setClock', 0)
+  expect(await worker('warnings')).toEqual(['MILLRACE_CLOCK_SET_BACK'])
+  await worker('retry', 'a')
+  expect(await worker('tryTake')).toBe('job')
+})
+
 it('a clock that is set back behind its start is followed too', async () => {
   const { queue, worker } = start()
   await worker('setClock', -2 * HOUR_MS)

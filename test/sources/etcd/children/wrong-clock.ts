@@ -10,7 +10,8 @@ keepSteadyTime()
 
 const [hosts, prefix] = process.argv.slice(2)
 const backend = etcdBackend({ hosts, prefix })
-const queue = new Queue<string>('q', { backend })
+const warnings: string[] = []
+const queue = new Queue<string>('q', { backend, onWarning: ({ code }) => void warnings.push(code) })
 const client = new DriverClient(backend, 'q')
 const limit = new DriverClient(backend, '@limit/api')
 
@@ -23,6 +24,8 @@ const calls = {
     wallClock.stoppedAt = Date.now()
   },
   enqueue: (payload, options) => queue.enqueue(payload, options),
+  warnings: () => queue.size().then(() => warnings),
+  retry: (id) => queue.retry(id),
   tryTake: () => queue.tryTake(),
   take: () => queue.take(),
   claim: () => client.one({ leaseMs: 600_000 }).then(({ id, token }) => ({ id, token })),

@@ -1,5 +1,5 @@
 /** `take` and its relatives end a source while later operators still hold its last messages. */
-import { type Delivery, handle, mapPayload, merge, mergeMap, pipe, run, runWorker } from 'millrace'
+import { batch, type Delivery, handle, mapPayload, merge, mergeMap, pipe, run, runWorker } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -131,6 +131,23 @@ describe('take before an operator that drops or keeps messages', () => {
       }))
   })
 })
+
+it('take before an async mapPayload passes its last messages on to batch', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const work = worker<number>(5)
+    const steps = [rx.take(4), WAITS['an async mapPayload'], batch({ size: 3, withinMs: 50 }), mergeMap(work, 1)]
+    await run(chain(queue.source(), ...steps))
+    expect(work.done).toEqual(upTo(4))
+  }))
+
+it('a stop causes no warning while the message of take(1) is on its way to handle', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const steps = [rx.take(1), mapPayload(rx.identity), rx.delay(10), rx.mergeMap(handle(rx.noop))]
+    const { released } = await run(chain(queue.source(), ...steps), { signal: stopAt(5) })
+    expect([released, seen.warnings]).toEqual([1, []])
+  }))
 
 it('take after a stage lets a handler that has acked run for longer than the grace', () =>
   marbles(async (helpers) => {

@@ -5,6 +5,7 @@
 import type { Observable } from 'rxjs'
 import type { Delivery } from '../../contract/delivery.js'
 import { PipelineError } from '../../contract/errors.js'
+import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
 import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claims/delivery.js'
 import type { Policies } from '../../engine/claims/policies.js'
@@ -79,6 +80,9 @@ export function policyOperator(name: string, add: (before: Policies) => Policies
 
 class TransformReader<T, R> implements Reader<R> {
   #index = 0
+  /** How many calls of `next()` wait for an async change. */
+  #changing = 0
+  #allChanged: Deferred<void> | undefined
 
   constructor(
     readonly source: Reader<T>,
@@ -96,11 +100,21 @@ class TransformReader<T, R> implements Reader<R> {
   async next(): Promise<Result<R>> {
     for (;;) {
       const { done, value } = await this.source.next()
-      if (done) return DONE
+      if (done) return this.#changing > 0 ? this.#endAfterChanges() : DONE
       const changed = this.change(value, this.#index++)
+      this.#changing += 1
       const result = changed instanceof Promise ? await changed : changed
+      this.#changing -= 1
+      if (this.#changing === 0) this.#allChanged?.resolve()
       if (result !== undefined) return { done: false, value: result }
     }
+  }
+
+  /** After `take`, the end comes while the last values are being changed. A reader such as `batch` would leave without them. */
+  async #endAfterChanges(): Promise<Result<R>> {
+    this.#allChanged ??= deferred()
+    await this.#allChanged.promise
+    return DONE
   }
 
   takeStandingOrder(order: StandingOrder): boolean {

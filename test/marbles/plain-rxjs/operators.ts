@@ -14,6 +14,8 @@ export interface Entry {
   readonly endsEarly?: true
   /** The output depends on when the values come, and an array has no backpressure. */
   readonly isTimed?: true
+  /** The handler gets a part. A cancel may release the message before the split knows that it has no other part. */
+  readonly splits?: true
 }
 
 const later = async <T>(value: T) => wait(4).then(() => value)
@@ -43,13 +45,13 @@ export const ASYNC: Record<string, Entry> = {
 }
 
 /** The operators of Millrace that pass each message on. */
-export const OF_MILLRACE: Record<string, Entry> = {
+const OF_MILLRACE: Record<string, Entry> = {
   mapPayload: ours(() => millrace.mapPayload(rx.identity)),
   'async mapPayload': ours(() => millrace.mapPayload(later)),
   'mapPayload with lanes': ours((concurrency) => millrace.mapPayload(later, { concurrency })),
   filter: ours(() => millrace.filter(() => true, { otherwise: 'ack' })),
   'async filter': ours(() => millrace.filter(() => later(true), { otherwise: 'ack' })),
-  flatMapPayload: ours(() => millrace.flatMapPayload((payload) => [payload])),
+  flatMapPayload: { ...ours(() => millrace.flatMapPayload((payload) => [payload])), splits: true },
   mapBatch: ours((size) =>
     rx.pipe(millrace.batch({ size, withinMs: 5 }), millrace.mapBatch(later, { concurrency: 1 })),
   ),

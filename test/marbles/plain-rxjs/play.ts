@@ -165,9 +165,12 @@ function expectSame({ downstream, end }: Plan, run: Run, plain: Awaited<ReturnTy
 function expectGuarantees(plan: Plan, { hasEnded, calls, handled, messages, acks, warnings }: Run): void {
   const isCancelled = plan.cancelAt !== undefined || plan.downstream.some(([name]) => DOWNSTREAM[name].endsEarly)
   const endsEarly = isCancelled || plan.upstream.some(([name]) => UPSTREAM[name].endsEarly)
-  const left = MESSAGES.filter((n) => !handled.includes(n))
+  const left = MESSAGES.filter((n) => !acks.includes(`${n}`))
   expect(hasEnded, 'has ended').toBe(true)
-  expect(acks.map(Number).sort(), 'acked').toEqual(handled.toSorted())
+  const acked = acks.map(Number).sort()
+  if (isCancelled && plan.upstream.some(([name]) => UPSTREAM[name].splits))
+    expect(handled, 'handled').toEqual(expect.arrayContaining(acked))
+  else expect(acked, 'acked').toEqual(handled.toSorted())
   expect(messages.map(({ id }) => Number(id)).sort(), 'in the queue').toEqual(left)
   if (!endsEarly) expect(left, 'not handled').toEqual([])
   for (const { id, state, attempt } of messages) {

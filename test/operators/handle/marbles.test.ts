@@ -1,5 +1,5 @@
 /** `handle` in the flattening operators of RxJS. */
-import { batch, type Delivery, drain, type Flow, handle, merge, mergeMap, pipe, retryLater } from 'millrace'
+import { batch, type Delivery, drain, type Flow, handle, mapPayload, merge, mergeMap, pipe, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -141,6 +141,15 @@ describe('handle', () => {
       const sources = ['(a|)', '(b|)'].map((messages) => testQueue(messages).source({ leaseMs: 60 }))
       const results = merge(sources).pipe(rx.mergeMap(handle(takes(200)), 1), rx.toArray())
       expect(await rx.lastValueFrom(results)).toEqual(['a', 'b'])
+      expect(warnings()).toEqual([])
+    }))
+
+  it('gets no warning if another stream emits while the first message is in an async mapPayload', () =>
+    marbles(async ({ testQueue }) => {
+      const warnings = recordWarnings()
+      const lookUp = mapPayload(() => frames(4))
+      const flow = pipe(testQueue('a|').source(), lookUp, rx.mergeMap(handle(takes(2))), rx.mergeWith(rx.timer(2)))
+      await rx.lastValueFrom(flow)
       expect(warnings()).toEqual([])
     }))
 

@@ -3,7 +3,7 @@ import { batch, CancelledError, filter, handle, mapPayload, mergeMap, pipe, run,
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { filled } from '../../support/queues.js'
+import { filled, memoryQueue } from '../../support/queues.js'
 
 /** A mail that takes `ms`, and obeys its signal. */
 function mailer(ms: number) {
@@ -50,6 +50,25 @@ describe('a mail of 300 ms finishes in a stop', () => {
       expect(sent).toEqual(['a'])
     }))
 })
+
+it.each([
+  ['warns', true, 20_000, [/"a" is acked.*will not run again.*graceMs/]],
+  ['does not warn if the work ends in time', true, 300, []],
+  ['does not warn if the message returns to its queue', false, 20_000, []],
+])('a stop beside acked work %s', (_, autoAck, ms, expected) =>
+  onFakeClock(async () => {
+    const warnings: string[] = []
+    const { queue } = memoryQueue({ onWarning: ({ message }) => void warnings.push(message) })
+    await queue.enqueue('mail', { id: 'a' })
+    const source = queue.source({ autoAck })
+    const stop = new AbortController()
+    const working = run(pipe(source, mergeMap(mailer(ms).send, 1)), { signal: stop.signal })
+    await pass(100)
+    stop.abort()
+    await working
+    expect(warnings).toEqual(expected.map((text) => expect.stringMatching(text)))
+  }),
+)
 
 it('the reason of the late abort names the reason of the stop', () =>
   onFakeClock(async () => {

@@ -26,7 +26,7 @@ const WAITS: Record<string, Step> = {
   'a delay that is longer than the lease': rx.delay(45_000),
   observeOn: rx.observeOn(rx.asyncScheduler),
   'an async concatMap': slowly(10),
-  'an async concatMap that is slower than the grace': slowly(12_000),
+  'an async concatMap whose calls together outlast the grace': slowly(6_000),
   'an async mapPayload': mapPayload((payload) => wait(10).then(() => payload)),
   'map and concatAll': rx.pipe(
     rx.map((value) => rx.of(value).pipe(rx.delay(10))),
@@ -72,6 +72,7 @@ describe.each(Object.keys(WAITS))('take before %s', (name) => {
 })
 
 describe('take before an operator that drops or keeps messages', () => {
+  const inGroups = (step: Step) => rx.pipe(rx.groupBy(isEven), rx.mergeMap(step))
   const endless = rx.mergeWith(rx.NEVER)
 
   it.each<[string, number[], ...Step[]]>([
@@ -83,6 +84,8 @@ describe('take before an operator that drops or keeps messages', () => {
     ['an endless stream, and then filter', [0, 2], endless, rx.filter(isEven)],
     ['an endless stream, and then bufferCount', [0, 1, 2], endless, rx.bufferCount(3)],
     ['filter, and then an endless stream', [0, 2], rx.filter(isEven), rx.concatWith(rx.NEVER)],
+    ['an endless stream, and then debounceTime in groups', [2, 3], endless, inGroups(rx.debounceTime(5))],
+    ['an endless stream, and then filter in groups', [0, 2], endless, inGroups(rx.filter(isEven))],
     ['filter, and then delay', [0, 2], rx.filter(isEven), rx.delay(10), endless],
   ])('releases the others at once: %s', (_, handled, ...steps) =>
     marbles(async (helpers) => {
@@ -108,11 +111,11 @@ describe('take before an operator that drops or keeps messages', () => {
     ['an interval', rx.mergeMap(() => rx.interval(100).pipe(rx.ignoreElements()))],
   ])('with %s as the inner Observable', (_, never) => {
     it.each<[string, ...Step[]]>([['a handler', mergeMap(() => {}, 2)], ['no handler']])(
-      'and %s, releases the messages after a lease, at no cost',
+      'and %s, releases the messages after the grace, at no cost',
       (_, ...handler) =>
         marbles(async (helpers) => {
           const { queue } = await numbers(helpers, 2)
-          const source = queue.source({ credit: 2, leaseMs: 3_000, graceMs: 10 })
+          const source = queue.source({ credit: 2, graceMs: 3_000 })
           const subscription = chain(source, rx.take(2), never, ...handler).subscribe()
           await wait(3_200)
           expect((await queue.peekPage({ state: 'ready' })).items.map(({ attempt }) => attempt)).toEqual([1, 1])
@@ -167,6 +170,16 @@ it('take in one input of a merge releases the messages that its stage has prepar
     await wait(100)
     expect(await queue.stats()).toMatchObject({ ready: 4, claimed: 0 })
     await running
+  }))
+
+it('takeUntil before a delayWhen that never opens releases its messages after one grace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const steps = [rx.takeUntil(rx.timer(200)), rx.delayWhen(() => new rx.Subject()), mergeMap(rx.noop, 4)]
+    const subscription = chain(queue.source(), ...steps).subscribe()
+    await wait(10_201)
+    expect(await queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
+    subscription.unsubscribe()
   }))
 
 describe('takeUntil before an async function', () => {

@@ -30,6 +30,11 @@ export class LastOffers {
 
   constructor(readonly onChange: () => void) {}
 
+  /** The wait has used up the grace, so the stop must not give it again. */
+  get isOverdue(): boolean {
+    return this.#isOverdue
+  }
+
   onOffer(deliveries: Deliveries): void {
     for (const { root } of deliveries) this.#workloads.add(root.workload)
   }
@@ -79,14 +84,14 @@ export class LastOffers {
     for (const held of claims) if (held.isHeld && !held.isStopping) givenUp.add(held)
   }
 
-  /** An inner Observable may never end. So a wait lasts as long as its timers, plus the silence that makes a stall. */
+  /** An inner Observable may never end. So a wait lasts as long as its timers, plus the time that a stop would give. */
   #begin({ until, expectedMs }: Wait, { queue, options }: HeldClaim): void {
     this.reset()
     this.#awaited = until
     // An operator such as `concatMap` begins its next wait just after the end of this one.
     until.add(() => queueMicrotask(this.onChange))
     if (expectedMs === Number.POSITIVE_INFINITY) return
-    this.#limit = queue.clock.after(expectedMs + options.leaseMs, () => {
+    this.#limit = queue.clock.after(expectedMs + options.drainMs + options.graceMs, () => {
       this.#isOverdue = true
       this.onChange()
     })

@@ -23,10 +23,10 @@ export function waitAt([input, ...downstream]: readonly Link[]): Wait | undefine
       : { until: input.reading, isUserCode: false, expectedMs: Number.POSITIVE_INFINITY }
   const output = downstream.find((link) => !getsStreams.has(link))
   if (!isOpen(output)) return undefined
-  const pending = pendingOf(output).filter((each) => !wired.has(each as Link))
+  const pending = pendingOf(output).filter((each) => !wired.has(each as Link) && leavesOf(each).length > 0)
   // An operator such as `zip`, or that of a user, shows no work. It only holds the completion of its input back.
   if (pending.length === 0 && isOpen(input)) return undefined
-  const leaves = pending.flatMap(leavesOf).filter((leaf) => !groupInputs.has(leaf))
+  const leaves = pending.flatMap(leavesOf)
   const delays = leaves.map((leaf) => Reflect.get(leaf, 'delay') as number | undefined)
   const expectedMs = delays.reduce<number>((longest, ms) => Math.max(longest, ms ?? 0), 0)
   return { until: pending[0] ?? output, isUserCode: pending.length === 0 || delays.includes(undefined), expectedMs }
@@ -38,7 +38,9 @@ function pendingOf(output: Subscription): Subscription[] {
   return finalizersOf(output as Link).filter(isPending) as Subscription[]
 }
 
+/** What a subscriber waits for in the end. A group that only waits for its next value has no leaves. */
 function leavesOf(root: Subscription): Subscription[] {
+  if (groupInputs.has(root)) return []
   const pending = pendingOf(root)
   return pending.length === 0 ? [root] : pending.flatMap(leavesOf)
 }

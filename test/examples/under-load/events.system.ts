@@ -46,6 +46,7 @@ export async function streamEvents(app: Application, sample: string): Promise<vo
     names: { Topic: LeasedTopic, render },
   })
   const stop = new AbortController()
+  service.cleanUps.unshift(() => stop.abort())
   const inScope = { Topic: LeasedTopic, backend: app.backend(), jobs: app.jobs, stop }
   const { stream, group, listener } = await evaluate(
     `${topic}${inWebServer}return { stream, group, listener }`,

@@ -40,6 +40,7 @@ export class Application {
     // `runWorker` listens to the real process, which a test cannot signal.
     const stop = new AbortController()
     this.#process.once('SIGTERM', () => stop.abort())
+    service.cleanUps.unshift(() => this.#process.emit('SIGTERM'))
     class ChangedQueue extends Queue {
       constructor(_: string, options) {
         super(service.name, { ...options, leaseMs: LEASE_MS, ...queue })

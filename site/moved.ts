@@ -126,6 +126,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/recipes#give-up-on-an-endpoint': 'manual/outages#watch-an-outage-and-end-it',
   'manual/shared-limits': 'manual/rate-limits#one-limit-for-all-workers',
   'manual/shared-limits#after-a-429': 'manual/rate-limits#after-a-429',
+  'manual/splits#jobs-that-resume': 'manual/resuming',
   'manual/upgrading#changed-defaults': 'manual/upgrading-older#changed-defaults',
   'manual/upgrading#corrected-results': 'manual/upgrading-older#corrected-results',
   'manual/upgrading#from-060': 'manual/upgrading-older#from-060',

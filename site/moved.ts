@@ -7,6 +7,7 @@ import type { Page } from './page.js'
 
 /** Old and new addresses below `docs`. A section without an entry follows its page, and keeps its anchor. */
 export const MOVED: Readonly<Record<string, string>> = {
+  'decisions/0005-waking#the-test': 'decisions/0005-waking',
   'decisions/0039-bulkhead': 'decisions/0043-shared-lanes#a-fixed-bound-for-each-key',
   'guide/3-failures#when-a-service-says-later': 'guide/3-failures#when-a-service-is-down-or-says-later',
   'guide/5-first-workflow': 'guide/6-first-workflow',
@@ -96,7 +97,6 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/performance#history': 'manual/performance#the-run',
   'manual/performance#http': 'manual/performance#the-run',
   'manual/performance#imports': 'manual/performance#the-run',
-  'manual/performance#many-workers': 'manual/performance#the-run',
   'manual/performance#postgresql': 'manual/performance#the-recommended-path',
   'manual/performance#prefetch-and-ordered-keys': 'manual/performance#the-recommended-path',
   'manual/performance#sentinel-and-telemetry': 'manual/performance#the-run',

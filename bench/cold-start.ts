@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { buildRelease, ROOT } from '../test/releases/live/build-release.js'
+import { buildRelease, ROOT } from '../test/project/releases/live/build-release.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
 import { installPeers, installServers, PEERS_FOLDER } from './support/peers.js'
 import { LAST_RELEASE } from './support/release/last.js'
@@ -47,7 +47,7 @@ function contender(name: string, cwd: string, code: string): Contender {
     name,
     // The files are counted in a process of their own, because the count costs time.
     async setUp() {
-      files = JSON.parse(await runCode(cwd, code, `--require=${join(ROOT, 'test/package/list-files.cjs')}`))
+      files = JSON.parse(await runCode(cwd, code, `--require=${join(ROOT, 'test/project/package/list-files.cjs')}`))
     },
     async run() {
       const { user, system } = JSON.parse(await runCode(cwd, timedCode))

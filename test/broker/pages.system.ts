@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type Program, writePrograms } from '../examples/document-code.js'
+import { type Program, writePrograms } from '../project/examples/document-code.js'
 import { bundle } from '../support/bundle.js'
 import { STEADY } from '../support/child.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { KINDS, startStores } from '../releases/stores/stores.js'
+import { KINDS, startStores } from '../project/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { millrace } from './in-process.js'
 

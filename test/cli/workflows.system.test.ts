@@ -3,7 +3,7 @@ import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { shellWord } from '../../src/contract/safe-text.js'
-import { KINDS, startStores } from '../releases/stores/stores.js'
+import { KINDS, startStores } from '../project/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { millrace } from './in-process.js'
 

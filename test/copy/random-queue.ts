@@ -1,9 +1,9 @@
 /** Fills a queue by the verbs of producers and workers, with each kind of message and with odd text. */
 import type { Backend } from 'millrace'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from 'millrace/driver'
+import type { Random } from '../search/workload/random.js'
 import { DriverClient } from '../support/driver-client.js'
 import { until } from '../support/wait.js'
-import type { Random } from '../workload/random.js'
 import { DAY_MS } from './shop.js'
 
 const PIECES = [

@@ -2,11 +2,11 @@
 import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
 import { millrace } from '../cli/in-process.js'
-import { startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
+import { startStores, WORKFLOW_KINDS } from '../project/releases/stores/stores.js'
+import { Random } from '../search/workload/random.js'
 import { DriverClient } from '../support/driver-client.js'
 import { scaled } from '../support/scale.js'
 import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
-import { Random } from '../workload/random.js'
 import { fillAtRandom, nameOf } from './random-queue.js'
 
 ignorePostgresStalls()

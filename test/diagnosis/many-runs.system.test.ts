@@ -1,7 +1,7 @@
 import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { viewOf } from '../workflow/world.js'
 import { shop, startAll } from './shop.js'

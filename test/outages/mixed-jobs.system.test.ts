@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { quiet, upTo } from '../support/pipelines.js'
 import { reservePort } from '../support/servers/free-ports.js'
 

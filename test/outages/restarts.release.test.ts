@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { Random } from '../search/workload/random.js'
 import { quiet, stopAt, upTo } from '../support/pipelines.js'
-import { Random } from '../workload/random.js'
 import { inHours, MINUTE, orders, restartingAfter } from './kit.js'
 
 it('no message dies in 100 restarts of a service during a batch', async () => {

@@ -1,7 +1,7 @@
 /** An outage costs no message on each real store. */
 import { Outage } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { quiet, upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'

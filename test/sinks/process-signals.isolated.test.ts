@@ -1,5 +1,5 @@
 /**
- * Which second signal comes from the user, and when a late worker stops. `test/package/signals` sends real signals.
+ * Which second signal comes from the user, and when a late worker stops. `test/project/package/signals` sends real signals.
  *
  * This file runs alone, because a process remembers its signal, and would stop the workers of the next file.
  */

@@ -1,4 +1,4 @@
-/** A report gives a remedy only if it is sure, and otherwise the facts. `test/simulation/advice` applies the remedies. */
+/** A report gives a remedy only if it is sure, and otherwise the facts. `test/search/simulation/advice` applies the remedies. */
 import {
   batch,
   bulkhead,

@@ -1,7 +1,7 @@
 /** The test ends each call itself, so the speed of the machine changes no count. `bench/full-keys.ts` measures the time. */
 import { batch, bulkhead, drain, mergeMap, pipe } from 'millrace'
 import { expect, it } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'

@@ -1,7 +1,7 @@
 /** `resumable` and `setAside` on each real store. */
 import { checkpoint, deadLetter, drain, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { quiet, upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'

@@ -13,7 +13,7 @@ import {
   run,
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
+import { startStores } from '../project/releases/stores/stores.js'
 import { quiet, upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'

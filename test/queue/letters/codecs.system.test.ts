@@ -1,7 +1,7 @@
 /** A fixed sample of the round trips of dead letters, on each server. `play-trip.ts` has the property. */
 import fc from 'fast-check'
 import { it } from 'vitest'
-import { startStores } from '../../releases/stores/stores.js'
+import { startStores } from '../../project/releases/stores/stores.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { playTrip } from './play-trip.js'
 import { TRIPS_OF_OWN_JSON, trips } from './trips.js'

@@ -2,7 +2,7 @@
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startStores } from '../../releases/stores/stores.js'
+import { startStores } from '../../project/releases/stores/stores.js'
 import { bundled } from '../../support/bundled.js'
 import { Child, STEADY } from '../../support/child.js'
 import { upTo } from '../../support/pipelines.js'

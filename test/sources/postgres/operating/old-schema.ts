@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { PostgresServer } from '../../../support/servers/postgres/server.js'
 import type { Rig } from './rig.js'
 
-const WRITTEN = new URL('../../../releases/stores/written/', import.meta.url)
+const WRITTEN = new URL('../../../project/releases/stores/written/', import.meta.url)
 
 /** Gives the rig a schema that a release has made: 0.4.0 by default. Fulfils with the URL of a role that may use it, but not change it. */
 export async function withOldSchema(rig: Rig, server: PostgresServer, store = '55cebfad'): Promise<string> {

@@ -1,7 +1,7 @@
 /** Each public call waits for a locked file. After `busyTimeoutMs` it fails, and never answers as if the store were empty. */
 import { BackendUnavailableError, SettlementUnknownError } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readSnapshot } from '../../../releases/surface/entries.js'
+import { readSnapshot } from '../../../project/releases/surface/entries.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { backendOn } from '../rig.js'
 import { CONSUMERS, REQUESTS, SETTLEMENTS } from './calls.js'

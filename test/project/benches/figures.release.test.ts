@@ -1,0 +1,67 @@
+/** Runs the command that writes the figures of the manual as a tiny trial, on copies of the pages. */
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { PLACES } from '../../../bench/support/figures/places.js'
+import { manifest, ROOT, run } from '../package/run.js'
+
+const PAGE = 'docs/manual/performance.md'
+const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
+const PLACE = /(?<=<!-- figures: \w+ -->).*?(?=<!-- end -->)/gs
+const FLEET_PLACE = /(?<=<!-- figures: fleet\w* -->).*?(?=<!-- end -->)/gs
+
+const figures = (...args: string[]) =>
+  run(ROOT, ['node', '--expose-gc', '--import', 'tsx', 'bench/figures.ts', ...args], { env })
+
+function copyPages() {
+  const folder = mkdtempSync(join(tmpdir(), 'figures-'))
+  for (const path of ['README.md', PAGE]) cpSync(join(ROOT, path), join(folder, path))
+  return { folder, read: (path: string) => readFileSync(join(folder, path), 'utf8') }
+}
+
+it('fills each place of the page, gives the README the same rates, and keeps all other text', {
+  timeout: 1_200_000,
+}, async () => {
+  const { folder, read } = copyPages()
+  const [oldPage, oldReadme] = [read(PAGE), read('README.md')]
+  await figures('--into', folder)
+  const [page, readme] = [read(PAGE), read('README.md')]
+
+  expect(page.replaceAll(PLACE, '')).toBe(oldPage.replaceAll(PLACE, ''))
+  expect(page.match(PLACE).filter((text) => /\d/.test(text))).toHaveLength(Object.keys(PLACES).length)
+  expect(page).not.toMatch(/NaN|undefined|not installed/)
+  expect(page).toContain(`one run of Millrace ${manifest.version}`)
+  expect(readme.replaceAll(/[\d,.]/g, '')).toBe(oldReadme.replaceAll(/[\d,.]/g, ''))
+  const [, rate] = /^\| Redis \| \*\*Millrace\*\* with keys \| \S+ \| (\S+) /m.exec(page)
+  expect(readme).toContain(`| \`ioredis\` | ${rate} |`)
+
+  writeFileSync(join(folder, PAGE), oldPage)
+  await figures('--into', folder, '--resume')
+  expect(read(PAGE)).toBe(page)
+})
+
+it('writes the figures of the fleet alone, names their run, and keeps all other figures', {
+  timeout: 600_000,
+}, async () => {
+  const { folder, read } = copyPages()
+  const [oldPage, oldReadme] = [read(PAGE), read('README.md')]
+  await figures('--into', folder, '--only', 'fleet')
+  const [summary, table] = read(PAGE).match(FLEET_PLACE)
+
+  expect(read(PAGE).replaceAll(FLEET_PLACE, '')).toBe(oldPage.replaceAll(FLEET_PLACE, ''))
+  expect(read('README.md')).toBe(oldReadme)
+  expect(summary).toMatch(/16 workers\*\* reach \d/)
+  for (const library of ['BullMQ', 'pg-boss', 'graphile-worker'])
+    expect(table).toMatch(new RegExp(`${library} \\| \\d`))
+  expect(table).toContain(`One round of Millrace ${manifest.version} on `)
+})
+
+it('refuses to write the figures of a trial into the manual', () =>
+  expect(figures()).rejects.toThrow('a trial needs --into'))
+
+it('refuses a page that has lost a place, before it measures', async () => {
+  const { folder, read } = copyPages()
+  writeFileSync(join(folder, PAGE), read(PAGE).replace('figures: waking', 'waking'))
+  await expect(figures('--into', folder)).rejects.toThrow(/must have one place for .*waking/)
+})

@@ -1,0 +1,241 @@
+/**
+ * One application on BullMQ and on Millrace, with the same methods. The queue and the worker of Millrace are the code of the manual.
+ * Each `{ bullmq, millrace }` is one translation from that page.
+ */
+import { randomUUID } from 'node:crypto'
+import { Queue } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
+import { redisBackend } from 'millrace/redis'
+import { onTestFinished } from 'vitest'
+import { BullQueue, BullWorker, UnrecoverableError } from '../../../broker/clients/bullmq.js'
+import { programOf } from '../recipes/excerpt.js'
+
+export const NAMES_PAGE = 'manual/bullmq-names'
+const excerpt = (from: string, until: string, result: string) =>
+  programOf({ page: 'manual/from-bullmq', from, until, within: `$; return ${result}` })
+const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
+const makeRunJob = excerpt('async function runJob', 'function isFinal', 'runJob')
+const startWorker = excerpt('function isFinal', 'process.once', '{ worker, stop }')
+const performAndAck = programOf({ page: NAMES_PAGE, from: 'const result = await perform' })
+
+const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
+const BACKOFF = { type: 'exponential', delay: 60_000 }
+
+export interface Translation {
+  readonly bullmq?: object
+  readonly millrace?: object
+}
+
+export interface Settings {
+  readonly attempts?: Record<string, number>
+  /** The `defaultJobOptions` of BullMQ, and the options of Millrace's queue. */
+  readonly queue?: Translation
+  readonly worker?: Translation
+  /** Leaves out the `+ 1` in `runJob`. */
+  readonly countsCrashes?: boolean
+}
+
+/** `perform` gets `{ id, attempt, data }`, and the library's own `job` or `delivery`. */
+export abstract class Application {
+  readonly name = randomUUID()
+  /** The ids of the jobs that have begun. */
+  readonly calls: string[] = []
+  /** The rows that the hook has marked as failed. Each job has its id as its row. */
+  readonly marked: string[] = []
+  /** The delay of each retry. */
+  readonly delays: number[] = []
+  readonly attempts: Record<string, number>
+
+  constructor(
+    readonly url: string,
+    readonly settings: Settings,
+  ) {
+    this.attempts = settings.attempts ?? { mail: 3, pdf: 1 }
+  }
+}
+
+export class OnBullMq extends Application {
+  readonly library = 'BullMQ'
+  readonly connection = { url: this.url }
+  jobs
+  #worker
+
+  async open(): Promise<void> {
+    const defaultJobOptions = { backoff: BACKOFF, ...this.settings.queue?.bullmq }
+    this.jobs = new BullQueue(this.name, { connection: this.connection, defaultJobOptions })
+    // BullMQ would print each failed attempt to reconnect.
+    this.jobs.on('error', () => {})
+    onTestFinished(() => this.jobs.close())
+  }
+
+  async add(kind: string, id: string, options: Translation = {}, data = {}): Promise<void> {
+    await this.jobs.add(kind, { row: id, ...data }, { jobId: id, attempts: this.attempts[kind], ...options.bullmq })
+  }
+
+  async start(perform, onCompleted?): Promise<void> {
+    const process = async (job) => {
+      this.calls.push(job.data.row)
+      return perform({ id: job.data.row, attempt: job.attemptsMade + 1, data: job.data, job })
+    }
+    const options = { connection: this.connection, concurrency: 1, stalledInterval: 100 }
+    const worker = new BullWorker(this.name, process, { ...options, ...this.settings.worker?.bullmq })
+    worker.on('failed', (job) => (job.finishedOn ? this.marked.push(job.data.row) : this.delays.push(job.delay)))
+    worker.on('error', () => {})
+    worker.on('completed', (job) => onCompleted?.(job.data))
+    onTestFinished(() => worker.close(true))
+    this.#worker = worker
+  }
+
+  stop(): Promise<unknown> {
+    return this.#worker.close()
+  }
+
+  async get(id: string) {
+    const state = await this.jobs.getJobState(id)
+    const job = await this.jobs.getJob(id)
+    if (!job) return undefined
+    const { attemptsStarted: attempts, progress, returnvalue, failedReason } = job
+    const values = { progress: progress || undefined, result: returnvalue ?? undefined }
+    return { state: STATES[state] ?? state, attempts, ...values, reason: failedReason && `Error: ${failedReason}` }
+  }
+
+  async promote(id: string): Promise<void> {
+    await (await this.jobs.getJob(id)).promote()
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.jobs.remove(id)
+  }
+
+  async cancel(id: string): Promise<void> {
+    this.#worker.cancelJob(id)
+  }
+
+  async newest(state: 'dead' | 'finished', limit: number) {
+    const type = state === 'dead' ? 'failed' : 'completed'
+    const jobs = await this.jobs.getJobs([type], 0, limit - 1)
+    return { ids: jobs.map(({ id }) => id), total: await this.jobs.getJobCountByTypes(type) }
+  }
+
+  async addBulk(list): Promise<void> {
+    const jobOf = ({ id, delayMs, priority }) => ({
+      name: 'pdf',
+      data: { row: id },
+      opts: { jobId: id, delay: delayMs, priority },
+    })
+    await this.jobs.addBulk(list.map(jobOf))
+  }
+
+  async drain(alsoDelayed: boolean): Promise<void> {
+    await this.jobs.drain(alsoDelayed)
+  }
+
+  async stats() {
+    const { waiting, prioritized, delayed, active, failed, completed } = await this.jobs.getJobCounts()
+    const paused = await this.jobs.isPaused()
+    return { ready: waiting + prioritized, delayed, claimed: active, dead: failed, ackedTotal: completed, paused }
+  }
+
+  countOpen(): Promise<number> {
+    return this.jobs.getJobCountByTypes('waiting', 'prioritized', 'delayed', 'active')
+  }
+}
+
+export class OnMillrace extends Application {
+  readonly library = 'Millrace'
+  readonly backend = this.url.startsWith('redis') ? redisBackend(this.url) : postgresBackend(this.url)
+  readonly warnings: string[] = []
+  jobs: Queue
+  #names
+  #running
+
+  async open(): Promise<void> {
+    const { name, backend, attempts: ATTEMPTS } = this
+    const changes = { onWarning: ({ kind }) => this.warnings.push(kind), ...this.settings.queue?.millrace }
+    class ChangedQueue extends Queue {
+      constructor(_: string, options) {
+        super(name, { ...options, ...changes })
+      }
+    }
+    this.#names = { ATTEMPTS, UnrecoverableError, ...(await makeQueue({ Queue: ChangedQueue, backend, ATTEMPTS })) }
+    this.jobs = this.#names.jobs
+    onTestFinished(() => backend.close())
+  }
+
+  async add(kind: string, id: string, options: Translation = {}, data = {}): Promise<void> {
+    await this.jobs.enqueue({ kind, row: id, ...data }, { id, ...options.millrace })
+  }
+
+  async start(perform, onCompleted?): Promise<void> {
+    const process = (delivery) => {
+      this.calls.push(delivery.payload.row)
+      const { payload, attempt, signal } = delivery
+      return perform({ id: payload.row, attempt, data: payload, signal, delivery })
+    }
+    const less = this.settings.countsCrashes ? 1 : 0
+    const runJob = await makeRunJob({
+      ATTEMPTS: Object.fromEntries(Object.entries(this.attempts).map(([kind, count]) => [kind, count - less])),
+      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
+    })
+    this.#running = await startWorker({
+      ...this.#names,
+      runJob,
+      jobs: { work: (runJob, options) => this.#work(runJob, options) },
+      markFailed: (row) => this.marked.push(row),
+    })
+  }
+
+  #work(runJob, printed): Promise<unknown> {
+    const onFailure = (failure) => {
+      if (failure.next === 'retry') this.delays.push(failure.delayMs)
+      printed.onFailure(failure)
+    }
+    return this.jobs.work(runJob, { ...printed, concurrency: 1, onFailure, ...this.settings.worker?.millrace })
+  }
+
+  stop(): Promise<unknown> {
+    this.#running.stop.abort()
+    return this.#running.worker
+  }
+
+  async get(id: string) {
+    const status = await this.jobs.get(id)
+    if (!status) return undefined
+    const { state, attempts, progress, result, reason } = status
+    return { state, attempts, progress, result, reason }
+  }
+
+  async promote(id: string): Promise<void> {
+    await this.jobs.retry(id)
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.jobs.cancel(id)
+  }
+
+  cancel(id: string): Promise<void> {
+    return this.remove(id)
+  }
+
+  async newest(state: 'dead' | 'finished', limit: number) {
+    const { items, total } = await this.jobs.peekPage({ state, limit })
+    return { ids: items.map(({ id }) => id), total }
+  }
+
+  async addBulk(list): Promise<void> {
+    await this.jobs.enqueueAll(list.map((entry) => ({ ...entry, payload: { kind: 'pdf', row: entry.id } })))
+  }
+
+  async drain(alsoDelayed: boolean): Promise<void> {
+    await this.jobs.purge(alsoDelayed ? undefined : { state: 'ready' })
+  }
+
+  stats() {
+    return this.jobs.stats()
+  }
+
+  async countOpen(): Promise<number> {
+    const { ready, delayed, claimed } = await this.jobs.stats()
+    return ready + delayed + claimed
+  }
+}

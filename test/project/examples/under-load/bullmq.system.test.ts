@@ -1,0 +1,212 @@
+/** Runs each sample of the two pages on BullMQ as a service would: see `service.system.ts`. */
+import { Readable } from 'node:stream'
+import type { Queue } from 'millrace'
+import { redisBackend } from 'millrace/redis'
+import { afterAll, expect, it } from 'vitest'
+import { moveJobs } from '../../../../examples/brokers/from-bullmq.js'
+import { BullQueue } from '../../../broker/clients/bullmq.js'
+import { startRedis } from '../../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { until } from '../../../support/wait.js'
+import { streamEvents } from './events.system.js'
+import { evaluate, replaced, Samples } from './samples.js'
+import { DATE, DEAD, FAILING, ROWS, runAsServices, type Service, SUCCEEDING, sorted } from './service.system.js'
+import { Application, type Changes, fromBullMq, PRINTED_JOBS } from './step-1.system.js'
+
+ignoreStalls()
+const server = await startRedis({ appendOnly: true })
+afterAll(() => server.stop())
+
+const names = new Samples('bullmq-names')
+const applicationOf = (service: Service) => new Application(service, () => redisBackend(server.url))
+const start = (service: Service, changes?: Changes) => applicationOf(service).start(changes)
+const outcomeOf = names.call('jobs.outcome(id)')
+const READ_ONE_JOB = names.block('await jobs.get(')
+const MOVE = fromBullMq.block('await moveJobs(')
+
+async function step1(service: Service): Promise<void> {
+  const app = await start(service)
+  const { jobs } = app
+  const outcomes: Promise<unknown>[] = []
+  await app.run(async (job) => {
+    const { id } = await jobs.enqueue({ kind: 'pdf', ...job })
+    outcomes[job.row] = outcomeOf({ jobs, id }).catch(String)
+  })
+
+  const done = (row) => ({ state: 'done', result: { row, at: DATE.toJSON() } })
+  expect(await Promise.all(outcomes)).toEqual(ROWS.map((row) => (FAILING.includes(row) ? DEAD : done(row))))
+  const read = await evaluate(`${READ_ONE_JOB}return [state, payload.row, attempts]`, { jobs })
+  expect(read).toEqual(['done', 7, 1])
+  expect(await jobs.stats()).toMatchObject({ ackedTotal: SUCCEEDING.length + PRINTED_JOBS, dead: FAILING.length })
+  await app.stop()
+}
+
+/** Lists the open jobs again and again. Jobs start during a list, but end only between two lists. */
+async function listing(service: Service): Promise<void> {
+  const [open, missed] = [new Set<number>(), []]
+  let checking: Promise<void> | undefined
+  const perform = async ({ payload }) => {
+    await checking
+    return open.delete(payload.row) && service.perform(payload)
+  }
+  const app = await start(service, { names: { perform: (delivery) => 'at' in delivery.payload && perform(delivery) } })
+  const check = async () => {
+    const before = [...stored].filter((row) => open.has(row))
+    const listed = await Readable.from(names.call('jobs.peek()')({ jobs: app.jobs })).toArray()
+    const rows = new Set(listed.map(({ payload }) => payload.row))
+    missed.push(...before.filter((row) => open.has(row) && !rows.has(row)))
+  }
+  const stored: number[] = []
+  const running = app.run(async (job) => {
+    open.add(job.row)
+    await app.jobs.enqueue({ kind: 'pdf', ...job })
+    stored.push(job.row)
+  })
+  while (service.calls.length < 450) {
+    checking = check()
+    await checking
+  }
+  await running
+  expect(missed).toEqual([])
+  await app.stop()
+}
+
+function step2(queue: object, worker?: object) {
+  const edit = (program: string) => {
+    const shorter = replaced(program, /^( {2}(signal|drainMs|graceMs):|process\.once).*\n/gm, '')
+    return replaced(shorter, 'jobs.work(', 'jobs.runWorker(')
+  }
+  return async (service: Service) => {
+    const app = await start(service, { edit, queue, worker })
+    await app.run((job) => app.jobs.enqueue({ kind: 'pdf', ...job }, { key: `tenant-${job.row % 50}` }))
+    await app.stop()
+  }
+}
+
+async function completedHook(service: Service): Promise<void> {
+  const completed: number[] = []
+  const app = await start(service, {
+    edit: (program) => replaced(program, 'return perform(delivery)', names.block('await onCompleted(')),
+    names: { onCompleted: async (job) => 'at' in job && completed.push(job.row) },
+  })
+  await app.run()
+  await app.stop()
+  expect(sorted(completed)).toEqual(SUCCEEDING)
+}
+
+/** The printed schedule waits for the morning, so a second one has a slot each second. */
+async function repeatableJobs(service: Service): Promise<void> {
+  const ticks: unknown[] = []
+  const more = `await schedules.set('tick', jobs, { kind: 'pdf', tick: DATE }, { everyMs: 1_000, overlap: 'skip' })`
+  const app = await start(service, {
+    edit: (program) => {
+      const scheduling = replaced(program, 'const worker', `${names.block('new Schedules(')}${more}\nconst worker`)
+      return replaced(scheduling, 'await backend.close()', 'await scheduler\nawait backend.close()')
+    },
+    names: { DATE, perform: ({ payload }) => ('at' in payload ? service.perform(payload) : ticks.push(payload.tick)) },
+  })
+  await app.run()
+  ticks.length = 0
+  await until('the schedule has sent a job after the outage', () => ticks.includes(DATE.toJSON()))
+  await app.stop()
+}
+
+/** Holds the move back, so that the store dies in its middle. BullMQ numbers its jobs from 1. */
+async function move(service: Service): Promise<void> {
+  const oldQueue = new BullQueue(service.name, { connection: { url: server.url } })
+  // BullMQ would print each failed attempt to reconnect.
+  oldQueue.on('error', () => {})
+  service.cleanUps.push(() => oldQueue.close())
+  await oldQueue.addBulk(ROWS.map((row) => ({ name: 'pdf', data: { row, at: DATE } })))
+  const getJob = oldQueue.getJob.bind(oldQueue)
+  oldQueue.getJob = async (id: string) => {
+    if (Number(id) > 600) await service.outage.allAreReady.promise
+    if (Number(id) > 1_000) await service.outage.hasBegun.promise
+    return getJob(id)
+  }
+  const app = await start(service)
+  await evaluate(MOVE, { moveJobs, oldQueue, jobs: app.jobs })
+  await service.untilIdle(app.jobs)
+  expect(await oldQueue.count()).toBe(0)
+  await app.stop()
+}
+
+/** Mails have three attempts. `then` checks what the queue has kept. */
+function withOptions(changes: Changes, send, then = async (_jobs: Queue) => {}) {
+  return async (service: Service) => {
+    const app = await start(service, changes)
+    await app.run((job) => send({ jobs: app.jobs, payload: { kind: 'mail', backoffMs: 5, ...job }, id: `${job.row}` }))
+    await then(app.jobs)
+    await app.stop({ attempts: 3 })
+  }
+}
+
+const enqueueWith = (options) => (given) => given.jobs.enqueue(given.payload, { id: given.id, ...options })
+const expectStates = (done: string, dead: string) => async (jobs: Queue) => {
+  const ids = [SUCCEEDING.at(-1), FAILING.at(-1)].map(String)
+  expect(await Promise.all(ids.map((id) => outcomeOf({ jobs, id })))).toMatchObject([{ state: done }, { state: dead }])
+}
+const enqueueAll = names.call('jobs.enqueueAll([{ payload, id, delayMs, priority }])')
+const KEEP_STEP_1 = ['outlastOutages: false', 'handleSignals: false', 'isolateKeys: false']
+
+// The program of step 1 makes this call.
+names.take('jobs.work(handler)')
+
+runAsServices(server, {
+  'step 1 runs each job once, and tells each outcome': step1,
+  'one list has each open job': listing,
+  'step 2 runs each job once': step2(fromBullMq.options('perKey: {}')),
+  'so does step 2 with the options that keep step 1': step2(
+    fromBullMq.options('advanceResetsAttempts: false'),
+    Object.assign({}, ...KEEP_STEP_1.map((code) => fromBullMq.options(code))),
+  ),
+  'the hook hears once of each completed job': completedHook,
+  'a schedule goes on after the outage': repeatableJobs,
+  'each client gets the 30 events of its job in their order, and then the outcome': (service) =>
+    streamEvents(applicationOf(service), names.block('new Topic(')),
+  'the move from BullMQ leaves no job behind, and stores none twice': move,
+  'without a backoff, and with a global concurrency': withOptions(
+    { worker: names.options('retry: () => 1'), queue: names.options('limits: { maxClaimed: n }', { n: 20 }) },
+    names.call('jobs.enqueue(payload)'),
+  ),
+  'with a fixed backoff, a limiter and bulks, and without failed jobs': withOptions(
+    {
+      worker: names.options('retry: () => delay', { delay: 5 }),
+      queue: {
+        ...names.options('rate: { limit, perMs }', { limit: 100, perMs: 100 }),
+        history: undefined,
+        retention: names.options('maxDead: 0'),
+      },
+    },
+    (given) => enqueueAll({ ...given, delayMs: 5, priority: 1 }),
+    expectStates('done', 'unknown'),
+  ),
+  'with a backoff for each job, and without completed jobs': withOptions(
+    {
+      worker: names.options('retry: (attempt, error, { payload }) => payload.backoffMs'),
+      queue: { history: undefined, ...names.options('retention: { outcomesMs: 0 }') },
+    },
+    enqueueWith(names.options("ifExists: 'again'")),
+    expectStates('unknown', 'dead'),
+  ),
+  'with a deduplication, the outcome of an ended job is unknown': withOptions(
+    {
+      worker: { ...names.options('retry: (attempt, error) => ms', { ms: 5 }), ...names.options('graceMs: 0') },
+      queue: { history: undefined, ...names.options('retention: { outcomesMs: 0, maxDead: 0 }') },
+    },
+    enqueueWith({}),
+    expectStates('unknown', 'unknown'),
+  ),
+  'a queue that keeps ended jobs for a minute tells their outcomes': withOptions(
+    {
+      worker: names.options('retry: () => 1'),
+      queue: { history: undefined, ...names.options('retention: { outcomesMs: 60_000, deadMs: 60_000 }') },
+    },
+    enqueueWith({}),
+    expectStates('done', 'dead'),
+  ),
+})
+
+it('these recipes take each sample of both pages', () => {
+  expect([fromBullMq.untaken, names.untaken]).toEqual([[], []])
+})

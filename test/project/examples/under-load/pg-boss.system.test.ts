@@ -1,0 +1,87 @@
+/** Runs each sample of the page on pg-boss as a service would: see `service.system.ts`. */
+import { Readable } from 'node:stream'
+import { json, Queue, Topic } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
+import { afterAll, expect, it } from 'vitest'
+import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { replaced, Samples } from './samples.js'
+import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.system.js'
+import { Application, type Changes } from './step-1.system.js'
+
+ignoreStalls()
+const server = await startPostgres({ settings: { max_connections: 400 } })
+afterAll(() => server.stop())
+
+const page = new Samples('from-pg-boss')
+const applicationOf = (service: Service) => new Application(service, () => postgresBackend(server.url))
+const DEFAULTS = {
+  ...page.options('retry: () => ms', { ms: 0 }),
+  ...page.options('timeoutMs: 900_000, graceMs: 0'),
+  ...page.options('drainMs: 30_000'),
+}
+const BACKOFF = 'retry: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random()))'
+const edit = (program: string) => replaced(program, 'kind] + 1', 'kind]')
+const enqueue = page.call('queue.enqueue(payload)')
+// The program of step 1 makes this call.
+page.take('queue.work(handler)')
+
+/** Step 1 with the defaults of pg-boss, under which a job has three attempts. `optionsOf` gives the options of a row. */
+function step1(queue?: Changes['queue'], optionsOf?: (row: number) => object) {
+  return async (service: Service) => {
+    const app = await applicationOf(service).start({ edit, queue, worker: DEFAULTS })
+    await app.run((job) => app.jobs.enqueue({ kind: 'mail', ...job }, optionsOf?.(job.row)))
+    await app.stop({ attempts: 3 })
+  }
+}
+
+async function deadLetterQueue(service: Service): Promise<void> {
+  const app = applicationOf(service)
+  const failedJobs = new Queue(`${service.name}-failed`, { backend: app.backend() })
+  const routing = page.take('deadLetter: { when: isFinal, to: failedJobs }')
+  await app.start({
+    edit: (program) => replaced(edit(program), 'deadLetter: { when: isFinal }', routing),
+    names: { failedJobs },
+    worker: { ...DEFAULTS, ...page.options(BACKOFF, { ms: 5, maxMs: 100 }) },
+  })
+  await app.run((job) => enqueue({ queue: app.jobs, payload: { kind: 'mail', ...job } }))
+  const letters = await Readable.from(failedJobs.peek()).toArray()
+  expect(sorted(letters.map(({ payload }) => payload.row))).toEqual(FAILING)
+  await app.stop({ attempts: 3 })
+}
+
+async function subscriber(service: Service): Promise<void> {
+  const app = applicationOf(service)
+  const options = page.options('codec: json({ strict: false }), waitForStoreMs: 3_600_000', { json })
+  const open = () => new Topic(service.name, { backend: app.backend(), leaseMs: LEASE_MS, ...options })
+  const [topic, group] = [open(), await open().group('mail')]
+  const stop = new AbortController()
+  const worker = group.work(({ payload }) => service.perform(payload), {
+    ...DEFAULTS,
+    concurrency: LANES,
+    signal: stop.signal,
+  })
+  await service.produce((job) => topic.publish(job))
+  await service.untilIdle(group)
+  stop.abort()
+  await worker
+  service.expectCalls(5)
+}
+
+/** No two rows are the same job, so each must run. A key has every hundredth row. */
+const byId = (options?: object) => (row: number) => ({ id: `job-${row}`, ...options })
+const byKey = (row: number) => ({ key: `tenant-${row % 100}` })
+
+runAsServices(server, {
+  'step 1 runs each job once, and a failing job three times': step1(),
+  'the queue for dead letters gets each failed job after its backoffs': deadLetterQueue,
+  'a subscriber gets each event': subscriber,
+  'under the policy exclusive': step1(page.options('retention: { outcomesMs: 0, maxDead: 0 }'), byId()),
+  'under the policy singleton': step1(page.options("perKey: { concurrency: 1, whenFailed: 'pass' }"), byKey),
+  'under the policy key_strict_fifo': step1(page.options('perKey: { concurrency: 1 }'), byKey),
+  'under the policies stately and short': step1({}, byId(page.options("ifExists: 'again'"))),
+})
+
+it('these recipes take each sample of the page', () => {
+  expect(page.untaken).toEqual([])
+})

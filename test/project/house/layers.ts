@@ -1,0 +1,51 @@
+/** Reads who may import whom from the tables in `docs/contributing/layers.md`. So the page cannot differ from the check. */
+import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+
+const PAGE = readFileSync(new URL('../../../docs/contributing/layers.md', import.meta.url), 'utf8')
+
+/** Returns the rows below a table's head. A cell is the list of its names in backticks. */
+function rowsBelow(head: string): string[][][] {
+  const [, , ...rows] = (PAGE.slice(PAGE.indexOf(head)).split('\n\n')[0] as string).split('\n')
+  const namesIn = (cell: string) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name as string)
+  return rows.map((row) => row.split('|').slice(1, -1).map(namesIn))
+}
+
+export const LAYERS = rowsBelow('| layer | imports | packages |').flatMap(([paths = [], imports = [], packages = []]) =>
+  paths.map((path) => ({ path, imports, packages })),
+)
+
+/** In each list, a folder imports only the folders before it. */
+const ORDERS = rowsBelow('| folder | its folders, from the bottom up |').map(([[parent] = [], folders = []]) =>
+  folders.map((folder) => `${parent}/${folder}`),
+)
+
+function isIn(file: string, path: string): boolean {
+  return file === path || file.startsWith(`${path}/`)
+}
+
+/** Returns why a file of `src` may not import `specifier`, or `undefined` if it may. `file` is the path below `src`. */
+export function refusalOf(file: string, specifier: string): string | undefined {
+  const layer = LAYERS.findLast(({ path }) => isIn(file, path))
+  if (!layer) return `${file} is in no layer`
+  if (specifier.startsWith('node:')) return undefined
+  const isPackage = !specifier.startsWith('.')
+  const target = isPackage ? specifier : posix.join(posix.dirname(file), specifier).replace(/\.js$/, '.ts')
+  const allowed = isPackage ? ['rxjs', 'abort-controller-x', ...layer.packages] : [layer.path, ...layer.imports]
+  if (!allowed.some((path) => isIn(target, path))) return `${layer.path} may not import ${target}, but ${file} does`
+  return ORDERS.some((order) => isAbove(target, file, order))
+    ? `${file} imports ${target}, which stands above it`
+    : undefined
+}
+
+function isAbove(target: string, file: string, order: readonly string[]): boolean {
+  const [from, to] = [file, target].map((each) => order.findIndex((folder) => isIn(each, folder))) as [number, number]
+  return from >= 0 && to > from
+}
+
+/** Finds static imports, exports, `import()` and `require()`, types included. */
+export function specifiersIn(code: string): string[] {
+  const withoutComments = code.replace(/^\s*(?:\*|\/\*|\/\/).*$/gm, '')
+  const pattern = /^(?:import |(?:import|export|\}).* from )'([^']+)'$|\b(?:import|require)\('([^']+)'\)/gm
+  return [...withoutComments.matchAll(pattern)].map(([, atTop, inCall]) => (atTop ?? inCall) as string)
+}

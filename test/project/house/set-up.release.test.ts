@@ -1,0 +1,36 @@
+/** The parts of the set-up that a machine with all packages and servers never runs. */
+import { cpSync, existsSync, mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { expect, it } from 'vitest'
+import { unpackServers } from '../../../scripts/debian.js'
+import { ETCD, HAS_NODE_SQLITE, isThere, POSTGRES, REDIS } from '../../../scripts/programs.js'
+import { ROOT, run } from '../package/run.js'
+
+function freshClone(): string {
+  const clone = mkdtempSync(join(tmpdir(), 'millrace-clone-'))
+  cpSync(ROOT, clone, { recursive: true, filter: (path) => !/^(node_modules|\.cache|\.git)$/.test(basename(path)) })
+  return clone
+}
+
+it.skipIf(HAS_NODE_SQLITE)('without a compiler, the demo runs in memory, and says once what is missing', async () => {
+  const noCompiler = ['env', 'CC=false', 'CXX=false', 'npm_config_build_from_source=true']
+  const output = await run(freshClone(), [...noCompiler, 'sh', '-c', 'npm run demo -- demo 2>&1'])
+  expect(output).toMatch(/^[1-9]\d* done, 1 dead, 0 left/m)
+  expect(output.match(/.*(compiler|gyp).*/g)).toEqual([expect.stringContaining('SQLite is missing')])
+})
+
+it('the demo runs in a fresh clone, and installs no tool of the tests', async () => {
+  const clone = freshClone()
+  expect(await run(clone, ['npm', 'run', 'demo', '--', 'demo'])).toMatch(/^[1-9]\d* done, 1 dead, 0 left/m)
+  expect(existsSync(join(clone, 'node_modules/vitest'))).toBe(false)
+})
+
+it.runIf(isThere('apt-get'))('unpacks each server, although the package of another does not exist', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace servers-'))
+  const servers = [REDIS, ETCD, POSTGRES]
+  const failures = unpackServers([{ binary: 'none', packages: ['millrace-none'] }, ...servers], folder)
+  expect(failures).toEqual([expect.stringContaining('millrace-none')])
+  for (const { binary } of servers)
+    expect(await run(folder, [join(folder, binary, 'bin', binary), '--version'])).toMatch(/\d\.\d/)
+})

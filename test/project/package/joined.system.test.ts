@@ -1,0 +1,91 @@
+/** The build joins the modules into few files. A program must still load only what it uses, and get stacks that it can read. */
+import { readFileSync } from 'node:fs'
+import { expect, inject, it, onTestFinished } from 'vitest'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { ENTRIES, Project } from './project.js'
+import { ESBUILD } from './run.js'
+
+const node = inject('nodes')[24]
+const bare = Project.sharing('bare', { node })
+const full = Project.sharing('full', { node })
+const evaluating = (code: string) => ['--input-type=module', '--eval', code]
+
+it('a worker loads no part for operators, and the other verbs load no server', async () => {
+  const worker = await bare.watch(...evaluating(`import 'millrace'; import 'millrace/memory'`))
+  const command = await bare.watch('node_modules/.bin/millrace', '--help')
+  for (const { files, modules } of [worker, command]) {
+    expect(modules).toContain('queue.js')
+    expect(modules.filter((module) => /^(http|otel)\//.test(module))).toEqual([])
+    expect(files.filter((file) => /node_modules\/(@?hono|prom-client|@opentelemetry)\//.test(file))).toEqual([])
+  }
+  expect(worker.modules.filter((module) => /^(diagnosis|workflow)\//.test(module))).toEqual([])
+})
+
+it('no entry loads a client, and a backend loads only its own', async () => {
+  const imports = ENTRIES.map((entry) => `await import('${entry}')`).join('\n')
+  async function clientsOf(code: string): Promise<string[]> {
+    const { files } = await full.watch(...evaluating(`${imports}\n${code}`))
+    const clients = ['ioredis', 'pg', 'etcd3', 'better-sqlite3', 'prom-client']
+    return clients.filter((name) => files.some((file) => file.includes(`/node_modules/${name}/`)))
+  }
+  expect(await clientsOf('')).toEqual([])
+  const redis = await startRedis()
+  onTestFinished(() => redis.stop())
+  expect(await clientsOf(`await (await import('millrace/redis')).redisBackend('${redis.url}').close()`)).toEqual([
+    'ioredis',
+  ])
+})
+
+it('the parts that load at their first use are there', async () => {
+  const program = `
+    import { Queue } from 'millrace'
+    import { dashboard } from 'millrace/http'
+    import { memoryBackend } from 'millrace/memory'
+    const backend = memoryBackend()
+    const ops = dashboard({ backend, authorize: () => true })
+    const { openapi } = await (await ops.fetch(new Request('http://localhost/openapi.json'))).json()
+    console.log(openapi[0], await new Queue('mails', { backend }).diagnose())
+    await ops.close()
+    await backend.close()`
+  expect(await bare.run('node', ...evaluating(program))).toBe('3 []\n')
+  // The command awaits at its top level, so it would hang if a verb imported its file.
+  const upgrading = bare.run('node_modules/.bin/millrace', 'upgrade', 'sqlite:missing.db')
+  await expect(upgrading).rejects.toThrow('there is no file')
+})
+
+it('a stack names the functions of the source, and points at short lines', async () => {
+  const program = `
+    import { consume, Queue } from 'millrace'
+    import { memoryBackend } from 'millrace/memory'
+    const queue = new Queue('mails', { backend: memoryBackend() })
+    await queue.enqueue(1, { priority: 'high' }).catch(({ stack }) => console.log(stack))
+    await queue.enqueue(1)
+    await consume(queue.source({ until: 'empty' }), () => console.log(new Error().stack))
+    await queue.close()`
+  const stacks = await bare.run('node', ...evaluating(program))
+  const frames = [...stacks.matchAll(/file:\/\/(\S*millrace\/dist\/\S*):(\d+):\d+/g)]
+  const lines = frames.map(([, file, line]) => readFileSync(file, 'utf8').split('\n')[Number(line) - 1])
+
+  expect(stacks).toMatch(/at Queue\.enqueue \(.*\/queue\.js:/)
+  expect(stacks).toMatch(/at (async )?HandlerWork\.call \(.*\/engine\.js:/)
+  expect(lines.filter((line) => line.length > 240)).toEqual([])
+})
+
+it('no exported function or class has a name that the build has made up', async () => {
+  const program = `
+    for (const entry of ${JSON.stringify(ENTRIES)})
+      for (const value of Object.values(await import(entry))) if (typeof value === 'function') console.log(value.name)`
+  const names = (await full.run('node', ...evaluating(program))).trim().split('\n')
+  expect(names).toEqual(expect.arrayContaining(['Queue', 'filter', 'merge']))
+  expect(names.filter((name) => !/^[a-z]+$/i.test(name))).toEqual([])
+})
+
+it.each([
+  ['Queue', ['MillraceError', 'Work', 'Queue']],
+  ['MillraceError', ['MillraceError']],
+])('a bundle with only %s drops the rest', async (name, kept) => {
+  bare.write('only.mjs', `export { ${name} } from 'millrace'`)
+  const code = await bare.run(ESBUILD, 'only.mjs', '--bundle', '--platform=node', '--format=esm')
+  const isDeclared = (each: string) => new RegExp(`\\b${each} = class|function ${each}\\(`).test(code)
+  expect(['MillraceError', 'Work', 'Queue', 'Topic', 'circuitBreaker'].filter(isDeclared)).toEqual(kept)
+})

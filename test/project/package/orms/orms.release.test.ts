@@ -1,0 +1,76 @@
+/** Runs the recipes of the manual with the real ORMs. The first line of each block is a comment with its file. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, inject, it } from 'vitest'
+import { HANG_MS } from '../../../support/real-time.js'
+import { startPostgres } from '../../../support/servers/postgres/server.js'
+import type { Project } from '../project.js'
+import { ROOT } from '../run.js'
+import { installOrms } from './install.system.js'
+
+const page = readFileSync(join(ROOT, 'docs/manual/transactions.md'), 'utf8')
+const blocks = Object.fromEntries(
+  [...page.matchAll(/^```js\n\/\/ (.*?)\n(.*?)^```$/gms)].map((match) => match.slice(1)),
+)
+
+function changed(code: string, from: string, to: string): string {
+  if (!code.includes(from)) throw new Error(`the recipe lacks ${from}`)
+  return code.replace(from, to)
+}
+
+const PLUGINS = `plugins: [new kysely.CamelCasePlugin(), new kysely.ParseJSONResultsPlugin()]`
+const RECIPES = {
+  'pg.js': blocks['pg.js'],
+  'drizzle.js': blocks['drizzle.js'],
+  'drizzle-on-postgres.js': changed(
+    changed(blocks['drizzle.js'], 'node-postgres', 'postgres-js'),
+    '(pool)',
+    '(String(process.env.DATABASE_URL))',
+  ),
+  'knex.js': `${blocks['knex.js']}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
+  'kysely.js': blocks['kysely.js'],
+  'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(blocks['kysely.js'], 'dialect:', `${PLUGINS}, dialect:`)}`,
+  // A slow machine could miss Prisma's own limits of 2 s and 5 s.
+  'prisma.js': changed(
+    blocks['prisma.js'],
+    'adapter:',
+    `transactionOptions: { maxWait: ${HANG_MS}, timeout: ${HANG_MS} }, adapter:`,
+  ),
+}
+
+const node = inject('nodes')[24]
+const server = await startPostgres()
+afterAll(() => server.stop())
+let project: Project
+
+beforeAll(async () => {
+  project = await installOrms()
+  for (const [file, code] of Object.entries({ ...blocks, ...RECIPES })) project.write(file, code)
+})
+
+it.each(Object.keys(RECIPES))('%s commits and rolls back an enqueue and three acks with its rows', async (file) => {
+  await server.query(`CREATE DATABASE "${file}"`)
+  const stats = await project.run('env', `DATABASE_URL=${new URL(file, server.url)}`, node, 'use.js', file)
+  expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 3, ackedTotal: 3, ready: 0, claimed: 0 })
+})
+
+it('the first example of the page on PostgreSQL stores its message', async () => {
+  const [, code] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(ROOT, 'docs/manual/postgres.md'), 'utf8'))
+  project.write('first.ts', changed(code, 'postgres://localhost/shop', server.url))
+  await project.run(node, 'first.ts')
+  expect(await server.query('SELECT queue, state FROM millrace.readable')).toEqual([
+    { queue: 'orders', state: 'ready' },
+  ])
+})
+
+it('the transactions of the ORMs fit the types of the adapters', async () => {
+  project.write(
+    'client.js',
+    `import { pool, shipments } from './shop.js'\nshipments.enqueueWithin(await pool.connect(), 1)`,
+  )
+  const flags = '--noEmit --checkJs --strict --noImplicitAny false --skipLibCheck --module nodenext --types node'.split(
+    ' ',
+  )
+  const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
+  expect(await project.run('node', compiler, ...flags, 'client.js', ...Object.keys(RECIPES))).toBe('')
+})

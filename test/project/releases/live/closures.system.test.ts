@@ -1,0 +1,184 @@
+/** Workers of a release with closures and of today share the runs of `children/bank.js`, as in a rolling deploy. */
+import { Queue } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
+import * as library from 'millrace/workflow'
+import pg from 'pg'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { until } from '../../../support/wait.js'
+import { all, payloadsOf } from '../stores/expectations.js'
+import { startStores } from '../stores/stores.js'
+import { endsSince, WITH_CLOSURES } from '../versions.js'
+import { openBank } from './children/bank.js'
+import { Process } from './process.js'
+
+ignoreStalls()
+
+const { empty, postgres } = await startStores({ withPostgres: true })
+
+type Bank = ReturnType<typeof openBank>
+/** For each function its result without the names of the workers, and then the labels of all its attempts. */
+type Runs = Record<string, [result: unknown, ...labels: string[]]>
+
+const RUNS: Runs = {
+  wait: [['a', 'yes', 'b'], 'a', 'b'],
+  'second-wait': [['a', ['failed', 'remind', 'yes'], 'b'], 'a', 'remind', 'b'],
+  'changed-true': [[true, ['a', 'yes', 'b'], true], 'a', 'b'],
+  'same-values': [true],
+  race: [['a', 'yes', 'last'], 'a', 'last'],
+  map: [['a', ['m0', 'm1', 'm2'], 'b'], 'a', 'm0', 'm1', 'm2', 'b'],
+  parent: [['a', ['a', 'hang', 'b'], 'b'], 'a', 'child/a', 'child/hang', 'child/b', 'b'],
+  undoing: ['failed', 'bad', 'undo-c', 'hang', 'undo-a'],
+}
+
+const nameOf = (id: string) => id.split(' ')[0]
+
+/** Starts a run of each function, and fulfils with their ids. */
+function startAll({ accounts }: Bank, runs: Runs, round: number | string): Promise<string[]> {
+  return Promise.all(
+    Object.keys(runs).map(async (name) => (await accounts.start({ name }, { id: `${name} ${round}` })).id),
+  )
+}
+
+async function untilAtRest({ accounts }: Bank, ids: readonly string[]): Promise<void> {
+  for (const id of ids) {
+    await until(`${id} has ended, or waits for a value`, async () => {
+      const { end, steps } = await accounts.status(id)
+      return end !== undefined || steps.some((step) => step.kind === 'wait' && !step.isOver && !step.until)
+    })
+  }
+}
+
+async function answer(bank: Bank, ids: readonly string[]): Promise<void> {
+  await untilAtRest(bank, ids)
+  await Promise.all(ids.map((id) => bank.accounts.send(id, 'go', 'yes')))
+}
+
+async function attemptsIn({ ledger }: Bank): Promise<{ path: string; id: string; worker: string }[]> {
+  return (await all(ledger.peek())).map(({ payload }) => payload)
+}
+
+/** Checks the results, the attempts, and that each call has had one id of its own. */
+async function expectEnds(bank: Bank, runs: Runs, ids: readonly string[]): Promise<void> {
+  for (const id of ids) {
+    const { state, result = state } = await bank.accounts.outcome(id)
+    expect(JSON.parse(JSON.stringify(result).replace(/old:|new:/g, '')), id).toEqual(runs[nameOf(id)][0])
+  }
+  const attempts = await attemptsIn(bank)
+  const paths = ids.flatMap((id) => runs[nameOf(id)].slice(1).map((label) => `${id}/${label}`))
+  expect(attempts.map(({ path }) => path).sort()).toEqual(paths.sort())
+  for (const { path, id } of attempts)
+    expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
+}
+
+describe.each(endsSince(WITH_CLOSURES[0]))('on %s, beside %s', (kind, release) => {
+  it('runs outlast a deploy and a rollback, and each effect happens once', async () => {
+    const store = empty(kind)
+    const old = new Process(release, store)
+    const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
+    await old.ask('workInBank')
+    const before = await startAll(bank, RUNS, 'before')
+    await untilAtRest(bank, before)
+
+    const stop = bank.work()
+    const shared: string[] = []
+    await until('both versions have worked on one run', async () => {
+      const ids = await startAll(bank, RUNS, shared.length)
+      shared.push(...ids)
+      await answer(bank, ids)
+      const ends = await Promise.all(ids.map((id) => bank.accounts.outcome(id)))
+      return ends.some((end) => /old:.*new:|new:.*old:/.test(JSON.stringify(end)))
+    })
+    const during = await startAll(bank, RUNS, 'during')
+    await old.ask('stop')
+    const after = await startAll(bank, RUNS, 'after')
+    await answer(bank, [...before, ...during])
+    await Promise.all(before.map((id) => bank.accounts.outcome(id)))
+    await untilAtRest(bank, after)
+    await stop()
+
+    await old.ask('workInBank')
+    await answer(bank, after)
+    const ids = [...before, ...shared, ...during, ...after]
+    await expectEnds(bank, RUNS, ids)
+    const listed = (await all(bank.accounts.list())).filter(({ parent }) => !parent)
+    expect(listed.map(({ id }) => id).sort()).toEqual(ids.sort())
+    expect(await all(bank.accounts.list({ state: 'running' }))).toEqual([])
+  })
+})
+
+// Each of these releases makes another revision of the schema. 45f73e93 has that of the release before it.
+describe.each(WITH_CLOSURES.filter((release) => release !== '45f73e93'))('beside %s', (release) => {
+  it('a role that cannot change the tables of its postgresSchema() has queues, transactions and workflows', async () => {
+    const schema = `service_${release}`
+    await postgres.query(await new Process(release, postgres).ask('postgresSchema', schema))
+    await postgres.query(`CREATE ROLE ${schema} LOGIN PASSWORD 'secret';
+      GRANT USAGE ON SCHEMA ${schema} TO ${schema};
+      GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA ${schema} TO ${schema};
+      GRANT EXECUTE ON ALL ROUTINES IN SCHEMA ${schema} TO ${schema}`)
+    const url = postgres.url.replace('postgres@', `${schema}:secret@`)
+    const [backend, client] = [postgresBackend(url, { schema }), new pg.Client(url)]
+    onTestFinished(async () => void (await Promise.all([backend.close(), client.end()])))
+    await client.connect()
+    await expect(client.query(`ALTER TABLE ${schema}.messages ADD extra int`)).rejects.toThrow('must be owner')
+
+    const mails = new Queue('mails', { backend, history: {} })
+    await mails.enqueue('first')
+    const delivery = await mails.receive()
+    await client.query('BEGIN')
+    await delivery.ackWithin(client)
+    await mails.enqueueWithin(client, 'second')
+    await client.query('COMMIT')
+    expect(await payloadsOf(backend, 'mails')).toEqual(['second'])
+    expect(await all(mails.peek({ state: 'finished' }))).toMatchObject([{ payload: 'second' }, { payload: 'first' }])
+
+    const bank = openBank(library, backend, 'new', { leaseMs: 600_000 })
+    const stop = bank.work()
+    const ids = await startAll(bank, RUNS, 1)
+    const watching = all(bank.accounts.watch('same-values 1'))
+    await answer(bank, ids)
+    await expectEnds(bank, RUNS, ids)
+    await stop()
+    expect(await watching).toContainEqual(expect.objectContaining({ value: 'word' }))
+    expect(await all(bank.accounts.list({ state: 'failed' }))).toMatchObject([{ id: 'undoing 1' }])
+  })
+})
+
+it('a worker of 55cebfad keeps the answer that a worker of today has recorded for a change', async () => {
+  const store = empty('sqlite')
+  const old = new Process('55cebfad', store)
+  const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
+  const runs: Runs = { 'changed-in-loop': [['free0', 'free1', 'free2', 'free3'], 'free0', 'free1', 'free2', 'free3'] }
+  const [id] = await startAll(bank, runs, 1)
+  const reach = (step: string) => until(step, async () => (await bank.accounts.status(id)).steps.at(-1)?.name === step)
+  await old.ask('workInBank', { hasFees: false })
+  await reach('vote')
+  await old.ask('stop')
+  const stop = bank.work()
+  await bank.accounts.post(id, 'vote', 1)
+  await reach('vote#2')
+  await stop()
+  await old.ask('workInBank')
+  for (const vote of [2, 3]) await bank.accounts.post(id, 'vote', vote)
+  await expectEnds(bank, runs, [id])
+})
+
+it('a loop goes on after a retry of 55cebfad has repeated one of its steps', async () => {
+  const store = empty('sqlite')
+  const old = new Process('55cebfad', store)
+  const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
+  const { id } = await bank.accounts.start(null, { id: 'retried-in-loop' })
+  await old.ask('workInBank', { hasOutage: true })
+  await bank.accounts.outcome(id)
+  await old.ask('stop')
+  await old.ask('workInBank')
+  await bank.accounts.retry(id)
+  await until('the run waits', async () => (await bank.accounts.status(id)).steps.at(-1).name === 'go')
+  await old.ask('stop')
+
+  const stop = bank.work()
+  await answer(bank, [id])
+  expect(await bank.accounts.outcome(id)).toEqual({ state: 'done', result: 'all' })
+  await stop()
+  expect(bank.attempted).toEqual([`${id}/b`, `${id}/log-b`])
+})

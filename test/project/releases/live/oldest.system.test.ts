@@ -1,0 +1,97 @@
+/** Upgrades of stores that 6f59bc4 writes during the test. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { consume, Queue } from 'millrace'
+import { planUpgrade, upgrade } from 'millrace/upgrade'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { endLeases } from '../../../support/end-leases.js'
+import { scaled } from '../../../support/scale.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { until } from '../../../support/wait.js'
+import { payloadsOf } from '../stores/expectations.js'
+import { KINDS, type Store, startStores } from '../stores/stores.js'
+import { OLDEST, TODAY } from '../versions.js'
+import { codeOf, Process } from './process.js'
+
+ignoreStalls()
+
+const { empty } = await startStores()
+
+const COUNTS = { sqlite: scaled(10_000), redis: scaled(10_000), etcd: scaled(1_000) }
+const KILLER = new URL('children/kill-upgrade.mjs', import.meta.url)
+
+/** Runs `millrace upgrade` with these flags of Node. Fulfils with its exit code and its signal. */
+function runUpgrade({ url }: Store, ...flags: string[]): Promise<unknown[]> {
+  const command = [join(codeOf(TODAY), 'cli/main.js'), 'upgrade', url, '--yes']
+  const child = spawn(process.execPath, [...flags, ...command], { stdio: 'ignore' })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  return once(child, 'close')
+}
+
+describe.each(KINDS)('on %s', (kind) => {
+  it(`${COUNTS[kind]} messages come through an upgrade that is killed three times, each once and in order`, async () => {
+    const store = empty(kind)
+    const old = new Process(OLDEST, store)
+    await old.ask('addMany', 'q', 'm', COUNTS[kind])
+    await old.ask('call', 'q', 'close')
+    await old.kill()
+    for (const point of [0, 1, 2]) {
+      expect(await runUpgrade(store, `--import=${KILLER}?kind=${kind}&point=${point}`)).toEqual([null, 'SIGKILL'])
+      expect(await planUpgrade(store.backend())).toBeDefined()
+    }
+    expect(await runUpgrade(store)).toEqual([0, null])
+    const delivered: string[] = []
+    const source = new Queue<string>('q', { backend: store.backend() }).source({ until: 'idle' })
+    await consume(source, ({ payload }) => void delivered.push(payload), { concurrency: 100 })
+    expect(delivered).toHaveLength(COUNTS[kind])
+    expect(delivered.filter((payload, index) => payload !== `m${index}`)).toEqual([])
+  })
+
+  it('an old process that still runs is refused, and changes nothing', async () => {
+    const store = empty(kind)
+    const old = new Process(OLDEST, store)
+    await old.ask('add', 'q', [['a'], ['b'], ['c'], ['d']])
+    for (const id of ['a', 'b']) expect(await old.ask('hold', 'q')).toBe(id)
+    await upgrade(store.backend())
+    const calls = [
+      ['enqueue', 'x'],
+      ['tryTake'],
+      ['purge'],
+      ['pause'],
+      ['cancel', 'c'],
+      ['configure', { maxDeliveries: 1 }],
+    ]
+    for (const method of ['ack', 'release']) expect(await old.ask('settle', method).catch(() => 'stale')).toBe('stale')
+    for (const call of calls) {
+      await expect(old.ask('call', 'q', ...call), call[0]).rejects.toMatchObject({ code: 'ERR_MILLRACE_STORE_VERSION' })
+    }
+    const backend = store.backend()
+    const queue = new Queue('q', { backend })
+    // The upgrade of SQLite keeps the claims.
+    if (kind === 'sqlite') await endLeases(store.url)
+    await expect.poll(() => queue.stats()).toMatchObject({ ready: 4, enqueuedTotal: 4, ackedTotal: 0, paused: false })
+    expect(await payloadsOf(backend, 'q')).toEqual(['a', 'b', 'c', 'd'])
+  })
+
+  it('old workers and producers that run into the upgrade lose no confirmed message', async () => {
+    const store = empty(kind)
+    const [producer, worker] = [new Process(OLDEST, store), new Process(OLDEST, store)]
+    const length = COUNTS[kind] / 5
+    await producer.ask('addMany', 'q', 'first-', length)
+    // The upgrade of SQLite keeps the claims, so their leases must end.
+    await worker.ask('work', 'q', { leaseMs: 2_000 })
+    const producing = producer.ask('addUntilRefused', 'q')
+    await until('it works', async () => (await worker.ask('handled')).length > 0)
+    await upgrade(store.backend())
+    const confirmed = [...Array.from({ length }, (_, index) => `first-${index}`), ...(await producing)]
+    await worker.ask('stop').catch(() => {})
+    const ended = new Set(await worker.ask('handled'))
+    const queue = new Queue('q', { backend: store.backend() })
+    await consume(queue.source({ until: 'idle' }), ({ id }) => void ended.add(id), { concurrency: 100 })
+    for await (const { id } of queue.deadLetters) ended.add(id)
+    expect(confirmed.filter((id) => !ended.has(id))).toEqual([])
+    const { enqueuedTotal, ackedTotal, dead } = await queue.stats()
+    expect(ackedTotal + dead).toBe(enqueuedTotal)
+  })
+})

@@ -1,0 +1,33 @@
+/** Runs `children/program.mjs` on a release. */
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { inject } from 'vitest'
+import { Child } from '../../../support/child.js'
+
+const PROGRAM = fileURLToPath(new URL('children/program.mjs', import.meta.url))
+
+export function codeOf(release: string, folder = inject('releases')): string {
+  return join(folder, release, 'bundle')
+}
+
+/** A process of a release on one store. `folder` is that of `buildReleases`, by default from the global set-up. */
+export class Process {
+  readonly #child: Child<{ number: number; result?: unknown; error?: object }>
+  #asked = 0
+
+  constructor(release: string, { url }: { readonly url: string }, folder?: string) {
+    this.#child = new Child(PROGRAM, [codeOf(release, folder), url])
+  }
+
+  async ask(task: string, ...args: unknown[]) {
+    const number = ++this.#asked
+    this.#child.tell({ number, task, args })
+    const { result, error } = await this.#child.hear((said) => said.number === number)
+    if (error) throw Object.assign(new Error(), error)
+    return result
+  }
+
+  kill(): Promise<void> {
+    return this.#child.kill()
+  }
+}

@@ -1,0 +1,78 @@
+/** The global set-up of Vitest: builds the releases from the history of this repository, and unpacks today's tarball. */
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { build } from 'esbuild'
+import type { TestProject } from 'vitest/node'
+import { IS_GATE } from '../../../support/gate.js'
+import { packed } from '../../package/pack.js'
+import { run } from '../../package/run.js'
+import { NEWEST, OLDEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../versions.js'
+import { buildSteps, checkOutRelease, ROOT } from './build-release.js'
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** The folder that has a folder for each release, with its `bundle`. */
+    releases: string
+  }
+}
+
+/** The modules that the tests load. The older releases lack some. */
+const ENTRIES = [
+  'index',
+  'cli/main',
+  'http/index',
+  'sources/sqlite/index',
+  'sources/redis/index',
+  'sources/etcd/index',
+  'sources/postgres/index',
+  'workflow/index',
+]
+
+export async function setup(project: TestProject): Promise<() => void> {
+  // The gate has only the rolling deploy, which needs the oldest driver of each backend and the newest.
+  const releases = IS_GATE ? [SAME_FORMAT[0], WITH_CLOSURES[0], NEWEST] : [OLDEST, ...SAME_FORMAT]
+  const { folder, remove } = await buildReleases([...releases, TODAY] as string[])
+  project.provide('releases', folder)
+  return remove
+}
+
+export async function buildReleases(releases: readonly string[]): Promise<{ folder: string; remove(): void }> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-releases-'))
+  const folderOf = (release: string) => mkdirSync(join(folder, release), { recursive: true }) as string
+  await Promise.all(
+    releases.map((each) => (each === TODAY ? unpackToday(folderOf(each)) : compile(each, folderOf(each)))),
+  )
+  return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) }
+}
+
+async function compile(release: string, cwd: string): Promise<void> {
+  checkOutRelease(release, cwd)
+  for (const args of buildSteps(cwd)) await run(cwd, ['node', ...args])
+  await bundle(cwd)
+}
+
+async function unpackToday(cwd: string): Promise<void> {
+  await run(cwd, ['tar', '-xzf', await packed(), '--strip-components', '1'])
+  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction')
+  await bundle(cwd)
+}
+
+/** The tests start a hundred processes. With all the files of `dist` and RxJS, each would take twice as long to start. */
+async function bundle(cwd: string): Promise<void> {
+  await build({
+    entryPoints: ENTRIES.map((entry) => join(cwd, 'dist', `${entry}.js`)).filter(existsSync),
+    outbase: join(cwd, 'dist'),
+    outdir: join(cwd, 'bundle'),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    platform: 'node',
+    logOverride: { 'ignored-bare-import': 'silent' },
+    alias: { rxjs: join(ROOT, 'node_modules/rxjs/dist/esm') },
+    external: ['better-sqlite3', 'ioredis', 'etcd3', 'pg'],
+    banner: {
+      js: "import { createRequire as requireAt } from 'node:module'; const require = requireAt(import.meta.url)",
+    },
+  })
+}

@@ -1,0 +1,57 @@
+/** On Redis today's workers wait on a list. The first releases do not know that list, and the later ones share it. */
+import { expect, it } from 'vitest'
+import { Fleet } from '../../../sources/redis/fleet.js'
+import { freshServer } from '../../../sources/redis/harness.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { until } from '../../../support/wait.js'
+import { NEWEST, WITHOUT_TURNS } from '../versions.js'
+import { Process } from './process.js'
+
+ignoreStalls()
+
+it.each(WITHOUT_TURNS)('the queue wakes all waiters after an enqueue or an empty claim of %s', async (release) => {
+  const server = await freshServer()
+  const old = new Process(release, server)
+  for (const count of [1, 4]) {
+    const fleet = new Fleet(server.url, async () => server)
+    const { name } = fleet.producer
+    await old.ask('hold', name)
+    await fleet.producer.resume()
+    await fleet.addListeners(count)
+    const allWake = Array(count).fill('ready')
+    await old.ask('add', name, [['from old']])
+    expect(await fleet.takeHints()).toEqual(allWake)
+
+    await fleet.producer.purge({ state: 'ready' })
+    expect(await old.ask('hold', name)).toBeUndefined()
+    for (const listener of fleet.listeners) await listener.wait()
+    await fleet.takeHints()
+    await fleet.producer.enqueue('from today')
+    expect(await fleet.takeHints()).toEqual(allWake)
+  }
+})
+
+it.each([
+  ['a worker', (name: string) => ['work', name]],
+  ['a merge', (name: string) => ['workOnMerge', [name, 'other']]],
+])(
+  "today's merge rests beside %s of the last release, and needs no poll when that worker has stopped",
+  async (_, taskOf) => {
+    const server = await freshServer()
+    const old = new Process(NEWEST, server)
+    const fleet = await new Fleet(server.url, async () => server).addMerge(1)
+    const { producer } = fleet
+    await old.ask(...taskOf(producer.name))
+    const send = async (id: string) => {
+      await producer.enqueue(id, { id })
+      await until(`${id} is done`, async () => (await producer.outcome(id)).state === 'done')
+    }
+    let sent = 0
+    while (fleet.handled.length < 5 || (await old.ask('handled')).length < 5) await send(`${sent++}a`)
+    expect(await fleet.claimsAtRest()).toBeLessThan(10)
+
+    const ofOld = await old.ask('stop')
+    await send(`${sent++}a`)
+    expect(ofOld.length + fleet.handled.length).toBe(sent)
+  },
+)

@@ -1,0 +1,72 @@
+/** The messages that a release has left in an outage, in `live/children/fill-outages.js`, go on under today's code. */
+import * as library from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { endsInGate } from '../../../support/gate.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { FIRST_UNSAVED_ROW, flowOf, HOOKS, refuse } from '../live/children/fill-outages.js'
+import { BAD_ROWS, ROWS, range } from '../live/children/imports.js'
+import { CENTURY_MS } from '../live/children/shop.js'
+import { WITH_OUTAGES } from '../versions.js'
+import { all } from './expectations.js'
+import { startStores, WORKFLOW_KINDS } from './stores.js'
+
+ignoreStalls()
+
+const { written } = await startStores({ withPostgres: true })
+
+const STORES = endsInGate(WITH_OUTAGES).flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const QUIET = { handleSignals: false, publishReports: false, onFailure() {} }
+
+describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+  async function open() {
+    const backend = (await written(`${release}-outages`, kind)).backend()
+    const work = (name: string, call: (payload: unknown) => unknown, options?: library.RunWorkerOptions) =>
+      library.runWorker(flowOf(library, backend, name, call, { until: 'idle' }), { ...QUIET, ...options })
+    async function callsOf(name: string) {
+      const calls: unknown[] = []
+      await work(name, (payload) => calls.push(payload))
+      return calls
+    }
+    return { work, callsOf, queue: (name: string) => new library.Queue(name, { backend }) }
+  }
+
+  it('each message gets one call when its service is back', async () => {
+    const { callsOf, queue } = await open()
+    for (const [name, ids] of Object.entries({ hooks: HOOKS, lone: ['lone'], staged: ['staged'] })) {
+      expect((await callsOf(name)).sort(), name).toEqual(ids)
+      expect(await queue(name).stats(), name).toMatchObject({ ackedTotal: ids.length, dead: 0 })
+    }
+  })
+
+  it('a file keeps the counts of its rows from before the outage', async () => {
+    const { callsOf, queue } = await open()
+    expect((await queue('file').explain('file')).parts).toMatchObject({ done: FIRST_UNSAVED_ROW - 1, setAside: 1 })
+    const calls = await callsOf('file')
+    const { setAsideIds: ids, ...counts } = calls.pop() as library.PartCounts
+    expect(calls).toEqual(range(FIRST_UNSAVED_ROW, ROWS).filter((row) => !BAD_ROWS.includes(row)))
+    expect(counts).toEqual({ done: ROWS - BAD_ROWS.length, setAside: BAD_ROWS.length })
+    expect(await all(queue('bad-rows').peek({ ids }))).toMatchObject(BAD_ROWS.map((payload) => ({ payload })))
+  })
+
+  it('a message waits on while its service is down', async () => {
+    const { work, queue } = await open()
+    const stop = new AbortController()
+    await work('lone', refuse, {
+      outlastOutages: { maxMs: CENTURY_MS },
+      signal: stop.signal,
+      onFailure: () => stop.abort(),
+    })
+    expect(await all(queue('lone').peek({ ids: ['lone'] }))).toMatchObject([{ attempt: 1 }])
+    expect(await queue('lone').stats()).toMatchObject({ dead: 0 })
+  })
+
+  it('the stored wait counts towards maxMs', async () => {
+    const { work, queue } = await open()
+    const stop = new AbortController()
+    let failures = 0
+    // A worker may read the log only after its first failure.
+    const onFailure = () => ++failures === 2 && stop.abort()
+    await work('lone', refuse, { outlastOutages: { maxMs: 60_000 }, signal: stop.signal, onFailure })
+    expect(await queue('lone').stats()).toMatchObject({ dead: 1 })
+  })
+})

@@ -1,0 +1,69 @@
+/** The runs that a release has stored in `live/children/fill-turns.js` keep their places and their turns under today's code. */
+import * as library from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { World } from '../../../workflow/world.js'
+import { openBank } from '../live/children/bank.js'
+import { runStoresOf, WITH_TURNS } from '../versions.js'
+import { all } from './expectations.js'
+import { startStores } from './stores.js'
+
+ignoreStalls()
+
+const { written } = await startStores({ withPostgres: true })
+
+const STORES = runStoresOf(WITH_TURNS)
+const BEHIND_A_PLACE = ['anna answered', 'anna low', 'anna queued', 'ben queued', 'ben returning']
+const NOT_BEGUN = [{ name: 'not-begun' }, 'new:a']
+
+describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+  /** Names no limit, so the stored one must hold. */
+  async function open() {
+    const backend = (await written(`${release}-turns`, kind)).backend()
+    return { backend, ...openBank(library, backend, 'new', { leaseMs: 600_000 }) }
+  }
+
+  it('the queued runs show why they wait before a worker has seen them', async () => {
+    const { accounts } = await open()
+    const queued = (await all(accounts.list({ queued: true }))).map(({ id }) => id)
+    expect(queued).toEqual(expect.arrayContaining([...BEHIND_A_PLACE, 'carl delayed', 'ida unseen']))
+    for (const id of BEHIND_A_PLACE) expect((await accounts.status(id)).queued, id).toBeDefined()
+    expect(await accounts.status('anna answered')).toMatchObject({ queued: { reason: 'perKey' }, unusedValues: ['go'] })
+    expect(await accounts.status('carl delayed')).toMatchObject({ queued: { reason: 'delay' } })
+    expect(await accounts.status('anna placed')).toMatchObject({ key: 'anna', queued: undefined })
+  })
+
+  it('each run ends in its turn, and leaves no ticket', async () => {
+    const { backend, accounts, attempted, work } = await open()
+    const resultOf = async (id: string) => (await accounts.outcome(id)).result
+    const attemptsOf = (key: string) => attempted.filter((path) => path.startsWith(key))
+    const stop = work([accounts])
+
+    for (const id of ['carl due', 'hana offered', 'ida unseen']) expect(await resultOf(id), id).toEqual(NOT_BEGUN)
+    expect(await resultOf('gus parent')).toEqual(['old:a', ['old:a', 'new:hang', 'new:b'], 'new:b'])
+    expect(await accounts.outcome('anna cancelled')).toMatchObject({ state: 'cancelled' })
+    expect([...attemptsOf('anna'), ...attemptsOf('ben')]).toEqual([])
+
+    for (const key of ['anna', 'ben']) await accounts.send(`${key} placed`, 'go', 'new value')
+    expect(await resultOf('anna answered')).toEqual(['new:a', 'old value', 'new:b'])
+    for (const id of ['anna low', 'ben queued']) expect(await resultOf(id), id).toEqual(NOT_BEGUN)
+    await accounts.send('ben aside', 'go', 'new value')
+    expect(await resultOf('ben aside')).toEqual(['old:a', 'new value', 'new:b'])
+    expect(attemptsOf('anna')).toEqual(
+      ['placed/b', 'queued/a', 'answered/a', 'answered/b', 'low/a'].map((path) => `anna ${path}`),
+    )
+    expect(attemptsOf('ben')).toEqual(['placed/b', 'returning/b', 'queued/a', 'aside/b'].map((path) => `ben ${path}`))
+
+    expect(await accounts.retry('finn failed')).toBe('retrying')
+    expect(await resultOf('finn failed')).toEqual(['old:a', 'new:flaky', 'new:b'])
+    await accounts.cancel('carl delayed')
+    for (const id of ['dora again', 'emil again']) {
+      await accounts.send(id, 'go', 'new value')
+      await expect.poll(() => attemptsOf(id)).toEqual([`${id}/b`, `${id}/a`])
+      expect(await resultOf(id)).toEqual(NOT_BEGUN)
+    }
+    await expect.poll(() => new World(backend).ticketsOf(accounts)).toEqual({ queued: 0, placed: 0 })
+    expect(await all(accounts.list({ state: 'running' }))).toEqual([])
+    await stop()
+  })
+})

@@ -1,0 +1,22 @@
+/** The round of keys that a release has left in `writeRound` of `live/writing.release.test.ts`. */
+import { Queue } from 'millrace'
+import { expect, it } from 'vitest'
+import { drainPayloads } from '../../../../src/testing/conformance/steps.js'
+import { endsInGate } from '../../../support/gate.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { WITH_ROUNDS } from '../versions.js'
+import { KINDS, startStores } from './stores.js'
+
+ignoreStalls()
+
+const { written } = await startStores({ withPostgres: true })
+
+const STORES = endsInGate(WITH_ROUNDS).flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
+
+it.each(STORES)('on %s, a key that has had its turn under %s does not join the round again', async (kind, release) => {
+  const store = await written(`${release}-round`, kind)
+  const queue = new Queue('round', { backend: store.backend() })
+  await queue.enqueue('a0', { key: 'a', priority: 0 })
+  await queue.enqueue('d1', { key: 'd', priority: 1 })
+  expect(await drainPayloads(queue)).toEqual(['b5', 'd1', 'c5', 'a0', 'a5'])
+})

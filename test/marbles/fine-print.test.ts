@@ -12,8 +12,18 @@ import {
 } from 'millrace'
 import { bufferCount } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { FAILURES, inHours, MINUTE, now, orders, refused, runFor, SECOND, service } from '../outages/kit.js'
-import { fileOf } from '../splits/kit.js'
+import {
+  FAILURES,
+  inHours,
+  MINUTE,
+  now,
+  orders,
+  refused,
+  runFor,
+  SECOND,
+  service,
+} from '../features/service-outages/kit.js'
+import { fileOf } from '../features/splits/kit.js'
 import { numbers, upTo, wait, worker } from '../support/pipelines.js'
 import { inVirtualTime } from '../workflow/world.js'
 

@@ -1,8 +1,8 @@
 import { Queue } from 'millrace'
 import { openTelemetry } from 'millrace/otel'
 import { describe, expect, it } from 'vitest'
+import { backendOfTest } from '../features/middleware/kit.js'
 import { served } from '../http/client.js'
-import { backendOfTest } from '../middleware/kit.js'
 import { parentOf, startSdk, tracesOf } from './sdk.js'
 
 const TRACE = '0af7651916cd43dd8448eb211c80319c'

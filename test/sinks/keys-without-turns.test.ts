@@ -1,6 +1,6 @@
 /** The harm of keys on a queue without `perKey`, which the warning and the manual name. */
 import { expect, it } from 'vitest'
-import { inHours, MINUTE } from '../outages/kit.js'
+import { inHours, MINUTE } from '../features/service-outages/kit.js'
 import { untilAborted } from '../stages/calls.js'
 import { stopAt, upTo, wait } from '../support/pipelines.js'
 import { memoryQueue } from '../support/queues.js'

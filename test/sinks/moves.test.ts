@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { listed } from '../splits/kit.js'
+import { listed } from '../features/splits/kit.js'
 import { intercepted } from '../support/intercepted.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 

@@ -14,7 +14,7 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { fileOf, listed, sorted } from '../splits/kit.js'
+import { fileOf, listed, sorted } from '../features/splits/kit.js'
 import { quiet, stopAt, upTo, wait } from '../support/pipelines.js'
 
 const resumable = true

@@ -1,7 +1,7 @@
 /**
  * The meaning of the errors of each protocol. `symptoms.ts` applies this table.
  *
- * To add a client, record its errors in `test/outages/corpus`, and add the rows that the failing test asks for. Prefer a code to a text.
+ * To add a client, record its errors in `test/features/service-outages/corpus`, and add the rows that the failing test asks for. Prefer a code to a text.
  */
 
 /**

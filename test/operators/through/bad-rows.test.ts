@@ -3,7 +3,7 @@ import { batch, type Delivery, drain, flatMapPayload, mergeMap, pipe, RetryAfter
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { fileOf, sorted } from '../../splits/kit.js'
+import { fileOf, sorted } from '../../features/splits/kit.js'
 import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.js'
 
 type Row = Delivery<number>

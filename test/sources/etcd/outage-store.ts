@@ -2,8 +2,8 @@
 import { etcdBackend } from 'millrace/etcd'
 import { expect, vi } from 'vitest'
 import { Member } from '../../../src/sources/etcd/client/member.js'
+import type { Store } from '../../features/store-outages/store.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import type { Store } from '../outages/store.js'
 import { leaseStates, urlOf } from './rig.js'
 
 export const ETCD: Store<EtcdServer> = {

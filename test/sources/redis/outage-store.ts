@@ -1,9 +1,9 @@
 /** Redis, as the outage suite sees it. */
 import { redisBackend } from 'millrace/redis'
 import { expect } from 'vitest'
+import { countConnections, type Store } from '../../features/store-outages/store.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { connects } from '../../support/traffic.js'
-import { countConnections, type Store } from '../outages/store.js'
 import { urlOf } from './rig.js'
 
 const channelsOf = async (server: RedisServer) => (await server.command('PUBSUB', 'CHANNELS')) as string[]

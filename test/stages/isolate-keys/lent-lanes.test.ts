@@ -12,7 +12,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { now, paidStage, refused } from '../../outages/kit.js'
+import { now, paidStage, refused } from '../../features/service-outages/kit.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { runFor, tenants } from './kit.js'
 

@@ -1,7 +1,7 @@
 /** Each recipe of the documents that acks or drops messages runs through a bad week, and must lose nothing. */
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { listed } from '../../../splits/kit.js'
+import { listed } from '../../../features/splits/kit.js'
 import { badWeek } from './bad-week.js'
 import { blocksIn, PAGES, programOf } from './excerpt.js'
 import { NUMBERS, namesOf, RECIPES } from './recipes.js'
@@ -12,8 +12,8 @@ const EXEMPT = {
   'context.with(contextOf(delivery)': 'It does no work',
   'letter.forward(orders': 'It does no work. See the scenarios of routed letters in the conformance suite',
   'ackWithin(':
-    'The ack and the work are one transaction of PostgreSQL. See test/transactions and test/project/package/orms',
-  'ackIn(': 'The ack and the work are one transaction of SQLite. See test/transactions',
+    'The ack and the work are one transaction of PostgreSQL. See test/features/transactions and test/project/package/orms',
+  'ackIn(': 'The ack and the work are one transaction of SQLite. See test/features/transactions',
 }
 
 /** Moves the messages of a queue for dead letters back. */

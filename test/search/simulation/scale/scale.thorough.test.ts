@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { judge } from './judge.js'
 import { loadsNamed } from './named-loads.js'
 
-/** The other loads take long, and `test/outages` has their rules in small. */
+/** The other loads take long, and `test/features/service-outages` has their rules in small. */
 const LOADS = [
   ...loadsNamed([
     'webhooks',

@@ -1,9 +1,9 @@
 /** PostgreSQL, as the outage suite sees it. */
 import { postgresBackend } from 'millrace/postgres'
 import { expect } from 'vitest'
+import { countConnections, type Store } from '../../../features/store-outages/store.js'
 import { type PostgresServer, postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { connects } from '../../../support/traffic.js'
-import { countConnections, type Store } from '../../outages/store.js'
 import { hasListener } from './rig.js'
 
 export const POSTGRES: Store<PostgresServer> = {

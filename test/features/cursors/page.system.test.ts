@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { fillQueue, onSqlite } from '../../page/stores.js'
+import { serve, useBrowser } from '../../page/tab.system.js'
+import { HOW_FAR, importHalf, STATES } from './half-done.js'
+
+const { open } = useBrowser()
+
+it('a message shows its cursor', async () => {
+  const { backend, watched } = onSqlite()
+  await (await fillQueue(backend)).held.release()
+  const tab = await open(await serve(watched), 'queues/orders')
+  await tab.get('link', 'held-1').click()
+  await tab.sees('secret-cursor', tab.get('region', 'Cursor'))
+})
+
+it('a file shows how far it is, in each state', async () => {
+  const { backend, watched } = onSqlite()
+  await importHalf(backend)
+  const tab = await open(await serve(watched), 'queues/files')
+  await tab.sees(HOW_FAR, tab.get('table', 'Claims'))
+  await tab.sees('waits out a RetryAfter in a lane')
+  for (const state of STATES) {
+    await tab.go(`queues/files?state=${state}`)
+    await tab.sees(HOW_FAR, tab.get('table', 'Messages'))
+    await tab.follow(state, tab.get('table', 'Messages'))
+    await tab.sees(`It has ${HOW_FAR}.`)
+    expect(await tab.text()).not.toMatch(/Cursor|partsDone/)
+  }
+})

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { Random } from '../../search/workload/random.js'
+import { quiet, stopAt, upTo } from '../../support/pipelines.js'
+import { inHours, MINUTE, orders, restartingAfter } from './kit.js'
+
+it('no message dies in 100 restarts of a service during a batch', async () => {
+  const random = new Random(1)
+  const losses: object[] = []
+  for (const _ of upTo(100))
+    await inHours(async (helpers) => {
+      const [concurrency, accepted] = [8 + random.below(57), 5 + random.below(55)]
+      const { queue } = await orders(helpers, 60)
+      const call = restartingAfter(accepted, MINUTE, () => 50 + random.below(500))
+      const options = { concurrency, signal: stopAt(3 * MINUTE), handleSignals: false, ...quiet }
+      const { acked } = await queue.runWorker(call, options)
+      if (acked < 60) losses.push({ concurrency, accepted, acked })
+    })
+  expect(losses).toEqual([])
+})

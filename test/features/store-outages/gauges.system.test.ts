@@ -1,0 +1,36 @@
+import { AggregationTemporality } from '@opentelemetry/sdk-metrics'
+import { Queue } from 'millrace'
+import { observeQueues } from 'millrace/otel'
+import { redisBackend } from 'millrace/redis'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { NAME, startSdk } from '../../otel/sdk.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+import { until } from '../../support/wait.js'
+import { backendOfTest } from '../middleware/kit.js'
+
+ignoreStalls()
+
+describe('observeQueues', () => {
+  it('on Redis keeps no ephemeral queue alive, and reports no number while the server is down', async () => {
+    const server = await startRedis()
+    onTestFinished(() => server.stop())
+    const { collect } = startSdk(AggregationTemporality.DELTA)
+    const backend = backendOfTest(redisBackend(server.url))
+    await using orders = new Queue('orders', { backend })
+    await using tab = new Queue('tab', { backend, ephemeral: { idleMs: 200 } })
+    await Promise.all([orders.enqueue(1), tab.enqueue(1)])
+    using observer = observeQueues(backend)
+    await until('the store has deleted it', async () => (await collect()) && !(await backend.queues()).includes('tab'))
+    expect((await collect())['millrace.queue.ready']).toContainEqual({
+      'messaging.system': 'millrace',
+      [NAME]: 'orders',
+      value: 1,
+    })
+    await server.kill()
+    const all = await collect()
+    observer.stop()
+    expect(all['millrace.store.up']).toMatchObject([{ value: 0 }])
+    expect(Object.keys(all).filter((name) => name.startsWith('millrace.queue.'))).toEqual([])
+  })
+})

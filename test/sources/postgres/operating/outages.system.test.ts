@@ -1,4 +1,0 @@
-import { describeServerOutages } from '../../outages/server.system.js'
-import { POSTGRES } from './outage-store.js'
-
-describeServerOutages(POSTGRES)

@@ -3,7 +3,7 @@ import { consume, flatMapPayload, forEach, mergeMap, pipe, run, toQueue, toReada
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { never } from '../stages/calls.js'
+import { never } from '../engine/stages/calls.js'
 import { numbers } from '../support/pipelines.js'
 
 it.each([

@@ -1,7 +1,7 @@
 /** The harm of keys on a queue without `perKey`, which the warning and the manual name. */
 import { expect, it } from 'vitest'
+import { untilAborted } from '../engine/stages/calls.js'
 import { inHours, MINUTE } from '../features/service-outages/kit.js'
-import { untilAborted } from '../stages/calls.js'
 import { stopAt, upTo, wait } from '../support/pipelines.js'
 import { memoryQueue } from '../support/queues.js'
 

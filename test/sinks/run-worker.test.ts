@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { HANGS, tenants } from '../stages/isolate-keys/kit.js'
+import { HANGS, tenants } from '../engine/shares/kit.js'
 import { numbers, quiet, stopAt, wait } from '../support/pipelines.js'
 
 const now = () => rx.asyncScheduler.now()

@@ -5,8 +5,8 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { pipelined } from '../../marbles/handlers.js'
-import { claimedAt, recorder } from '../../stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { claimedAt, recorder } from '../stages/calls.js'
 
 const firstTwoEnd = ({ payload }) => (payload < 2 ? rx.timer(1 + payload) : rx.NEVER)
 const handler = (options) => [mergeMap(firstTwoEnd, options)]

@@ -7,8 +7,8 @@ import { NO_DEMAND } from '../../../src/engine/consumer/demand.js'
 import { Capacity } from '../../../src/engine/lanes/capacity.js'
 import { Dispatcher } from '../../../src/engine/lanes/dispatcher.js'
 import { Prefetch } from '../../../src/engine/lanes/prefetch.js'
-import { never } from '../../stages/calls.js'
 import { upTo, wait } from '../../support/pipelines.js'
+import { never } from '../stages/calls.js'
 
 const nextFrame = () => wait(1)
 

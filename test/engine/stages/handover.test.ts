@@ -3,8 +3,8 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { clockOf } from '../../../src/contract/clock.js'
 import { Handover } from '../../../src/engine/stages/handover.js'
-import { claimedAt } from '../../stages/calls.js'
 import { numbers, wait } from '../../support/pipelines.js'
+import { claimedAt } from './calls.js'
 
 async function handoverOf(helpers) {
   const { queue } = await numbers(helpers, 3)

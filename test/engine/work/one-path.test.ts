@@ -15,8 +15,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { untilAborted } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { untilAborted } from '../stages/calls.js'
 
 const concurrency = 8
 const done = () => mergeMap(() => {}, concurrency)

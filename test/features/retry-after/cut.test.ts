@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { RELEASE } from '../../../src/engine/claims/commands.js'
 import { Cut } from '../../../src/engine/splits/cut.js'
-import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
+import { claimedAt, failsFirst, recorder } from '../../engine/stages/calls.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { fileOf } from '../splits/kit.js'
 

@@ -2,7 +2,7 @@
 import { batch, broadcast, drain, filter, flatMapPayload, mapPayload, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { limitedApi, rows } from '../../stages/limited-api.js'
+import { limitedApi, rows } from '../../engine/stages/limited-api.js'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 describe('a limited key', () => {

@@ -18,7 +18,7 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { limitedApi } from '../../stages/limited-api.js'
+import { limitedApi } from '../../engine/stages/limited-api.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const ORDERED = { concurrency: 4, ordered: true }

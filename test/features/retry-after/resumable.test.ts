@@ -17,8 +17,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { failsFirst, recorder } from '../../stages/calls.js'
-import { limitedApi, payloads, rows } from '../../stages/limited-api.js'
+import { failsFirst, recorder } from '../../engine/stages/calls.js'
+import { limitedApi, payloads, rows } from '../../engine/stages/limited-api.js'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const LONG_MS = 10_000

@@ -16,8 +16,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { failsFirst, recorder } from '../../stages/calls.js'
-import { rows } from '../../stages/limited-api.js'
+import { failsFirst, recorder } from '../../engine/stages/calls.js'
+import { rows } from '../../engine/stages/limited-api.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { countRemembered } from '../../support/remembered.js'
 

@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { bookKeyOf } from '../../../src/contract/bookings.js'
 import { onDriver } from '../../../src/diagnosis/open.js'
-import { untilAborted } from '../../stages/calls.js'
+import { untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const WAIT_MS = 60_000

@@ -1,7 +1,7 @@
 /** The log of a message lets a diagnosis follow an outage, and any worker obeys its remedy. */
 import { expect, it } from 'vitest'
 import { duringOutage, MINUTE, PLACES } from '../../diagnosis/outage-scene.js'
-import { untilAborted } from '../../stages/calls.js'
+import { untilAborted } from '../../engine/stages/calls.js'
 import { pass } from '../../support/fake-clock.js'
 
 it('a file that goes on after an outage has no finding', { tags: 'slow' }, () =>

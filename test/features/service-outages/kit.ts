@@ -2,7 +2,7 @@
 import { mapPayload, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { untilAborted } from '../../stages/calls.js'
+import { untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
 
 export const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]

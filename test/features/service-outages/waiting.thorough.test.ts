@@ -15,7 +15,7 @@ import {
   route,
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { claimedAt } from '../../stages/calls.js'
+import { claimedAt } from '../../engine/stages/calls.js'
 import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
 import {
   downUntil,

@@ -2,7 +2,7 @@
 import { batch, broadcast, circuitBreaker, filter, flatMapPayload, json, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { failsFirst, never, recorder, untilAborted } from '../../stages/calls.js'
+import { failsFirst, never, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { upTo, wait, worker } from '../../support/pipelines.js'
 import { fileOf } from './kit.js'
 

@@ -3,7 +3,7 @@ import v8 from 'node:v8'
 import { type Failure, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { failuresOf } from '../../stages/calls.js'
+import { failuresOf } from '../../engine/stages/calls.js'
 import { numbers } from '../../support/pipelines.js'
 
 const real = v8.getHeapStatistics()

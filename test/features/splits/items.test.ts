@@ -2,7 +2,7 @@
 import { checkpoint, flatMapPayload, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { never, untilAborted } from '../../stages/calls.js'
+import { never, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { fileOf } from './kit.js'
 

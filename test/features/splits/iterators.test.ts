@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import { flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { claimedAt, failsFirst, never, untilAborted } from '../../stages/calls.js'
+import { claimedAt, failsFirst, never, untilAborted } from '../../engine/stages/calls.js'
 import { upTo, wait, worker } from '../../support/pipelines.js'
 import { fileOf } from './kit.js'
 

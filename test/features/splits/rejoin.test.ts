@@ -2,7 +2,7 @@
 import { batch, broadcast, drain, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { claimedAt, never, recorder } from '../../stages/calls.js'
+import { claimedAt, never, recorder } from '../../engine/stages/calls.js'
 import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.js'
 import { fileOf } from './kit.js'
 

@@ -13,7 +13,7 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { failsFirst } from '../../stages/calls.js'
+import { failsFirst } from '../../engine/stages/calls.js'
 import { upTo, wait, worker } from '../../support/pipelines.js'
 import { fileOf, listed, sorted } from './kit.js'
 

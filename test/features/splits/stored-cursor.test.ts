@@ -5,7 +5,7 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { Fingerprints, fingerprintOf } from '../../../src/engine/splits/fingerprint.js'
 import { splitsIn } from '../../../src/engine/store/stored-cursor.js'
-import { failsFirst, recorder, untilAborted } from '../../stages/calls.js'
+import { failsFirst, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { fileOf } from './kit.js'
 

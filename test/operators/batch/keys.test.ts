@@ -2,8 +2,8 @@ import { batch, type Delivery, drain, forEach, mapPayload, mergeMap, pipe, run }
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { failuresOf, recorder } from '../../engine/stages/calls.js'
 import { takes } from '../../marbles/handlers.js'
-import { failuresOf, recorder } from '../../stages/calls.js'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 /** Batches of the messages `a1`, `b1`, `a2` and so on, by their letter. Emits their digits. */

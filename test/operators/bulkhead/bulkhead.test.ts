@@ -19,8 +19,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { claimedAt } from '../../engine/stages/calls.js'
 import { crash } from '../../marbles/handlers.js'
-import { claimedAt } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const now = () => rx.asyncScheduler.now()

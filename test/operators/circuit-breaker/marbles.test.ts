@@ -15,8 +15,8 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { filter, map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { claimedAt, failsFirst, recorder } from '../../engine/stages/calls.js'
 import { counts, failsAfter, takes } from '../../marbles/handlers.js'
-import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 const breaker = () => circuitBreaker({ failures: 2, windowMs: 10, halfOpenAfterMs: 20 })

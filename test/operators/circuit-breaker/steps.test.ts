@@ -2,7 +2,7 @@
 import { batch, circuitBreaker, filter, flatMapPayload, mapPayload, mergeMap, retryLater, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { claimedAt, failsFirst, recorder } from '../../stages/calls.js'
+import { claimedAt, failsFirst, recorder } from '../../engine/stages/calls.js'
 import { quiet, stopAt, wait } from '../../support/pipelines.js'
 
 const breaker = (halfOpenAfterMs = 20) => circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs })

@@ -2,8 +2,8 @@ import { deadLetter, drain, mergeMap, pipe, Queue, retryInPlace, retryLater } fr
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { failsFirst } from '../../engine/stages/calls.js'
 import { failsAfter, failsOnce } from '../../marbles/handlers.js'
-import { failsFirst } from '../../stages/calls.js'
 import { numbers, quiet } from '../../support/pipelines.js'
 
 describe('retryLater', () => {

@@ -3,7 +3,7 @@ import { drain, forEach, handle, mapPayload, mergeMap, mergeMapSettled, run } fr
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { never, untilAborted } from '../../stages/calls.js'
+import { never, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 describe('handle', () => {

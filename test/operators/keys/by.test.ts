@@ -15,7 +15,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { claimedAt, failuresOf } from '../../stages/calls.js'
+import { claimedAt, failuresOf } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait, worker } from '../../support/pipelines.js'
 import { countRemembered } from '../../support/remembered.js'
 

@@ -3,7 +3,7 @@ import { batch, broadcast, filter, flatMapPayload, mapPayload, mergeMap, oneAtAT
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { failuresOf, recorder } from '../../stages/calls.js'
+import { failuresOf, recorder } from '../../engine/stages/calls.js'
 import { numbers, worker } from '../../support/pipelines.js'
 
 it.each([

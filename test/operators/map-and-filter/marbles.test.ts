@@ -2,8 +2,8 @@ import { type Delivery, deadLetter, drain, filter, mapPayload, mergeMap, pipe } 
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { never } from '../../engine/stages/calls.js'
 import { frames, takes } from '../../marbles/handlers.js'
-import { never } from '../../stages/calls.js'
 import { numbers, quiet, wait } from '../../support/pipelines.js'
 
 describe('filter and mapPayload', () => {

@@ -3,7 +3,7 @@ import { bytes, concatMap, deadLetter, drain, filter, mapPayload, RetryAfter, ru
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { failsFirst, never, recorder } from '../../stages/calls.js'
+import { failsFirst, never, recorder } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([

@@ -16,7 +16,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { failsFirst, failuresOf, never, recorder } from '../../stages/calls.js'
+import { failsFirst, failuresOf, never, recorder } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const tens = () => batch({ size: 10, withinMs: 5 })

@@ -17,7 +17,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsFirst, failuresOf } from '../../stages/calls.js'
+import { failsFirst, failuresOf } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 /** Later parts end first. */

@@ -18,8 +18,8 @@ import {
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { claimedAt } from '../../engine/stages/calls.js'
 import { counts, frames, takes } from '../../marbles/handlers.js'
-import { claimedAt } from '../../stages/calls.js'
 import { asyncContext } from '../../support/async-context.js'
 import { numbers, worker } from '../../support/pipelines.js'
 

@@ -2,8 +2,8 @@ import { collect, concatMap, drain, mergeMap, mergeMapSettled, pipe } from 'mill
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { claimedAt } from '../../engine/stages/calls.js'
 import { failsAfter, pipelined, takes } from '../../marbles/handlers.js'
-import { claimedAt } from '../../stages/calls.js'
 import { numbers, wait, worker } from '../../support/pipelines.js'
 
 describe('mergeMap and concatMap', () => {

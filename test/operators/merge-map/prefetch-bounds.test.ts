@@ -3,7 +3,7 @@ import { collect, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { claimedAt, recorder, untilAborted } from '../../stages/calls.js'
+import { claimedAt, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([

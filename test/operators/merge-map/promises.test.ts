@@ -3,7 +3,7 @@ import { batch, collect, drain, mapPayload, mergeMap, mergeMapSettled, pipe, run
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { untilAborted } from '../../stages/calls.js'
+import { untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
 
 it.each([

@@ -16,7 +16,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { failuresOf, never } from '../../stages/calls.js'
+import { failuresOf, never } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 it.each([

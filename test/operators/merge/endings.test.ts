@@ -3,7 +3,7 @@ import { CancelledError, ClosedError, merge, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { never } from '../../stages/calls.js'
+import { never } from '../../engine/stages/calls.js'
 import { wait } from '../../support/pipelines.js'
 
 describe('merge', () => {

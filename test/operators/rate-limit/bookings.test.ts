@@ -7,7 +7,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
-import { failsFirst, recorder } from '../../stages/calls.js'
+import { failsFirst, recorder } from '../../engine/stages/calls.js'
 import { intercepted } from '../../support/intercepted.js'
 import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
 

@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { claimedAt, recorder } from '../../stages/calls.js'
+import { claimedAt, recorder } from '../../engine/stages/calls.js'
 import { intercepted } from '../../support/intercepted.js'
 import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
 

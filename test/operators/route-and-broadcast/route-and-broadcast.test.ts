@@ -21,7 +21,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failuresOf, untilAborted } from '../../stages/calls.js'
+import { failuresOf, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { filled } from '../../support/queues.js'
 

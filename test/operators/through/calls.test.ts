@@ -3,7 +3,7 @@ import { getEventListeners } from 'node:events'
 import { drain, mergeMap, run, through } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { claimedAt, never, recorder, untilAborted } from '../../stages/calls.js'
+import { claimedAt, never, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const save = mergeMap(() => wait(15), 2)

@@ -3,7 +3,7 @@ import { batch, drain, mapPayload, mergeMap, RetryAfter, run, through } from 'mi
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../stages/calls.js'
+import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 
 const save = mergeMap(() => {}, 1)

@@ -8,7 +8,7 @@ import type { Worker } from './worker.js'
 
 /** The quick tests that are about pipelines. The others would only make each survivor slower. */
 const TESTS =
-  /^test\/(operators|sinks|engine|stages|features(?!\/service-outages\/workflows)|marbles|broker|otel|queue|project\/house\/operators|sinks\/parts\.thorough|features\/service-outages\/waiting\.thorough|marbles\/cut\.thorough|engine\/lanes\/adaptive\/troubles\.thorough|project\/releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
+  /^test\/(operators|sinks|engine|features(?!\/service-outages\/workflows)|marbles|broker|otel|queue|project\/house\/operators|sinks\/parts\.thorough|features\/service-outages\/waiting\.thorough|engine\/rxjs\/results-cut\.thorough|engine\/adaptive\/troubles\.thorough|project\/releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
 const CACHE = '.cache/mutation'
 
 export interface Test extends Passed {

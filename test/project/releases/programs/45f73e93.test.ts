@@ -20,8 +20,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
+import { limitedApi } from '../../../engine/stages/limited-api.js'
 import { Random } from '../../../search/workload/random.js'
-import { limitedApi } from '../../../stages/limited-api.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
 
 it.each([

@@ -1,0 +1,215 @@
+/** `take` and its relatives end a source while later operators still hold its last messages. */
+import { batch, type Delivery, handle, mapPayload, merge, mergeMap, pipe, run, runWorker } from 'millrace'
+import { marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+
+type Step = rx.OperatorFunction<never, unknown>
+
+const isEven = ({ payload }: Delivery<number>) => payload % 2 === 0
+const slowly = (ms: number) => rx.concatMap((value) => wait(ms).then(() => value))
+const chain = (source: rx.Observable<unknown>, ...steps: Step[]): rx.Observable<unknown> =>
+  (pipe as (...parts: unknown[]) => rx.Observable<unknown>)(source, ...steps)
+
+/** An operator whose timer RxJS cannot see. */
+const ownDelay: Step = (source) =>
+  new rx.Observable((output) =>
+    source.subscribe({
+      next: (value) => void wait(10).then(() => output.next(value)),
+      complete: () => void wait(11).then(() => output.complete()),
+    }),
+  )
+
+const WAITS: Record<string, Step> = {
+  delay: rx.delay(10),
+  'a delay that is longer than the lease': rx.delay(45_000),
+  observeOn: rx.observeOn(rx.asyncScheduler),
+  'an async concatMap': slowly(10),
+  'an async concatMap whose calls together outlast the grace': slowly(6_000),
+  'an async mapPayload': mapPayload((payload) => wait(10).then(() => payload)),
+  'map and concatAll': rx.pipe(
+    rx.map((value) => rx.of(value).pipe(rx.delay(10))),
+    rx.concatAll(),
+  ),
+  "a user's operator": ownDelay,
+}
+
+const HANDLERS: Record<string, (work: (value: Delivery<number>) => Promise<void>) => Step> = {
+  'one lane': (work) => mergeMap(work, 1),
+  'eight lanes': (work) => mergeMap(work, 8),
+  handle: (work) => rx.mergeMap(handle(work), 3),
+  'lanes in each group': (work) =>
+    rx.pipe(
+      rx.groupBy(isEven),
+      rx.mergeMap((group) => pipe(group, mergeMap(work, 2))),
+    ),
+  'a function that acks by hand': (work) =>
+    rx.mergeMap(async (delivery: Delivery<number>) => {
+      await wait(1)
+      delivery.signal.throwIfAborted()
+      await work(delivery).then(delivery.ack)
+    }),
+}
+
+describe.each(Object.keys(WAITS))('take before %s', (name) => {
+  it.each(Object.keys(HANDLERS).flatMap((handler) => [1, 3].map((count) => [count, handler] as const)))(
+    'passes %i on to %s',
+    { tags: 'slow' },
+    (count, handler) =>
+      marbles(
+        async (helpers) => {
+          const { queue } = await numbers(helpers, 9)
+          const work = worker<number>(5)
+          const flow = chain(queue.source(), rx.take(count), WAITS[name], HANDLERS[handler](work))
+          await runWorker(flow, { handleSignals: false })
+          expect(work.done).toEqual(upTo(count))
+          expect(await queue.stats()).toMatchObject({ ready: 9 - count, claimed: 0 })
+        },
+        { maxFrames: 200_000 },
+      ),
+  )
+})
+
+describe('take before an operator that drops or keeps messages', () => {
+  const inGroups = (step: Step) => rx.pipe(rx.groupBy(isEven), rx.mergeMap(step))
+  const endless = rx.mergeWith(rx.NEVER)
+
+  it.each<[string, number[], ...Step[]]>([
+    ['filter', [0, 2], rx.filter(isEven)],
+    ['debounceTime', [3], rx.debounceTime(5)],
+    ['last', [3], rx.last()],
+    ['bufferCount', [0, 1, 2, 3], rx.bufferCount(3)],
+    ['switchMap', [3], rx.switchMap((value) => wait(5).then(() => value))],
+    ['an endless stream, and then filter', [0, 2], endless, rx.filter(isEven)],
+    ['an endless stream, and then bufferCount', [0, 1, 2], endless, rx.bufferCount(3)],
+    ['filter, and then an endless stream', [0, 2], rx.filter(isEven), rx.concatWith(rx.NEVER)],
+    ['an endless stream, and then debounceTime in groups', [2, 3], endless, inGroups(rx.debounceTime(5))],
+    ['an endless stream, and then filter in groups', [0, 2], endless, inGroups(rx.filter(isEven))],
+    ['filter, and then delay', [0, 2], rx.filter(isEven), rx.delay(10), endless],
+  ])('releases the others at once: %s', (_, handled, ...steps) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 9)
+      const work = worker<number>(5)
+      const running = run(chain(queue.source(), rx.take(4), ...steps, mergeMap(work, 4)), { signal: stopAt(60) })
+      await wait(50)
+      expect(await queue.stats()).toMatchObject({ ready: 9 - handled.length, claimed: 0 })
+      await running
+      expect([work.done, seen.warnings]).toEqual([handled, []])
+    }),
+  )
+
+  describe.each<[string, Step]>([
+    ['NEVER', rx.mergeMap(() => rx.NEVER)],
+    [
+      'NEVER in two operators',
+      rx.pipe(
+        rx.mergeMap((value) => (isEven(value) ? rx.NEVER : [value])),
+        rx.mergeMap(() => rx.NEVER),
+      ),
+    ],
+    ['an interval', rx.mergeMap(() => rx.interval(100).pipe(rx.ignoreElements()))],
+  ])('with %s as the inner Observable', (_, never) => {
+    it.each<[string, ...Step[]]>([['a handler', mergeMap(() => {}, 2)], ['no handler']])(
+      'and %s, releases the messages after the grace, at no cost',
+      (_, ...handler) =>
+        marbles(async (helpers) => {
+          const { queue } = await numbers(helpers, 2)
+          const source = queue.source({ credit: 2, graceMs: 3_000 })
+          const subscription = chain(source, rx.take(2), never, ...handler).subscribe()
+          await wait(3_200)
+          expect((await queue.peekPage({ state: 'ready' })).items.map(({ attempt }) => attempt)).toEqual([1, 1])
+          subscription.unsubscribe()
+        }),
+    )
+
+    it('ends at an unsubscribe', () =>
+      marbles(async (helpers) => {
+        const { queue } = await numbers(helpers, 2)
+        await run(
+          chain(queue.source({ graceMs: 10 }), rx.take(2), never, mergeMap(rx.noop, 2), rx.takeUntil(rx.timer(5))),
+        )
+        expect(rx.asyncScheduler.now()).toBe(15)
+        expect(await queue.stats()).toMatchObject({ ready: 2, claimed: 0 })
+      }))
+  })
+})
+
+it('take before an async mapPayload passes its last messages on to batch', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const work = worker<number>(5)
+    const steps = [rx.take(4), WAITS['an async mapPayload'], batch({ size: 3, withinMs: 50 }), mergeMap(work, 1)]
+    await run(chain(queue.source(), ...steps))
+    expect(work.done).toEqual(upTo(4))
+  }))
+
+it('a stop causes no warning while the message of take(1) is on its way to handle', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const steps = [rx.take(1), mapPayload(rx.identity), rx.delay(10), rx.mergeMap(handle(rx.noop))]
+    const { released } = await run(chain(queue.source(), ...steps), { signal: stopAt(5) })
+    expect([released, seen.warnings]).toEqual([1, []])
+  }))
+
+it('take after a stage lets a handler that has acked run for longer than the grace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 5)
+    const mail = ({ ack, signal }: Delivery<number>) => ack().then(() => wait(300).then(() => signal.aborted))
+    const stage = mapPayload(rx.identity, { concurrency: 2 })
+    const flow = pipe(queue.source({ graceMs: 10 }), stage, rx.take(2), mergeMap(mail, 2), rx.toArray())
+    expect(await rx.lastValueFrom(flow)).toEqual([false, false])
+  }))
+
+it('take in one input of a merge releases the messages that its stage has prepared', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 5)
+    const stage = mapPayload((payload) => wait(20).then(() => payload), { concurrency: 1 })
+    const both = merge([chain(queue.source(), stage, rx.take(1)), helpers.testQueue('').source()])
+    const running = run(chain(both, mergeMap(rx.noop, 2)), { signal: stopAt(200) })
+    await wait(100)
+    expect(await queue.stats()).toMatchObject({ ready: 4, claimed: 0 })
+    await running
+  }))
+
+it('takeUntil before a delayWhen that never opens releases its messages after one grace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    const steps = [rx.takeUntil(rx.timer(200)), rx.delayWhen(() => new rx.Subject()), mergeMap(rx.noop, 4)]
+    const subscription = chain(queue.source(), ...steps).subscribe()
+    await wait(10_201)
+    expect(await queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
+    subscription.unsubscribe()
+  }))
+
+describe('takeUntil before an async function', () => {
+  const cancel = rx.takeUntil<Delivery<number>>(rx.defer(() => rx.timer(5)))
+
+  it.each<[string, (work: Promise<unknown>) => rx.ObservableInput<unknown>]>([
+    ['plain', rx.identity],
+    ['with a timeout', (work) => rx.from(work).pipe(rx.timeout(1_000))],
+  ])('aborts work that acks by hand: %s', (_, wrap) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 2)
+      const untilAbort = ({ signal, release }: Delivery<number>) =>
+        wrap(rx.firstValueFrom(rx.fromEvent(signal, 'abort')).then(() => release()))
+      await rx.lastValueFrom(queue.source({ credit: 2 }).pipe(cancel, rx.mergeMap(untilAbort)))
+      expect(rx.asyncScheduler.now()).toBe(5)
+    }),
+  )
+
+  it('warns if that function passes the message on to the first call of handle', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 2)
+      const { acked } = await run(chain(queue.source(), cancel, slowly(10), rx.mergeMap(handle(rx.noop))))
+      expect([acked, seen.warnings]).toEqual([0, ['MILLRACE_STALLED']])
+    }))
+})
+
+it('take lets a handler under autoAck run for longer than the grace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 5)
+    const mail = ({ signal }: Delivery<number>) => wait(300).then(() => signal.aborted)
+    const flow = pipe(queue.source({ autoAck: true, graceMs: 10 }), rx.take(3), mergeMap(mail, 3), rx.toArray())
+    expect(await rx.lastValueFrom(flow)).toEqual([false, false, false])
+  }))

@@ -4,14 +4,14 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { consume } from 'millrace'
 import { brokerSource } from 'millrace/broker'
-import { numbers, type Rig, type RigQueue } from '../test/broker/rigs/rig.js'
+import { numbers, type Rig, type RigQueue } from '../test/support/broker/rigs/rig.js'
 import type { BrokerServer } from '../test/support/servers/brokers.js'
 import { runBench } from './support/runner.js'
 import type { Contender, Scenario } from './support/scenario.js'
 import { chosen, ROUNDS, scaled } from './support/trial.js'
 
 execFileSync(process.execPath, ['scripts/setup.mjs', '--brokers'], { stdio: 'inherit' })
-const { RIGS } = await import('../test/broker/rigs/all.js')
+const { RIGS } = await import('../test/support/broker/rigs/all.js')
 
 type Handler = (payload: number) => Promise<unknown>
 type Work = (queue: RigQueue, count: number, handle: Handler) => Promise<void>
@@ -83,7 +83,7 @@ await runBench({
   payload: 'a number',
   durability: 'files on RabbitMQ and JetStream, none on the emulator of SQS',
   packages: ['millrace'],
-  notes: [`${LANES} lanes. test/broker/clients/package.json has the versions of the clients.`],
+  notes: [`${LANES} lanes. test/support/clients/package.json has the versions of the clients.`],
   rounds: ROUNDS,
   scenarios: chosen(RIGS.flatMap(scenariosOf)),
 })

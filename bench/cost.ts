@@ -3,7 +3,7 @@
  *
  * Words choose the scenarios: `rows:`, `messages:`, `downloads:`, `keys:` or `batches:`.
  */
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { installPeers } from './support/peers.js'
 import { buildCommit, contender } from './support/release/beside.js'
 import type { Job } from './support/release/child.js'

@@ -11,7 +11,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ETCD, POSTGRES, pathOf, REDIS } from '../scripts/programs.js'
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { checkPages, writePages } from './support/figures/pages.js'
 import { PLAN, type Run, type Setting, type StepName } from './support/figures/plan.js'
 import { Results } from './support/figures/results.js'

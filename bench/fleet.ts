@@ -7,7 +7,7 @@
  * speed, which needs a large machine. A factor above `USUAL_SLOW` helps on a busy one.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { GOALS, type Lookup } from './support/fleet/goals.js'
 import {
   COLUMNS,

@@ -4,7 +4,7 @@
  * Four processes have 24 lanes each, and claim 500 jobs ahead. `--beside COMMIT` adds an earlier build.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { installPeers, installServers } from './support/peers.js'
 import type { Entrant } from './support/recommended/entrants.js'
 import { Fleet, type Load } from './support/recommended/fleet.js'

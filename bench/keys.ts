@@ -3,7 +3,7 @@
  *
  * Words choose the scenarios: `keys prefetch redis`, `keys ordered` or `keys ageing`.
  */
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { installPeers, installServers } from './support/peers.js'
 import type { Tuning } from './support/recommended/entrants.js'
 import { contender, type Load } from './support/recommended/fleet.js'

@@ -4,7 +4,7 @@
  * Words choose the rows: `release-rates worker redis`, `release-rates pipeline`, or `release-rates memory closures --rounds 41`.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
 import { Server } from './support/redis/server.js'
 import { besideCommit, contender, type Store } from './support/release/beside.js'

@@ -6,7 +6,7 @@
  * Processor time suffers little from a busy machine, but confirm a marked load by running it alone.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/project/releases/live/build-release.js'
+import { ROOT } from '../test/support/releases/live/build-release.js'
 import { headerOf } from './support/header.js'
 import { installServers } from './support/peers.js'
 import { STORES, type Store } from './support/recommended/stores.js'

@@ -9,10 +9,10 @@ import { brokerConformance } from 'millrace/testing'
 import { afterAll, describe, expect, it } from 'vitest'
 import { moveJobs } from '../../examples/brokers/from-bullmq.js'
 import { redisStream } from '../../examples/brokers/redis-streams.js'
-import { programOf } from '../project/examples/recipes/excerpt.js'
+import { BullQueue } from '../support/clients/bullmq.js'
+import { programOf } from '../support/examples/recipes/excerpt.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { BullQueue } from './clients/bullmq.js'
 
 ignoreStalls()
 const server = await startRedis()

@@ -4,9 +4,9 @@ import { batch, consume, type Delivery, mapPayload, mergeMap, oneAtATime, pipe, 
 import { brokerSource } from 'millrace/broker'
 import type { Observable } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { numbers, type RigQueue } from '../support/broker/rigs/rig.js'
 import { gate, until } from '../support/wait.js'
 import { LONG_LEASE_MS } from './promises.system.js'
-import { numbers, type RigQueue } from './rigs/rig.js'
 
 type Work = (deliveries: Delivery<number> | Delivery<number>[]) => Promise<void>
 

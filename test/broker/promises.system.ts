@@ -8,6 +8,7 @@ import { brokerSource } from 'millrace/broker'
 import { brokerConformance } from 'millrace/testing'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { REAL_CLOCK } from '../../src/contract/clock.js'
+import { numbers, type Rig, type RigQueue } from '../support/broker/rigs/rig.js'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
 import type { BrokerServer } from '../support/servers/brokers.js'
@@ -15,7 +16,6 @@ import { ignoreStalls } from '../support/steady-clock.js'
 import { gate, until } from '../support/wait.js'
 import { expectNoLostDelivery, INTERRUPTIONS, MESSAGES } from './interruptions.js'
 import { sendOdd } from './rigs/odd-messages.js'
-import { numbers, type Rig, type RigQueue } from './rigs/rig.js'
 
 export const SHORT_LEASE_MS = 3_000
 /** No test lasts as long, so a claim that is left never comes back. */

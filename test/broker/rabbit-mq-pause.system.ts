@@ -4,9 +4,9 @@ import { brokerSource, rabbitMq } from 'millrace/broker'
 import { BehaviorSubject } from 'rxjs'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { REAL_CLOCK } from '../../src/contract/clock.js'
+import { numbers } from '../support/broker/rigs/rig.js'
 import { gate, until } from '../support/wait.js'
 import { type Connection, declareQueue } from './rabbit-mq-queue.js'
-import { numbers } from './rigs/rig.js'
 
 const QUORUM = { 'x-queue-type': 'quorum', 'x-delivery-limit': 20 }
 

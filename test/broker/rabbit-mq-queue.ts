@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq } from 'millrace/broker'
 import { onTestFinished, vi } from 'vitest'
-import type { clients } from './clients/index.js'
+import type { clients } from '../support/clients/index.js'
 
 export type Connection = Awaited<ReturnType<typeof clients.connectAmqp>>
 

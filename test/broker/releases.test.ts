@@ -3,7 +3,7 @@ import { circuitBreaker, type Delivery, flatMapPayload, mapPayload, mergeMap, pi
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, Subject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { failsAfter, frames } from '../marbles/handlers.js'
+import { failsAfter, frames } from '../support/marbles/handlers.js'
 import { expectNoLostDelivery, INTERRUPTIONS } from './interruptions.js'
 
 const broker = { onWarning() {} }

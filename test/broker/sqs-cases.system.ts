@@ -3,9 +3,9 @@ import { consume, type Delivery, deadLetter, mergeMap, pipe, Queue, retryLater, 
 import { brokerSource, sqs } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { numbers } from '../support/broker/rigs/rig.js'
+import { openSqs, type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.js'
 import { pause } from '../support/real-time.js'
-import { numbers } from './rigs/rig.js'
-import { openSqs, type SqsQueue, setRedrive } from './rigs/sqs.js'
 import { passesFifoBatchCases } from './sqs-fifo-batch.system.js'
 
 const untilEmpty = { until: 'empty' } as const

@@ -1,9 +1,9 @@
 import { batch, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { numbers } from '../support/broker/rigs/rig.js'
+import { openSqs, sqsRig } from '../support/broker/rigs/sqs.js'
 import { keepsPromises, LONG_LEASE_MS } from './promises.system.js'
-import { numbers } from './rigs/rig.js'
-import { openSqs, sqsRig } from './rigs/sqs.js'
 import { passesSqsCases } from './sqs-cases.system.js'
 
 const { port } = await keepsPromises(sqsRig)

@@ -4,7 +4,7 @@ import { consume, type Delivery } from 'millrace'
 import { type Broker, brokerSource } from 'millrace/broker'
 import { openTelemetry } from 'millrace/otel'
 import { expect } from 'vitest'
-import { startSdk } from '../otel/sdk.js'
+import { startSdk } from '../support/otel/sdk.js'
 import { LONG_LEASE_MS } from './promises.system.js'
 
 const PRODUCER = { traceId: '7e57ab1e7e57ab1e7e57ab1e7e57ab1e', spanId: '00000000000000a1' }

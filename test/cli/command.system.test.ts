@@ -10,13 +10,13 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { EtcdClient } from '../../src/sources/etcd/client/client.js'
+import { bury, millrace } from '../support/cli/in-process.js'
+import { bundleCommand, start } from '../support/cli/running.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { bury, millrace } from './in-process.js'
-import { bundleCommand, start } from './running.js'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { NonRetryableError, Task, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { outage, workOn } from '../diagnosis/shop.js'
-import { operatorOf } from '../http/routes/operator.js'
+import { millrace, openStore } from '../support/cli/in-process.js'
+import { outage, workOn } from '../support/diagnosis/shop.js'
+import { operatorOf } from '../support/http/routes/operator.js'
 import { until } from '../support/wait.js'
-import { all, range } from '../workflow/world.js'
-import { millrace, openStore } from './in-process.js'
+import { all, range } from '../support/workflow/world.js'
 
 it('shows the timeline of a failed run, and retries the run', { tags: 'slow' }, async () => {
   const { url, backend } = await openStore()

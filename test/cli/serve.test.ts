@@ -5,7 +5,7 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
-import { watchMemory } from '../http/monitor/rig.js'
+import { watchMemory } from '../support/http/monitor/rig.js'
 import { gate, tick } from '../support/wait.js'
 
 beforeEach(() => void vi.stubEnv('MILLRACE_KEY', undefined))

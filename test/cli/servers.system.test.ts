@@ -10,6 +10,7 @@ import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { bundleCommand, start } from '../support/cli/running.js'
 import { writeCertificate } from '../support/servers/certificate.js'
 import { ROOT, startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
@@ -18,7 +19,6 @@ import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { bundleCommand, start } from './running.js'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { failKeys } from '../diagnosis/failing-keys.js'
-import { outage, shop, workOn } from '../diagnosis/shop.js'
+import { millrace, openStore, paste } from '../support/cli/in-process.js'
+import { failKeys } from '../support/diagnosis/failing-keys.js'
+import { outage, shop, workOn } from '../support/diagnosis/shop.js'
 import { upTo } from '../support/pipelines.js'
-import { millrace, openStore, paste } from './in-process.js'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', {
   tags: 'slow',

@@ -4,9 +4,9 @@ import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startStores } from '../project/releases/stores/stores.js'
-import { bury, openStore } from './in-process.js'
-import { bundleCommand, start } from './running.js'
+import { bury, openStore } from '../support/cli/in-process.js'
+import { bundleCommand, start } from '../support/cli/running.js'
+import { startStores } from '../support/releases/stores/stores.js'
 
 const [{ program, millrace, atTerminal }, { written }] = await Promise.all([bundleCommand(), startStores()])
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { KINDS, startStores } from '../project/releases/stores/stores.js'
+import { millrace } from '../support/cli/in-process.js'
+import { KINDS, startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { millrace } from './in-process.js'
 
 ignoreStalls()
 

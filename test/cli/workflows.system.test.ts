@@ -3,9 +3,9 @@ import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { shellWord } from '../../src/contract/safe-text.js'
-import { KINDS, startStores } from '../project/releases/stores/stores.js'
+import { millrace } from '../support/cli/in-process.js'
+import { KINDS, startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { millrace } from './in-process.js'
 
 ignoreStalls()
 

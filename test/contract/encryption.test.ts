@@ -10,7 +10,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { all } from '../../src/testing/conformance/wait.js'
-import { refusal, served } from '../http/client.js'
+import { refusal, served } from '../support/http/client.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 
 const page = readFileSync(new URL('../../docs/manual/encryption.md', import.meta.url), 'utf8')

@@ -1,8 +1,8 @@
 /** Fills a queue by the verbs of producers and workers, with each kind of message and with odd text. */
 import type { Backend } from 'millrace'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from 'millrace/driver'
-import type { Random } from '../search/workload/random.js'
 import { DriverClient } from '../support/driver-client.js'
+import type { Random } from '../support/random.js'
 import { until } from '../support/wait.js'
 import { DAY_MS } from './shop.js'
 

@@ -1,10 +1,10 @@
 import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { startStores } from '../project/releases/stores/stores.js'
+import { shop, startAll } from '../support/diagnosis/shop.js'
+import { startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { viewOf } from '../workflow/world.js'
-import { shop, startAll } from './shop.js'
+import { viewOf } from '../support/workflow/world.js'
 
 ignoreStalls()
 

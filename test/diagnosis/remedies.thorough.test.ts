@@ -5,8 +5,16 @@
 import { type Finding, oneAtATime, RetryAfter } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { bannersOf } from '../../src/diagnosis/banners.js'
+import {
+  type Deployment,
+  forAcme,
+  hang,
+  type Plan,
+  refuse,
+  taking,
+  withDeployment,
+} from '../support/diagnosis/deployment.js'
 import { upTo, wait } from '../support/pipelines.js'
-import { type Deployment, forAcme, hang, type Plan, refuse, taking, withDeployment } from './deployment.js'
 
 const HEALTHY = { call: taking(200) }
 

@@ -5,8 +5,8 @@ import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
 import { deferred } from '../../src/engine/async/deferred.js'
 import { retryFailedRun } from '../../src/repair/retry-runs.js'
 import { retryStep } from '../../src/repair/retry-step.js'
+import { shop, workOn } from '../support/diagnosis/shop.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
-import { shop, workOn } from './shop.js'
 
 aroundEach(onFakeClock)
 

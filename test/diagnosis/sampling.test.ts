@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { clockOf } from '../../src/contract/clock.js'
 import { diagnoseQueue } from '../../src/diagnosis/sampling.js'
-import { watchMemory } from '../http/monitor/rig.js'
+import { watchMemory } from '../support/http/monitor/rig.js'
 
 it.each([
   { readMs: 0, arrivals: 0, samples: 5 },

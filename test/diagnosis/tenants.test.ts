@@ -4,8 +4,8 @@ import { runInNewContext } from 'node:vm'
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
 import { Outcomes } from '../../src/engine/events/outcomes.js'
+import { hang, type Plan, refuse, taking, withDeployment } from '../support/diagnosis/deployment.js'
 import { upTo, wait } from '../support/pipelines.js'
-import { hang, type Plan, refuse, taking, withDeployment } from './deployment.js'
 
 const NOTE = { code: 'failing', severity: 'note', sentence: expect.stringMatching(/^Key "acme" has failed for/) }
 const saying = (words: RegExp) => ({ sentence: expect.stringMatching(words) })

@@ -1,7 +1,7 @@
 import { type Details, readDetails, type Sample } from '../../src/diagnosis/evidence.js'
 import { findingsOf } from '../../src/diagnosis/findings.js'
 import { openQueueOf } from '../../src/engine/store/open-queue.js'
-import { frames } from '../marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.js'
 
 /** Samples as the dashboard does, and answers the last findings. */
 export async function watch(queue, seconds) {

@@ -2,8 +2,8 @@ import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
+import { shop, startAll } from '../support/diagnosis/shop.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
-import { shop, startAll } from './shop.js'
 
 aroundEach(onFakeClock)
 

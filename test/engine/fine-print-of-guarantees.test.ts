@@ -12,6 +12,7 @@ import {
 } from 'millrace'
 import { bufferCount } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { numbers, upTo, wait, worker } from '../support/pipelines.js'
 import {
   FAILURES,
   inHours,
@@ -22,10 +23,9 @@ import {
   runFor,
   SECOND,
   service,
-} from '../features/service-outages/kit.js'
-import { fileOf } from '../features/splits/kit.js'
-import { numbers, upTo, wait, worker } from '../support/pipelines.js'
-import { inVirtualTime } from '../workflow/world.js'
+} from '../support/service-outages/kit.js'
+import { fileOf } from '../support/splits/kit.js'
+import { inVirtualTime } from '../support/workflow/world.js'
 
 it.each([
   ['an attempt', () => {}, 2],

@@ -3,7 +3,7 @@ import { type DashboardOptions, dashboard, runEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { workOn } from '../diagnosis/shop.js'
+import { workOn } from '../support/diagnosis/shop.js'
 import { until } from '../support/wait.js'
 
 /** The run `r` fails once, emits a value, and waits. The dashboard lacks its codec. */

@@ -3,8 +3,8 @@ import { bytes } from 'millrace'
 import { type HttpOptions, serve } from 'millrace/http'
 import { describe, expect, it, vi } from 'vitest'
 import { decodeToken, encodeToken } from '../../src/http/wire.js'
+import { clientOf, refusal, served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.js'
 import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.js'
-import { clientOf, refusal, served, socketPair, untilNoConsumer, untilWaiting } from './client.js'
 
 const GLOBALS = [Request, Response]
 

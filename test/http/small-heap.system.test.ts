@@ -5,11 +5,11 @@ import { Queue } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { backendOf } from '../support/http/backends.js'
+import { clientOf } from '../support/http/client.js'
 import { scaled } from '../support/scale.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
-import { backendOf } from './backends.js'
-import { clientOf } from './client.js'
 
 /** All payloads together are larger than the heap. */
 const [COUNT, HEAP_MB] = [40, 32]

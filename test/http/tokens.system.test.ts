@@ -8,14 +8,14 @@ import { openQueueOf } from '../../src/engine/store/open-queue.js'
 import { decodeToken, encodeToken } from '../../src/http/wire.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { backendOf } from '../support/http/backends.js'
+import { clientOf, refusal, served, tokensOf, untilNoConsumer } from '../support/http/client.js'
 import { expectStats, queueOn } from '../support/queues.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
-import { backendOf } from './backends.js'
-import { clientOf, refusal, served, tokensOf, untilNoConsumer } from './client.js'
 
 ignoreStalls()
 

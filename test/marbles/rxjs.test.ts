@@ -23,8 +23,8 @@ import {
   toArray,
 } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { takeRest } from './cancelling.js'
-import { counts, frames, takes } from './handlers.js'
+import { takeRest } from '../support/marbles/cancelling.js'
+import { counts, frames, takes } from '../support/marbles/handlers.js'
 
 const never = mergeMap(() => NEVER, 1)
 

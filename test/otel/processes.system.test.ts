@@ -7,7 +7,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
-import { startSdk } from './sdk.js'
+import { startSdk } from '../support/otel/sdk.js'
 
 const worker = await bundled(new URL('./children/worker.ts', import.meta.url))
 

@@ -8,11 +8,11 @@ import { contextOf, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { backendOfTest } from '../features/middleware/kit.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
+import { backendOfTest } from '../support/middleware/kit.js'
+import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from '../support/otel/sdk.js'
 import { gate, tick } from '../support/wait.js'
-import { aborted, all } from '../workflow/world.js'
-import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from './sdk.js'
+import { aborted, all } from '../support/workflow/world.js'
 
 const traced = (more: Partial<QueueOptions<unknown>> = {}) => ({
   backend: backendOfTest(),

@@ -1,9 +1,9 @@
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { it, onTestFinished } from 'vitest'
+import { addDeadLetters } from '../support/page/stores.js'
+import { serve, useBrowser } from '../support/page/tab.system.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { addDeadLetters } from './stores.js'
-import { serve, useBrowser } from './tab.system.js'
 
 const { open } = useBrowser()
 

@@ -6,11 +6,11 @@ import { faultyBackend } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import type { Locator } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { listening } from '../http/mounted/mounts.js'
+import { listening } from '../support/http/mounted/mounts.js'
+import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from '../support/page/stores.js'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.system.js'
 import { expectStats } from '../support/queues.js'
 import { pause } from '../support/real-time.js'
-import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from './stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from './tab.system.js'
 
 const { open, newTab } = useBrowser()
 

@@ -3,9 +3,9 @@ import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import type { Locator } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { workOn } from '../diagnosis/shop.js'
-import { addDeadLetters, onSqlite } from './stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from './tab.system.js'
+import { workOn } from '../support/diagnosis/shop.js'
+import { addDeadLetters, onSqlite } from '../support/page/stores.js'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.system.js'
 
 const { newTab } = useBrowser()
 

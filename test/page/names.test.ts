@@ -2,7 +2,7 @@
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { urlOf } from '../../src/page/text/address.js'
-import { operatorOf, storeOf } from '../http/routes/operator.js'
+import { operatorOf, storeOf } from '../support/http/routes/operator.js'
 import { queueOn } from '../support/queues.js'
 
 it.each(['.', '..', '...', ',..', '%2E%2E', '../..'])('reaches all that has the name %s', async (name) => {

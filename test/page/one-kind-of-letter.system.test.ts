@@ -1,8 +1,8 @@
 /** A routed letter looks like any other dead letter in Chromium, and each Purge button deletes what stands beside it. */
 import { deadLetter, mergeMap, Queue, retryLater, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { addDeadLetters, idsOf, onSqlite } from './stores.js'
-import { NARROW, serve, type Tab, useBrowser, WIDE } from './tab.system.js'
+import { addDeadLetters, idsOf, onSqlite } from '../support/page/stores.js'
+import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.system.js'
 
 const { open } = useBrowser()
 const focusOf = (tab: Tab) => tab.page.locator(':focus')

@@ -6,8 +6,8 @@ import { Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { claim, onSqlite, workOnOrders } from './stores.js'
-import { NARROW, serve, useBrowser } from './tab.system.js'
+import { claim, onSqlite, workOnOrders } from '../support/page/stores.js'
+import { NARROW, serve, useBrowser } from '../support/page/tab.system.js'
 
 const { open } = useBrowser()
 const LEAP_DAY = { cron: '0 0 29 2 *' }

@@ -4,8 +4,8 @@ import { broadcast, bulkhead, mapPayload, mergeMap, pipe, Queue, rateLimit, run 
 import { expect, it, onTestFinished } from 'vitest'
 import { readPipelines } from '../../src/diagnosis/pipelines.js'
 import { range } from '../../src/testing/conformance/wait.js'
-import { onServer, onSqlite } from './stores.js'
-import { NARROW, serve, useBrowser, WIDE } from './tab.system.js'
+import { onServer, onSqlite } from '../support/page/stores.js'
+import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.system.js'
 
 const { open } = useBrowser()
 const MARKUP = '<img src=x onerror=alert(1)>'

@@ -1,8 +1,8 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { onSqlite } from './stores.js'
-import { serve, useBrowser } from './tab.system.js'
+import { onSqlite } from '../support/page/stores.js'
+import { serve, useBrowser } from '../support/page/tab.system.js'
 
 const { open } = useBrowser()
 

@@ -2,9 +2,9 @@
 import { Outage, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { workOn } from '../diagnosis/shop.js'
-import { onSqlite } from './stores.js'
-import { serve, useBrowser } from './tab.system.js'
+import { workOn } from '../support/diagnosis/shop.js'
+import { onSqlite } from '../support/page/stores.js'
+import { serve, useBrowser } from '../support/page/tab.system.js'
 
 const { open } = useBrowser()
 

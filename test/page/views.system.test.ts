@@ -2,11 +2,11 @@
 import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { outage } from '../diagnosis/shop.js'
-import { sendMails } from '../features/history/mails.js'
+import { outage } from '../support/diagnosis/shop.js'
+import { sendMails } from '../support/history/mails.js'
+import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from '../support/page/stores.js'
+import { serve, useBrowser } from '../support/page/tab.system.js'
 import { expectStats } from '../support/queues.js'
-import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
-import { serve, useBrowser } from './tab.system.js'
 
 const { open, newTab } = useBrowser()
 const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)

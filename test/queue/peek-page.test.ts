@@ -2,8 +2,8 @@
 import { InvalidOptionError, type PageState, type Queue, UnsupportedError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../project/releases/stores/stores.js'
 import { memoryQueue, queueOn } from '../support/queues.js'
+import { startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 
 ignoreStalls()

@@ -7,7 +7,7 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { pino } from '../broker/clients/pino.js'
+import { pino } from '../support/clients/pino.js'
 import { memoryQueue } from '../support/queues.js'
 import { reservePort } from '../support/servers/free-ports.js'
 

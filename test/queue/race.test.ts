@@ -3,7 +3,7 @@ import { delay, race } from 'abort-controller-x'
 import { merge } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
 
 const NEVER = new AbortController().signal

@@ -1,7 +1,7 @@
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, expect, it } from 'vitest'
 import { retryStep } from '../../src/repair/retry-step.js'
-import { shop } from '../diagnosis/shop.js'
+import { shop } from '../support/diagnosis/shop.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 
 aroundEach(onFakeClock)

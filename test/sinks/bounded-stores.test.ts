@@ -1,9 +1,9 @@
 /** Queues with a bound as targets, on each real store. */
 import { flatMapPayload, pipe, toQueue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../project/releases/stores/stores.js'
 import { upTo } from '../support/pipelines.js'
 import { expectStats, queueOn } from '../support/queues.js'
+import { startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 

@@ -5,7 +5,7 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { programOf } from '../project/examples/recipes/excerpt.js'
+import { programOf } from '../support/examples/recipes/excerpt.js'
 import { wait } from '../support/pipelines.js'
 
 function abortAt(frame: number | undefined): AbortSignal {

@@ -1,9 +1,9 @@
 /** The harm of keys on a queue without `perKey`, which the warning and the manual name. */
 import { expect, it } from 'vitest'
-import { untilAborted } from '../engine/stages/calls.js'
-import { inHours, MINUTE } from '../features/service-outages/kit.js'
 import { stopAt, upTo, wait } from '../support/pipelines.js'
 import { memoryQueue } from '../support/queues.js'
+import { inHours, MINUTE } from '../support/service-outages/kit.js'
+import { untilAborted } from '../support/stages/calls.js'
 
 async function workOnSlowJobs(settings: object): Promise<{ claimed: number; warnings: string }> {
   const warnings: string[] = []

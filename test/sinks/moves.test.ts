@@ -4,9 +4,9 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { listed } from '../features/splits/kit.js'
 import { intercepted } from '../support/intercepted.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
+import { listed } from '../support/splits/kit.js'
 
 const EMPTY = { until: 'empty' } as const
 const rowsOf = (queue, count: number) =>

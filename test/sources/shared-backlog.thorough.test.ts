@@ -1,9 +1,9 @@
 /** The test ends each call itself, so the speed of the machine changes no count. `bench/full-keys.ts` measures the time. */
 import { batch, bulkhead, drain, mergeMap, pipe } from 'millrace'
 import { expect, it } from 'vitest'
-import { startStores } from '../project/releases/stores/stores.js'
 import { upTo } from '../support/pipelines.js'
 import { queueOn } from '../support/queues.js'
+import { startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 

@@ -5,7 +5,7 @@ import { finalize, NEVER } from 'rxjs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { StoredMessage } from '../../src/contract/driver.js'
 import { type Findings, verify } from '../../src/testing/sweep-checks.js'
-import { takes } from '../marbles/handlers.js'
+import { takes } from '../support/marbles/handlers.js'
 
 const none = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 

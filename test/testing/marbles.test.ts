@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { defer, delay, firstValueFrom, NEVER, of, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { takes } from '../marbles/handlers.js'
+import { takes } from '../support/marbles/handlers.js'
 import { tick } from '../support/wait.js'
 
 describe('a marble test', () => {

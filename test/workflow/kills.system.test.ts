@@ -14,8 +14,8 @@ import { scaled } from '../support/scale.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { ignoreStalls } from '../support/steady-clock.js'
+import { all, World } from '../support/workflow/world.js'
 import { type Begun, closuresOf, EVERY_MS, endOf, MESSAGES_OF_RUN, openApp } from './children/app.js'
-import { all, World } from './world.js'
 
 ignoreStalls()
 

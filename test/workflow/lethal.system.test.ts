@@ -7,13 +7,13 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { ATTEMPTS } from '../../src/contract/names.js'
-import { freshPath } from '../sources/sqlite/rig.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { endLeases } from '../support/end-leases.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { freshPath } from '../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../support/steady-clock.js'
-import { until } from './world.js'
+import { until } from '../support/workflow/world.js'
 
 ignoreStalls()
 

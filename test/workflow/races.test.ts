@@ -4,7 +4,7 @@ import { NonRetryableError, type Run, Task, Workflow } from 'millrace/workflow'
 import type { SchedulerLike } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { gate } from '../support/wait.js'
-import { all, inVirtualTime, until, untilStep, viewOf, wait } from './world.js'
+import { all, inVirtualTime, until, untilStep, viewOf, wait } from '../support/workflow/world.js'
 
 const LEASE_MS = 1_000
 

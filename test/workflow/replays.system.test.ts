@@ -4,12 +4,12 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, describe, expect, it } from 'vitest'
-import { freshPath } from '../sources/sqlite/rig.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { freshPath } from '../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../support/steady-clock.js'
+import { on } from '../support/workflow/world.js'
 import { callsOfFanOut } from './fan-out.js'
-import { on } from './world.js'
 
 ignoreStalls()
 

@@ -5,13 +5,13 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import pg from 'pg'
 import { afterAll, describe, expect, it } from 'vitest'
-import { freshPath } from '../sources/sqlite/rig.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { freshPath } from '../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../support/steady-clock.js'
+import { on } from '../support/workflow/world.js'
 import { CASES } from './cases/index.js'
-import { on } from './world.js'
 
 ignoreStalls()
 

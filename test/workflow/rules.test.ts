@@ -1,7 +1,7 @@
 import { describe } from 'vitest'
 import { itSlowIf } from '../support/slow.js'
+import { inVirtualTime } from '../support/workflow/world.js'
 import { CASES } from './cases/index.js'
-import { inVirtualTime } from './world.js'
 
 const it = itSlowIf(/2,500|large/)
 

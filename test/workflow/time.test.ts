@@ -3,7 +3,7 @@ import { type Run, Task, Workflow } from 'millrace/workflow'
 import { filter } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { scaled } from '../support/scale.js'
-import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from './world.js'
+import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from '../support/workflow/world.js'
 
 describe('the timers of a run', () => {
   it('sleep for a week in two activations', { tags: 'slow' }, () =>

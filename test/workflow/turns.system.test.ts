@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../project/releases/stores/stores.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { startStores } from '../support/releases/stores/stores.js'
 import { scaled } from '../support/scale.js'
 import { ignoreStalls } from '../support/steady-clock.js'
+import { all, on, range, until, World } from '../support/workflow/world.js'
 import type { Kind } from './children/limited.js'
-import { all, on, range, until, World } from './world.js'
 
 ignoreStalls()
 

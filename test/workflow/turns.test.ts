@@ -2,7 +2,17 @@
 import { Queue } from 'millrace'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { counted, DAY, inVirtualTime, range, until, untilQueued, untilStep, viewOf, wait } from './world.js'
+import {
+  counted,
+  DAY,
+  inVirtualTime,
+  range,
+  until,
+  untilQueued,
+  untilStep,
+  viewOf,
+  wait,
+} from '../support/workflow/world.js'
 
 /** `turns.system.test.ts` has 10,000. */
 const BACKLOG = 200

@@ -3,7 +3,7 @@
  * connection of its own. All run in this process, so their processor time is that of the process.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ROOT } from '../../../test/project/releases/live/build-release.js'
+import { ROOT } from '../../../test/support/releases/live/build-release.js'
 import { fill } from '../messages.js'
 import { buildInTemp, importFrom, LAST_RELEASE } from '../release/last.js'
 import type { Contender, Sample, Scenario } from '../scenario.js'

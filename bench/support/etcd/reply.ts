@@ -1,5 +1,5 @@
 /** Counts the round trips of a large reply. A proxy makes each so slow that the time of a read tells their number. */
-import { ROOT } from '../../../test/project/releases/live/build-release.js'
+import { ROOT } from '../../../test/support/releases/live/build-release.js'
 import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.js'
 import { documentOf } from '../messages.js'
 import { buildInTemp, importFrom, LAST_RELEASE } from '../release/last.js'

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { buildRelease } from '../../../test/project/releases/live/build-release.js'
+import { buildRelease } from '../../../test/support/releases/live/build-release.js'
 import { LAST_RELEASE } from '../release/last.js'
 import type { Library } from './millrace.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { Backend } from 'millrace'
-import { ROOT } from '../../../test/project/releases/live/build-release.js'
+import { ROOT } from '../../../test/support/releases/live/build-release.js'
 import { recipe } from '../etcd/recipe.js'
 import type { Payload } from '../messages.js'
 import { importPeer } from '../peers.js'

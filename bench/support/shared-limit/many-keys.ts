@@ -1,7 +1,7 @@
 /** The crawler of the manual on one store: the calls under a shared limit with many keys, beside those under a local limit. */
 import { setTimeout } from 'node:timers/promises'
 import { type Backend, mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
-import { type Call, peakOf } from '../../../test/operators/rate-limit/windows.js'
+import { type Call, peakOf } from '../../../test/support/operators/rate-limit/windows.js'
 import { spreadOf } from '../statistics.js'
 import { isTrial, scaled } from '../trial.js'
 

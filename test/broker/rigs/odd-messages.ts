@@ -2,10 +2,10 @@
 import { isUtf8 } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import type { OddMessage } from 'millrace/testing'
-import { clients } from '../clients/index.js'
-import type { NatsQueue } from './nats.js'
-import type { RigQueue } from './rig.js'
-import type { SqsQueue } from './sqs.js'
+import type { NatsQueue } from '../../support/broker/rigs/nats.js'
+import type { RigQueue } from '../../support/broker/rigs/rig.js'
+import type { SqsQueue } from '../../support/broker/rigs/sqs.js'
+import { clients } from '../../support/clients/index.js'
 
 export function sendOdd(queue: RigQueue, port: number, name: string, message: OddMessage): Promise<boolean> {
   if ('url' in queue) return toSqs(queue as SqsQueue, message)

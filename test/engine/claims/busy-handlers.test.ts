@@ -5,7 +5,7 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { REAL_CLOCK } from '../../../src/contract/clock.js'
 import { wait } from '../../support/pipelines.js'
-import { inVirtualTime } from '../../workflow/world.js'
+import { inVirtualTime } from '../../support/workflow/world.js'
 
 const never = () => new Promise<never>(() => {})
 

@@ -1,8 +1,8 @@
 import { concatMap, type Delivery, drain, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
 import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
 

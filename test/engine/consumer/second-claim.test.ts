@@ -4,7 +4,7 @@ import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type Queue
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, type Observable, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, pipelined, takes } from '../../marbles/handlers.js'
+import { frames, pipelined, takes } from '../../support/marbles/handlers.js'
 import { scaled } from '../../support/scale.js'
 
 const BACKLOG = '(abcdefghijklmnopqrst)'

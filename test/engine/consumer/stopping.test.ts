@@ -1,9 +1,9 @@
 import { mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { Consumption, takeRest, WAYS } from '../../marbles/cancelling.js'
-import { frames } from '../../marbles/handlers.js'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
+import { Consumption, takeRest, WAYS } from '../../support/marbles/cancelling.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
 import { gate } from '../../support/wait.js'
 

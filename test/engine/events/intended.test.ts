@@ -19,8 +19,8 @@ import { marbles } from 'millrace/testing'
 import { NonRetryableError, type Run, Schedules, Workflow } from 'millrace/workflow'
 import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
-import { recordWarnings } from '../../marbles/warnings.js'
+import { frames } from '../../support/marbles/handlers.js'
+import { recordWarnings } from '../../support/marbles/warnings.js'
 
 const SOURCES = join(import.meta.dirname, '../../../src')
 const TABLE = join('contract', 'warning-codes.ts')

@@ -2,7 +2,7 @@
 import { oneAtATime, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { hang, type Plan, refuse, withDeployment } from '../../diagnosis/deployment.js'
+import { hang, type Plan, refuse, withDeployment } from '../../support/diagnosis/deployment.js'
 import { upTo, wait } from '../../support/pipelines.js'
 
 async function warningsOf(plan: Partial<Plan>, deploys: number): Promise<string[]> {

@@ -14,8 +14,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
 import { onFakeClock } from '../../support/fake-clock.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { memoryQueue } from '../../support/queues.js'
 
 const NEVER = new Promise<never>(() => {})

@@ -6,7 +6,7 @@ import { type Delivery, type Flow, type MillraceWarning, merge, pipe, toReadable
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { take } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { stopAt } from '../../support/pipelines.js'
 
 type Rows = Flow<Delivery<number>>

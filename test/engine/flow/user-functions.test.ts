@@ -1,7 +1,7 @@
 import { batch, collect, consume, type Delivery, deadLetter, json, mergeMap, pipe, Queue, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { expectStats, filled, memoryQueue, queueOn } from '../../support/queues.js'
 
 function schemaOf<T>(validate: (value: unknown) => { value: T } | Promise<{ value: T }>) {

@@ -8,7 +8,7 @@ import { Capacity } from '../../../src/engine/lanes/capacity.js'
 import { Dispatcher } from '../../../src/engine/lanes/dispatcher.js'
 import { Prefetch } from '../../../src/engine/lanes/prefetch.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { never } from '../stages/calls.js'
+import { never } from '../../support/stages/calls.js'
 
 const nextFrame = () => wait(1)
 

@@ -27,7 +27,7 @@ import { expect, it } from 'vitest'
 import { judge } from '../../../src/engine/reports/judgement.js'
 import { sumFigures } from '../../../src/engine/reports/sum.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { untilAborted } from '../stages/calls.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 const stage = (name: string, work = (n) => n) => mapPayload(work, { concurrency: 1, name })
 const handler = (name: string, work = (_) => wait(1), options = {}) => mergeMap(work, 1, { name, ...options })

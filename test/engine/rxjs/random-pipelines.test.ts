@@ -17,7 +17,7 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { scaled } from '../../support/scale.js'
 
 const LIMIT = { timeoutMs: 20 }

@@ -3,7 +3,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../../support/pipelines.js'
-import { HANGS, runFor, tenants } from './kit.js'
+import { HANGS, runFor, tenants } from '../../support/shares/kit.js'
 
 describe('with perKey', () => {
   it('a message that waits for its key goes to another worker after a second', () =>

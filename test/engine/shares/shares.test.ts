@@ -17,7 +17,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { HANGS, runFor, tenants } from './kit.js'
+import { HANGS, runFor, tenants } from '../../support/shares/kit.js'
 
 describe('the share of a key', () => {
   it.each([

@@ -3,9 +3,9 @@ import { batch, concatMap, drain, merge, mergeMap, retryLater, route, run } from
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { crash } from '../../marbles/handlers.js'
+import { crash } from '../../support/marbles/handlers.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, never, recorder } from './calls.js'
+import { claimedAt, never, recorder } from '../../support/stages/calls.js'
 
 /** The idle branch has one lane, and lets the router claim six more messages. */
 const allTo = (busy) => route(() => 'busy', { busy, idle: rx.pipe(batch({ size: 6, withinMs: 1 }), concatMap(never)) })

@@ -19,7 +19,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, never } from './calls.js'
+import { claimedAt, never } from '../../support/stages/calls.js'
 
 const sameKey = { by: () => 'a' }
 const OPERATORS = Object.entries({

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { clockOf } from '../../../src/contract/clock.js'
 import { Handover } from '../../../src/engine/stages/handover.js'
 import { numbers, wait } from '../../support/pipelines.js'
-import { claimedAt } from './calls.js'
+import { claimedAt } from '../../support/stages/calls.js'
 
 async function handoverOf(helpers) {
   const { queue } = await numbers(helpers, 3)

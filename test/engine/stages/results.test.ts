@@ -16,7 +16,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, never, recorder, untilAborted } from './calls.js'
+import { claimedAt, never, recorder, untilAborted } from '../../support/stages/calls.js'
 
 /** Message `n` takes `ms[n]`. With a negative duration its call then fails. */
 const takes =

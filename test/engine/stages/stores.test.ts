@@ -13,9 +13,9 @@ import {
   run,
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../../project/releases/stores/stores.js'
 import { quiet, upTo } from '../../support/pipelines.js'
 import { queueOn } from '../../support/queues.js'
+import { startStores } from '../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 
 ignoreStalls()

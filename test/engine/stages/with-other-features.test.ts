@@ -21,9 +21,9 @@ import { marbles } from 'millrace/testing'
 import { Task, Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { backendOfTest } from '../../features/middleware/kit.js'
-import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../../otel/sdk.js'
 import { asyncContext } from '../../support/async-context.js'
+import { backendOfTest } from '../../support/middleware/kit.js'
+import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../../support/otel/sdk.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const double = () => mapPayload((n: number) => 2 * n, { concurrency: 2 })

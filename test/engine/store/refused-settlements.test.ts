@@ -2,8 +2,8 @@
 import { BackendError, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
 
 it('a settlement that the store refuses leaves the message claimed', async () => {

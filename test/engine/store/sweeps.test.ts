@@ -2,8 +2,8 @@ import { Queue, type QueueOptions } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
 import { intercepted } from '../../support/intercepted.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { idsOf } from '../../support/traffic.js'
 
 const HOUR_MS = 3_600_000

@@ -3,7 +3,7 @@ import { batch, type FlowReport, flatMapPayload, mapBatch, mergeMap, RetryAfter,
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { failsFirst } from '../stages/calls.js'
+import { failsFirst } from '../../support/stages/calls.js'
 
 /** Returns the figures of the first step for the first 100 ms. */
 async function figuresOf(queue, ...steps) {

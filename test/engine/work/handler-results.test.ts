@@ -6,7 +6,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { recorder } from '../stages/calls.js'
+import { recorder } from '../../support/stages/calls.js'
 
 const batchOf = (size: number) => batch({ size, withinMs: 1 })
 const EMPTY = { until: 'empty' } as const

@@ -20,7 +20,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder } from '../stages/calls.js'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
 
 const IDLE = { until: 'idle' } as const
 const byKey = () => rateLimit({ limit: 100, perMs: 100, by: () => 'a' })

@@ -16,7 +16,7 @@ import {
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { untilAborted } from '../stages/calls.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 const concurrency = 8
 const done = () => mergeMap(() => {}, concurrency)

@@ -19,7 +19,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { block, onFakeClock } from '../../support/fake-clock.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 import { memoryQueue } from '../../support/queues.js'
-import { failuresOf, never, recorder, untilAborted } from '../stages/calls.js'
+import { failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.js'
 
 const SOURCE = { until: 'empty', graceMs: 20 } as const
 const LIMIT = { timeoutMs: 10 }

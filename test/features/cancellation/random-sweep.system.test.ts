@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { batch, circuitBreaker, type Delivery, filter, forEach, merge, mergeMap, pipe, retryLater, run } from 'millrace'
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { failsAfter, frames, pipelined, takes } from '../../marbles/handlers.js'
+import { failsAfter, frames, pipelined, takes } from '../../support/marbles/handlers.js'
 import { scaled } from '../../support/scale.js'
 
 const sequence = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')

@@ -2,7 +2,7 @@
 import type { Delivery, Settlement } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { tick } from '../../support/wait.js'
 
 const CANCELS = ['abort', 'unsubscribe', 'stop'] as const

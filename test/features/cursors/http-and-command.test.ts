@@ -1,10 +1,10 @@
 /** Cursors over HTTP and in the command. */
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../../cli/in-process.js'
-import { workOn } from '../../diagnosis/shop.js'
-import { served } from '../../http/client.js'
-import { operatorOf, storeOf } from '../../http/routes/operator.js'
+import { millrace, openStore } from '../../support/cli/in-process.js'
+import { workOn } from '../../support/diagnosis/shop.js'
+import { served } from '../../support/http/client.js'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
 import { HOW_FAR, importHalf, STATES } from './half-done.js'
 

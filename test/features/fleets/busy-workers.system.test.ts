@@ -13,10 +13,10 @@ import { withoutPoll } from '../../support/rig.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import type { Tap } from '../../support/servers/proxied-connection.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { OutageRig, type Server } from '../../support/store-outages/store.js'
+import { STORES } from '../../support/store-outages/stores.js'
 import { idsOf, untilAcked } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { OutageRig, type Server } from '../store-outages/store.js'
-import { STORES } from '../store-outages/stores.js'
 
 ignorePostgresStalls()
 

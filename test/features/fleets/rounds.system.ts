@@ -6,9 +6,9 @@
  */
 import { type Backend, type Delivery, Queue } from 'millrace'
 import { POLL_MS } from '../../../src/engine/store/hints.js'
+import type { Meter } from '../../support/quiet-service/meters.js'
 import { elapse, timed } from '../../support/real-time.js'
 import { gate, until } from '../../support/wait.js'
-import type { Meter } from '../quiet-service/meters.js'
 import type { Feature, Load } from './features.js'
 
 /** The backends of a store, and the proxies in front of them. */

@@ -16,13 +16,13 @@ import {
 import { sqliteBackend } from 'millrace/sqlite'
 import { marbles } from 'millrace/testing'
 import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
-import { served } from '../../http/client.js'
-import { frames } from '../../marbles/handlers.js'
 import { onFakeClock } from '../../support/fake-clock.js'
+import { served } from '../../support/http/client.js'
+import { frames } from '../../support/marbles/handlers.js'
+import { backendOfTest, refusing, stamping, withHeader } from '../../support/middleware/kit.js'
 import { expectStats } from '../../support/queues.js'
 import { gate, tick, until } from '../../support/wait.js'
-import { all } from '../../workflow/world.js'
-import { backendOfTest, refusing, stamping, withHeader } from './kit.js'
+import { all } from '../../support/workflow/world.js'
 
 const STAMPED = { headers: { stamp: 'yes' } }
 

@@ -24,10 +24,10 @@ import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { asyncContext } from '../../support/async-context.js'
 import { onFakeClock } from '../../support/fake-clock.js'
+import { backendOfTest } from '../../support/middleware/kit.js'
 import { expectStats } from '../../support/queues.js'
 import { gate, tick } from '../../support/wait.js'
-import { aborted, all } from '../../workflow/world.js'
-import { backendOfTest } from './kit.js'
+import { aborted, all } from '../../support/workflow/world.js'
 
 type Work = NonNullable<Middleware['work']>
 

@@ -11,14 +11,14 @@
  * exceed them.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ETCD } from '../../sources/etcd/outage-store.js'
-import { POSTGRES } from '../../sources/postgres/operating/outage-store.js'
-import { REDIS } from '../../sources/redis/outage-store.js'
+import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.js'
 import { elapse, HANG_MS } from '../../support/real-time.js'
 import { inGroups } from '../../support/rig.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ETCD } from '../../support/sources/etcd/outage-store.js'
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
+import { REDIS } from '../../support/sources/redis/outage-store.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { parseEtcd, parsePostgres, parseRedis, startMeter } from './meters.js'
 import { OTHER_GROUPS } from './others.system.js'
 import { Site } from './site.system.js'
 import { QUEUE_GROUPS } from './ways.system.js'

@@ -1,5 +1,5 @@
 import type { Backend } from 'millrace'
-import type { Meter } from './meters.js'
+import type { Meter } from '../../support/quiet-service/meters.js'
 import { type Group, Scene } from './scene.js'
 
 /** Runs the cases of a group on two backends behind one meter, and keeps their bill. */

@@ -4,9 +4,9 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { RELEASE } from '../../../src/engine/claims/commands.js'
 import { Cut } from '../../../src/engine/splits/cut.js'
-import { claimedAt, failsFirst, recorder } from '../../engine/stages/calls.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../splits/kit.js'
+import { fileOf } from '../../support/splits/kit.js'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
 
 describe('a cut', () => {
   const part = (index: number, callsPassed: number, isItem = true) => ({ index, callsPassed, isItem })

@@ -4,8 +4,8 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { bookKeyOf } from '../../../src/contract/bookings.js'
 import { onDriver } from '../../../src/diagnosis/open.js'
-import { untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 const WAIT_MS = 60_000
 const done = () => mergeMap(() => {}, 4)

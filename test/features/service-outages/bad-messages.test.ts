@@ -2,7 +2,18 @@
 import { batch, flatMapPayload, mergeMap, outlastOutages, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../../support/pipelines.js'
-import { FAILURES, HOUR, inHours, MINUTE, now, orders, paidStage, runFor, SECOND, service } from './kit.js'
+import {
+  FAILURES,
+  HOUR,
+  inHours,
+  MINUTE,
+  now,
+  orders,
+  paidStage,
+  runFor,
+  SECOND,
+  service,
+} from '../../support/service-outages/kit.js'
 
 const limit = { timeoutMs: SECOND }
 const LIKE_AN_OUTAGE = Object.entries(FAILURES).slice(1)

@@ -2,7 +2,17 @@
 import { mergeMap, pipe, rateLimit, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, inHours, MINUTE, now, orders, SECOND, service } from './kit.js'
+import {
+  downUntil,
+  FAILURES,
+  HOUR,
+  inHours,
+  MINUTE,
+  now,
+  orders,
+  SECOND,
+  service,
+} from '../../support/service-outages/kit.js'
 
 const DAILY = { limit: 400, perMs: 24 * HOUR }
 const BURST = { ...DAILY, burst: 400 }

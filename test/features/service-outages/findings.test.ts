@@ -5,9 +5,9 @@ import { looksLikeOutage } from '../../../src/diagnosis/errors.js'
 import { readPipelines } from '../../../src/diagnosis/pipelines.js'
 import { describeReason } from '../../../src/engine/events/causes/describe.js'
 import { outageLine } from '../../../src/engine/store/stored-wait.js'
-import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../diagnosis/outage-scene.js'
-import { untilAborted } from '../../engine/stages/calls.js'
+import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../support/diagnosis/outage-scene.js'
 import { pass } from '../../support/fake-clock.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 const HEAD = 'Step "charge" has waited out an outage for 2 min, and its messages lose no attempt.'
 const WORDS = {

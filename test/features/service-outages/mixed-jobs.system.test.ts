@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { startStores } from '../../project/releases/stores/stores.js'
 import { quiet, upTo } from '../../support/pipelines.js'
+import { startStores } from '../../support/releases/stores/stores.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 
 const stores = await startStores({ withPostgres: true })

@@ -1,7 +1,17 @@
 /** One queue has several kinds of jobs. While the service of one kind is down, the other kinds go on. */
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, inHours, lastOf, MINUTE, orders, SECOND, service } from './kit.js'
+import {
+  downUntil,
+  FAILURES,
+  HOUR,
+  inHours,
+  lastOf,
+  MINUTE,
+  orders,
+  SECOND,
+  service,
+} from '../../support/service-outages/kit.js'
 
 const work = (ms: number, queue, call) =>
   queue.runWorker(call, { concurrency: 16, signal: stopAt(ms), handleSignals: false, ...quiet })

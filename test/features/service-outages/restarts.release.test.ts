@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { Random } from '../../search/workload/random.js'
 import { quiet, stopAt, upTo } from '../../support/pipelines.js'
-import { inHours, MINUTE, orders, restartingAfter } from './kit.js'
+import { Random } from '../../support/random.js'
+import { inHours, MINUTE, orders, restartingAfter } from '../../support/service-outages/kit.js'
 
 it('no message dies in 100 restarts of a service during a batch', async () => {
   const random = new Random(1)

@@ -2,7 +2,16 @@
 import { drain, flatMapPayload, mergeMap, outlastOutages, pipe } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { badGateway, inHours, MINUTE, now, orders, restartingAfter, runFor, SECOND } from './kit.js'
+import {
+  badGateway,
+  inHours,
+  MINUTE,
+  now,
+  orders,
+  restartingAfter,
+  runFor,
+  SECOND,
+} from '../../support/service-outages/kit.js'
 
 const work = (queue, call, concurrency: number) =>
   queue.runWorker(call, { concurrency, signal: stopAt(30 * SECOND), handleSignals: false, ...quiet })

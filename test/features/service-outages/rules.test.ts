@@ -15,7 +15,7 @@ import {
   runFor,
   SECOND,
   service,
-} from './kit.js'
+} from '../../support/service-outages/kit.js'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, ...steps) =>

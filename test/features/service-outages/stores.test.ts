@@ -1,9 +1,9 @@
 /** An outage costs no message on each real store. */
 import { Outage } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../../project/releases/stores/stores.js'
 import { quiet, upTo } from '../../support/pipelines.js'
 import { queueOn } from '../../support/queues.js'
+import { startStores } from '../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 
 ignoreStalls()

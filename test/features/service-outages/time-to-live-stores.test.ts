@@ -4,9 +4,9 @@ import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { HOUR_MS, hoursOf, outage, RELEASE, RETRY } from '../../../src/testing/conformance/driver/outage-marks.js'
 import { until } from '../../../src/testing/conformance/time.js'
-import { startStores } from '../../project/releases/stores/stores.js'
 import { quiet } from '../../support/pipelines.js'
 import { queueOn } from '../../support/queues.js'
+import { startStores } from '../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 
 ignoreStalls()

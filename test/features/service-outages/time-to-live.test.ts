@@ -13,7 +13,7 @@ import {
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../splits/kit.js'
+import { fileOf } from '../../support/splits/kit.js'
 
 const ttlMs = 60_000
 const WORK_MS = 75_000

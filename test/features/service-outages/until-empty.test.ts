@@ -2,7 +2,17 @@
 import { mergeMap, pipe, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { quiet, stopAt, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, inHours, MINUTE, now, orders, SECOND, service } from './kit.js'
+import {
+  downUntil,
+  FAILURES,
+  HOUR,
+  inHours,
+  MINUTE,
+  now,
+  orders,
+  SECOND,
+  service,
+} from '../../support/service-outages/kit.js'
 
 async function runOnce(queue, call) {
   const began = now()

@@ -15,7 +15,6 @@ import {
   route,
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { claimedAt } from '../../engine/stages/calls.js'
 import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
 import {
   downUntil,
@@ -31,7 +30,8 @@ import {
   runFor,
   SECOND,
   service,
-} from './kit.js'
+} from '../../support/service-outages/kit.js'
+import { claimedAt } from '../../support/stages/calls.js'
 
 const limit = { timeoutMs: SECOND }
 const done = () => mergeMap(() => {}, 4)

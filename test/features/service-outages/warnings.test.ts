@@ -2,7 +2,16 @@
 import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, inHours, MINUTE, now, paidStage, SECOND, service } from './kit.js'
+import {
+  downUntil,
+  FAILURES,
+  inHours,
+  MINUTE,
+  now,
+  paidStage,
+  SECOND,
+  service,
+} from '../../support/service-outages/kit.js'
 
 /** Runs a worker, while three keys take turns to send a message each second. */
 async function play({ testQueue }, ms: number, steps, options = {}) {

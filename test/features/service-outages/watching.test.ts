@@ -4,7 +4,18 @@ import { expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
 import { outageOf } from '../../../src/engine/store/stored-wait.js'
 import { wait } from '../../support/pipelines.js'
-import { downUntil, HOUR, inHours, lastOf, MINUTE, now, orders, paidStage, runFor, SECOND } from './kit.js'
+import {
+  downUntil,
+  HOUR,
+  inHours,
+  lastOf,
+  MINUTE,
+  now,
+  orders,
+  paidStage,
+  runFor,
+  SECOND,
+} from '../../support/service-outages/kit.js'
 
 const PLACES = [
   ['its store', () => []],

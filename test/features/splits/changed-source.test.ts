@@ -3,7 +3,7 @@ import { checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap } from 'mill
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, sorted } from './kit.js'
+import { fileOf, sorted } from '../../support/splits/kit.js'
 
 const resumable = true
 const distinct = (rows: number[]) => sorted([...new Set(rows)])

@@ -3,7 +3,7 @@ import { batch, mapParts, mapPayload, mergeMap, Outage, outlastOutages, pipe } f
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { wait } from '../../support/pipelines.js'
-import { fileOf } from './kit.js'
+import { fileOf } from '../../support/splits/kit.js'
 
 const PRICES = [1, 2, 3, 4]
 const FINISHED = PRICES.map((price) => ({ price: 100 * price, tax: 7 }))

@@ -2,9 +2,9 @@
 import { checkpoint, flatMapPayload, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { never, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf } from './kit.js'
+import { fileOf } from '../../support/splits/kit.js'
+import { never, untilAborted } from '../../support/stages/calls.js'
 
 class Row {
   constructor(readonly id: number) {}

@@ -3,7 +3,7 @@ import { checkpoint, flatMapPayload, mapParts, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed } from './kit.js'
+import { fileOf, listed } from '../../support/splits/kit.js'
 
 const byId = { by: ({ id }) => id }
 

@@ -13,7 +13,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed, sorted } from './kit.js'
+import { fileOf, listed, sorted } from '../../support/splits/kit.js'
 
 const resumable = true
 const rows = flatMapPayload(upTo, { resumable })

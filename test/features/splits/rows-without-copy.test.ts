@@ -4,7 +4,7 @@ import { batch, flatMapPayload, mergeMap, Outage, outlastOutages } from 'millrac
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from './kit.js'
+import { fileOf } from '../../support/splits/kit.js'
 
 class Line {
   price = 5

@@ -5,9 +5,9 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { Fingerprints, fingerprintOf } from '../../../src/engine/splits/fingerprint.js'
 import { splitsIn } from '../../../src/engine/store/stored-cursor.js'
-import { failsFirst, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from './kit.js'
+import { fileOf } from '../../support/splits/kit.js'
+import { failsFirst, recorder, untilAborted } from '../../support/stages/calls.js'
 
 const split = (items, options = {}) => flatMapPayload(() => items, { resumable: true, ...options })
 const hangAt = (...rows) => mergeMap((row) => rows.includes(row.payload) && untilAborted(row), 9)

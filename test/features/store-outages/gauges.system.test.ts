@@ -3,11 +3,11 @@ import { Queue } from 'millrace'
 import { observeQueues } from 'millrace/otel'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { NAME, startSdk } from '../../otel/sdk.js'
+import { backendOfTest } from '../../support/middleware/kit.js'
+import { NAME, startSdk } from '../../support/otel/sdk.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { backendOfTest } from '../middleware/kit.js'
 
 ignoreStalls()
 

@@ -7,7 +7,7 @@ import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
-import { viewOf } from '../../workflow/world.js'
+import { viewOf } from '../../support/workflow/world.js'
 
 it('enqueues succeed again after an outage, although each answer comes too late for the oldest', () =>
   marbles(async ({ scheduler }) => {

@@ -4,11 +4,11 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { withoutPoll } from '../../support/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { OutageRig, type Server } from '../../support/store-outages/store.js'
+import { STORES } from '../../support/store-outages/stores.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
-import { OutageRig, type Server } from './store.js'
-import { STORES } from './stores.js'
 
 ignoreStalls()
 

@@ -8,10 +8,10 @@ import { Effects } from '../../support/rig.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
 import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
 import { consume } from '../../support/traffic.system.js'
 import { gate, until } from '../../support/wait.js'
-import { OutageRig, type Server, type Store } from './store.js'
 
 const RESETS = 5
 

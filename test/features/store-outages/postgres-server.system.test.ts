@@ -1,4 +1,4 @@
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
 import { describeServerOutages } from './server.system.js'
-import { POSTGRES } from '../../sources/postgres/operating/outage-store.js'
 
 describeServerOutages(POSTGRES)

@@ -1,7 +1,7 @@
 import { afterAll, describe, it } from 'vitest'
-import { REDIS } from '../../sources/redis/outage-store.js'
-import { Rig, startLiar } from '../../sources/redis/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { REDIS } from '../../support/sources/redis/outage-store.js'
+import { Rig, startLiar } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.system.js'
 

@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { Said } from '../../sources/redis/children/outages.js'
-import { backendOn, Client, endLeases } from '../../sources/redis/harness.js'
-import { REDIS } from '../../sources/redis/outage-store.js'
-import { Rig, urlOf } from '../../sources/redis/rig.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
+import type { Said } from '../../support/sources/redis/children/outages.js'
+import { backendOn, Client, endLeases } from '../../support/sources/redis/harness.js'
+import { REDIS } from '../../support/sources/redis/outage-store.js'
+import { Rig, urlOf } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
@@ -14,7 +14,7 @@ import { describeServerOutages } from './server.system.js'
 
 ignoreStalls()
 
-const CHILD = await bundled(new URL('../../sources/redis/children/outages.ts', import.meta.url))
+const CHILD = await bundled(new URL('../../support/sources/redis/children/outages.ts', import.meta.url))
 
 describeServerOutages(REDIS)
 

@@ -6,9 +6,9 @@ import { pause } from '../../support/real-time.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { OutageRig, type Server, type Store } from './store.js'
 
 /** Registers the tests, each with a server of its own. */
 export function describeServerOutages<S extends Server>(store: Store<S>): void {

@@ -11,9 +11,9 @@ import {
 import { type Fault, type MarbleHelpers, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../../marbles/handlers.js'
 import { revocable } from '../../support/clients.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { frames, takes } from '../../support/marbles/handlers.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
 import { gate } from '../../support/wait.js'
 

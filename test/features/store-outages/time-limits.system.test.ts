@@ -6,18 +6,18 @@
 import { BackendUnavailableError, type Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
-import { isClaim } from '../../sources/etcd/rig.js'
 import { expectStats } from '../../support/queues.js'
 import { pause, timed, within } from '../../support/real-time.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { isClaim } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
+import { OutageRig, type Server } from '../../support/store-outages/store.js'
+import { STORES } from '../../support/store-outages/stores.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { OutageRig, type Server } from './store.js'
-import { STORES } from './stores.js'
 
 ignoreStalls()
 

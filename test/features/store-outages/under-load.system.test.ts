@@ -1,16 +1,16 @@
 /** The outage suite, part four: a server that is disturbed while consumers work. */
 import { describe, expect, it } from 'vitest'
-import { ETCD } from '../../sources/etcd/outage-store.js'
-import { POSTGRES } from '../../sources/postgres/operating/outage-store.js'
-import { Rig } from '../../sources/postgres/operating/rig.js'
-import { REDIS } from '../../sources/redis/outage-store.js'
 import { elapse } from '../../support/real-time.js'
 import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'
 import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.js'
 import { startPostgresService } from '../../support/servers/postgres/service.js'
+import { ETCD } from '../../support/sources/etcd/outage-store.js'
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
+import { Rig } from '../../support/sources/postgres/operating/rig.js'
+import { REDIS } from '../../support/sources/redis/outage-store.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
 import { expectAllOnce } from '../../support/traffic.system.js'
-import { OutageRig, type Server, type Store } from './store.js'
 
 ignoreStalls()
 

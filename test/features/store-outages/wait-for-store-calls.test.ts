@@ -3,7 +3,7 @@ import { Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.js'
 import { stopAt, upTo } from '../../support/pipelines.js'
 
 const PATIENT = { waitForStoreMs: 3_600_000 }

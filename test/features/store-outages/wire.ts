@@ -6,9 +6,9 @@ import type { Finished } from '../../support/rig.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import type { Direction, Tap } from '../../support/servers/proxied-connection.js'
 import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
+import { STORES } from '../../support/store-outages/stores.js'
 import { until } from '../../support/wait.js'
-import { OutageRig, type Server, type Store } from './store.js'
-import { STORES } from './stores.js'
 
 /** Ends no claim during a test. */
 const LEASE_MS = 600_000

@@ -3,8 +3,8 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it, onTestFinished } from 'vitest'
 import { range } from '../../../src/testing/conformance/wait.js'
-import { Database } from '../../sources/sqlite/rig.js'
 import { expectStats, queueOn } from '../../support/queues.js'
+import { Database } from '../../support/sources/sqlite/rig.js'
 
 it('one call confirms the ackIn of all members of a batch', async () => {
   const db = new Database(':memory:')

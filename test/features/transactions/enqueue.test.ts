@@ -5,8 +5,8 @@ import { Workflow } from 'millrace/workflow'
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
 import { all, range } from '../../../src/testing/conformance/wait.js'
-import { freshPath } from '../../sources/sqlite/rig.js'
 import { expectStats, queueOn } from '../../support/queues.js'
+import { freshPath } from '../../support/sources/sqlite/rig.js'
 import { drain, startRig } from './rig.js'
 
 const { server, backend, open, connect, begin } = await startRig()

@@ -4,8 +4,8 @@ import { register } from 'prom-client'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
 import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
-import { outage } from '../../diagnosis/shop.js'
-import { HOUR_MS, ODD_NAMES, watchMemory } from './rig.js'
+import { outage } from '../../support/diagnosis/shop.js'
+import { HOUR_MS, ODD_NAMES, watchMemory } from '../../support/http/monitor/rig.js'
 
 function scraper() {
   const rig = watchMemory()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { ALERTS, namesIn, SCALING, SUCCESS, textOf } from './prometheus-files.js'
-import { watchMemory } from './rig.js'
+import { ALERTS, namesIn, SCALING, SUCCESS, textOf } from '../../support/http/monitor/prometheus-files.js'
+import { watchMemory } from '../../support/http/monitor/rig.js'
 
 it('uses only the names, labels and codes that the server has', async () => {
   const { make, monitor } = watchMemory()

@@ -4,9 +4,9 @@ import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { entryDueAtOf, entryId } from '../../../src/workflow/listing/run-index.js'
 import type { RunRecord } from '../../../src/workflow/stored/record.js'
-import { message } from '../../sources/memory/harness.js'
+import { watchMemory } from '../../support/http/monitor/rig.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
-import { watchMemory } from './rig.js'
 
 const NONE = { queued: 0, running: 0, done: 0, failed: 0, cancelled: 0 }
 

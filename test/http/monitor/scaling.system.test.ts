@@ -10,9 +10,9 @@ import {
   refuse,
   taking,
   withDeployment,
-} from '../../diagnosis/deployment.js'
+} from '../../support/diagnosis/deployment.js'
+import { evaluateRules } from '../../support/http/monitor/promtool.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { evaluateRules } from './promtool.js'
 
 const SCRAPES = 20
 /** No multiple of the producers' second, so the scrapes see all phases of the traffic. */

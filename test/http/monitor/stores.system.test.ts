@@ -2,9 +2,9 @@
 import { type Backend, BackendUnavailableError } from 'millrace'
 import { asyncScheduler } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { allKeys, backendOn, freshServer, inspect } from '../../sources/redis/harness.js'
+import { watchAhead } from '../../support/http/monitor/rig.js'
+import { allKeys, backendOn, freshServer, inspect } from '../../support/sources/redis/harness.js'
 import { until } from '../../support/wait.js'
-import { watchAhead } from './rig.js'
 
 const watchStore = (store: Backend) => watchAhead(store, asyncScheduler.schedule.bind(asyncScheduler))
 

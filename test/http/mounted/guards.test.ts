@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { ACTION_ROUTES, ACTIONS } from '../../../src/http/actions.js'
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
-import { refusal, served } from '../client.js'
-import { listening, opened } from './mounts.js'
+import { refusal, served } from '../../support/http/client.js'
+import { listening, opened } from '../../support/http/mounted/mounts.js'
 
 const FORBIDDEN = refusal(403, 'FORBIDDEN')
 const ALL = [

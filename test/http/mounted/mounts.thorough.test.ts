@@ -5,9 +5,9 @@ import { Hono } from 'hono'
 import { Queue } from 'millrace'
 import type { Dashboard } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
+import { clientOf, refusal } from '../../support/http/client.js'
+import { listening, opened } from '../../support/http/mounted/mounts.js'
 import { gate, until } from '../../support/wait.js'
-import { clientOf, refusal } from '../client.js'
-import { listening, opened } from './mounts.js'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
 

@@ -1,8 +1,8 @@
 import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { clientOf } from '../client.js'
-import { listening, opened } from './mounts.js'
+import { clientOf } from '../../support/http/client.js'
+import { listening, opened } from '../../support/http/mounted/mounts.js'
 
 it('works when Hono has replaced the global Response before the import', async () => {
   const { Request, Response } = globalThis

@@ -6,9 +6,9 @@ import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock } from '../../support/fake-clock.js'
+import { refusal } from '../../support/http/client.js'
+import { opened } from '../../support/http/mounted/mounts.js'
 import { until } from '../../support/wait.js'
-import { refusal } from '../client.js'
-import { opened } from './mounts.js'
 
 const NOT_FOUND = refusal(404, 'NOT_FOUND')
 const GROUP = '/queues/%40topic%2Fnews%2Fmail'

@@ -2,9 +2,9 @@ import { context, propagation, ROOT_CONTEXT } from '@opentelemetry/api'
 import { openTelemetry } from 'millrace/otel'
 import { expect, it, onTestFinished } from 'vitest'
 import { dashboard } from '../../../src/http/index.js'
-import { startSdk } from '../../otel/sdk.js'
+import { storeOf } from '../../support/http/routes/operator.js'
+import { startSdk } from '../../support/otel/sdk.js'
 import { queueOn } from '../../support/queues.js'
-import { storeOf } from '../routes/operator.js'
 
 const contextOf = (digit: string) => ({
   traceparent: `00-${digit.repeat(32)}-b7ad6b7169203331-01`,

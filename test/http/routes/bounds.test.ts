@@ -1,10 +1,10 @@
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { refusal } from '../../support/http/client.js'
+import { bury, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { tick } from '../../support/wait.js'
-import { refusal } from '../client.js'
-import { bury, operatorOf, storeOf, times } from './operator.js'
 
 function setUp() {
   const backend = storeOf('memory')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { DeadStep } from '../../../src/http/dashboard/answers.js'
+import { refusal } from '../../support/http/client.js'
+import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
-import { refusal } from '../client.js'
-import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
 
 const countsOf = (steps: readonly DeadStep[]) => steps.map(({ count }) => count)
 const mixed = (count: number) =>

@@ -1,8 +1,8 @@
 import { bytes } from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../../cli/in-process.js'
-import { all } from '../../workflow/world.js'
-import { operatorOf } from './operator.js'
+import { millrace, openStore } from '../../support/cli/in-process.js'
+import { operatorOf } from '../../support/http/routes/operator.js'
+import { all } from '../../support/workflow/world.js'
 
 it.each([
   ['Müller', String.raw`"M\u00fcller"`, 1],

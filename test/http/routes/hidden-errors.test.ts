@@ -20,9 +20,9 @@ import {
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { withoutQuotes } from '../../../src/contract/hidden-quotes.js'
-import { workOn } from '../../diagnosis/shop.js'
+import { workOn } from '../../support/diagnosis/shop.js'
+import { bury, operatorOf, storeOf } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
-import { bury, operatorOf, storeOf } from './operator.js'
 
 const SECRET = 'sesame'
 const validate = (value: unknown) => ({ issues: [{ message: `expected a number, received ${JSON.stringify(value)}` }] })

@@ -5,8 +5,8 @@ import { ACTION_ROUTES } from '../../../src/http/actions.js'
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
 import { VERSION } from '../../../src/http/dashboard/version.js'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
 import { argumentsOf, OPERATIONS, resolved } from './described.js'
-import { operatorOf, storeOf } from './operator.js'
 import { takeTour } from './tour.js'
 
 const SERVED = [

@@ -1,12 +1,12 @@
 import { bytes } from 'millrace'
 import type { DashboardOptions } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
-import { messagesOf } from '../../cli/in-process.js'
-import { refuseOrders, setRowAside } from '../../diagnosis/routed.js'
+import { messagesOf } from '../../support/cli/in-process.js'
+import { refuseOrders, setRowAside } from '../../support/diagnosis/routed.js'
+import { refusal } from '../../support/http/client.js'
+import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
-import { refusal } from '../client.js'
 import { faultsOf } from './described.js'
-import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
 
 const [COUNT, REQUEUE] = ['/queues/orders/count-dead', '/queues/orders/requeue-dead']
 const from = 'refused'

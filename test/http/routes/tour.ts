@@ -4,10 +4,10 @@ import type { DashboardOptions } from 'millrace/http'
 import type { FaultyBackend } from 'millrace/testing'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, onTestFinished } from 'vitest'
+import { bury, operatorOf } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
 import { argumentsOf, faultsOf, OPERATIONS } from './described.js'
-import { bury, operatorOf } from './operator.js'
 
 /** Stands in each payload, header, progress, log, input and result. */
 const SECRET = 'sesame'

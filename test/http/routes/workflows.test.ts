@@ -1,12 +1,12 @@
 import { Schedules, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
 import { Scan } from '../../../src/http/dashboard/routes/scan.js'
-import { outage, shop } from '../../diagnosis/shop.js'
+import { outage, shop } from '../../support/diagnosis/shop.js'
 import { onFakeClock } from '../../support/fake-clock.js'
+import { refusal } from '../../support/http/client.js'
+import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
-import { refusal } from '../client.js'
-import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
 
 function untilStepsOf(workflow: Workflow<string>, id: string): Promise<void> {
   return until(`run ${id} has a step`, async () => Boolean((await workflow.status(id))?.steps.length))

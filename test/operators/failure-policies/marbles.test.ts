@@ -2,9 +2,9 @@ import { deadLetter, drain, mergeMap, pipe, Queue, retryInPlace, retryLater } fr
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsFirst } from '../../engine/stages/calls.js'
-import { failsAfter, failsOnce } from '../../marbles/handlers.js'
+import { failsAfter, failsOnce } from '../../support/marbles/handlers.js'
 import { numbers, quiet } from '../../support/pipelines.js'
+import { failsFirst } from '../../support/stages/calls.js'
 
 describe('retryLater', () => {
   it('frees the lane at once', () =>

@@ -17,8 +17,8 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsFirst, failuresOf } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { failsFirst, failuresOf } from '../../support/stages/calls.js'
 
 /** Later parts end first. */
 const tenfold = (calls: number[] = []) =>

@@ -18,10 +18,10 @@ import {
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { claimedAt } from '../../engine/stages/calls.js'
-import { counts, frames, takes } from '../../marbles/handlers.js'
 import { asyncContext } from '../../support/async-context.js'
+import { counts, frames, takes } from '../../support/marbles/handlers.js'
 import { numbers, worker } from '../../support/pipelines.js'
+import { claimedAt } from '../../support/stages/calls.js'
 
 describe('a concurrency that is an Observable', () => {
   it.each([

@@ -3,8 +3,8 @@ import { batch, collect, drain, mapPayload, mergeMap, mergeMapSettled, pipe, run
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 it.each([
   ['all are promises', {}, (save) => save],

@@ -3,8 +3,8 @@ import { CancelledError, ClosedError, merge, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { never } from '../../engine/stages/calls.js'
 import { wait } from '../../support/pipelines.js'
+import { never } from '../../support/stages/calls.js'
 
 describe('merge', () => {
   it('names the place of a wrong source in its pair', () => {

@@ -25,7 +25,7 @@ import { marbles, testDelivery } from 'millrace/testing'
 import { BehaviorSubject } from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { backendOfTest } from '../../features/middleware/kit.js'
+import { backendOfTest } from '../../support/middleware/kit.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const work = () => {}

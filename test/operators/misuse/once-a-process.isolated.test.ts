@@ -5,7 +5,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { programOf } from '../../project/examples/recipes/excerpt.js'
+import { programOf } from '../../support/examples/recipes/excerpt.js'
 
 function recordWarnings(): () => string[] {
   const { mock } = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})

@@ -7,9 +7,9 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
-import { failsFirst, recorder } from '../../engine/stages/calls.js'
 import { intercepted } from '../../support/intercepted.js'
 import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { failsFirst, recorder } from '../../support/stages/calls.js'
 
 const RATE = { limit: 10, perMs: 1_000 }
 const HIGH = { limit: 1_000, burst: 1_000 }

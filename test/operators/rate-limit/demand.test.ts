@@ -4,9 +4,9 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { claimedAt, recorder } from '../../engine/stages/calls.js'
 import { intercepted } from '../../support/intercepted.js'
 import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { claimedAt, recorder } from '../../support/stages/calls.js'
 
 const takes = (ms: number) => mapPayload((n) => wait(ms).then(() => n))
 

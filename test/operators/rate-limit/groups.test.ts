@@ -2,9 +2,9 @@
 import { batch, flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { type Fleet, onFleet, type Worker } from './fleet.js'
-import { peakOf, shareOf } from './windows.js'
 
 const RATE = { limit: 50, perMs: 1_000, burst: 5 }
 

@@ -3,10 +3,10 @@ import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
-import { failsFirst } from '../../engine/stages/calls.js'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
 import { upTo, wait } from '../../support/pipelines.js'
+import { failsFirst } from '../../support/stages/calls.js'
 import { type Fleet, onFleet, Worker } from './fleet.js'
-import { peakOf, shareOf } from './windows.js'
 
 const RATE = { limit: 20, perMs: 1_000 }
 const limited = (backend, more = {}) => rateLimit({ name: 'api', backend, ...RATE, ...more })

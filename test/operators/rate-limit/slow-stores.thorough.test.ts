@@ -2,9 +2,9 @@
 import { mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { askLimit } from '../../../src/diagnosis/shared-limit.js'
+import { peakOf } from '../../support/operators/rate-limit/windows.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { type Fleet, onFleet } from './fleet.js'
-import { peakOf } from './windows.js'
 
 const RATE = { limit: 2, perMs: 1_000 }
 

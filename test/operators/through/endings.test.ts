@@ -3,8 +3,8 @@ import { batch, drain, mapPayload, mergeMap, RetryAfter, run, through } from 'mi
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../engine/stages/calls.js'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
+import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.js'
 
 const save = mergeMap(() => {}, 1)
 

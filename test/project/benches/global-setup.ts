@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { installPeers } from '../../../bench/support/peers.js'
 import { LAST_RELEASE } from '../../../bench/support/release/last.js'
-import { packed } from '../package/pack.js'
-import { buildRelease } from '../releases/live/build-release.js'
+import { packed } from '../../support/package/pack.js'
+import { buildRelease } from '../../support/releases/live/build-release.js'
 
 export async function setup(): Promise<void> {
   await packed()

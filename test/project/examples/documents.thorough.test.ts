@@ -6,9 +6,9 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { allBundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
-import { writePrograms } from './document-code.js'
+import { writePrograms } from '../../support/examples/document-code.js'
+import { blocksIn, PAGES } from '../../support/examples/recipes/excerpt.js'
 import { CTRL_C, transcriptOf, vitestLineOf, writeLesson } from './guide.js'
-import { blocksIn, PAGES } from './recipes/excerpt.js'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../../${folder}`, import.meta.url))

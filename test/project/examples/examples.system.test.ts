@@ -7,11 +7,11 @@ import Database from 'better-sqlite3'
 import { afterAll, describe, expect, it } from 'vitest'
 import { allBundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
+import { expectation } from '../../support/examples/expectation.js'
+import { ROOT } from '../../support/package/run.js'
+import { fileOf } from '../../support/releases/stores/stores.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { ROOT } from '../package/run.js'
-import { fileOf } from '../releases/stores/stores.js'
-import { expectation } from './expectation.js'
 
 const folder = new URL('../../../examples/', import.meta.url)
 /** Some examples write a file where they are started. */

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
-import { compilerSettings } from './document-code.js'
+import { compilerSettings } from '../../support/examples/document-code.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-guide-'))
 afterAll(() => rmSync(folder, { recursive: true }))

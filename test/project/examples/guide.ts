@@ -11,7 +11,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
 import { STEADY } from '../../support/child.js'
-import { blocksOf } from './document-code.js'
+import { blocksOf } from '../../support/examples/document-code.js'
 
 interface Command {
   readonly file: URL

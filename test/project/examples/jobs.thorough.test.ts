@@ -6,11 +6,11 @@ import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
 import { addJob, openJobs, runJobs } from '../../../examples/jobs/jobs.js'
 import { Rows } from '../../../examples/jobs/rows.js'
-import { untilAborted } from '../../engine/stages/calls.js'
-import { HOUR, inHours, MINUTE, now, refused, SECOND } from '../../features/service-outages/kit.js'
 import { DriverClient } from '../../support/driver-client.js'
+import { programOf } from '../../support/examples/recipes/excerpt.js'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
-import { programOf } from './recipes/excerpt.js'
+import { HOUR, inHours, MINUTE, now, refused, SECOND } from '../../support/service-outages/kit.js'
+import { untilAborted } from '../../support/stages/calls.js'
 
 const fail = () => Promise.reject(new Error('no'))
 const hang = (_, signal) => untilAborted({ signal })

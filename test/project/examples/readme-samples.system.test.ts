@@ -10,11 +10,11 @@ import { promisify } from 'node:util'
 import { afterAll, describe, expect, it, type TestContext } from 'vitest'
 import { allBundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
+import { blocksOf, outputOf, writePrograms } from '../../support/examples/document-code.js'
+import { ROOT } from '../../support/package/run.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { ROOT } from '../package/run.js'
-import { blocksOf, outputOf, writePrograms } from './document-code.js'
 import { vitestLineOf } from './guide.js'
 
 const KINDS = ['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const

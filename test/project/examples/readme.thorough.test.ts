@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { asyncScheduler } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { programOf } from '../../support/examples/recipes/excerpt.js'
 import { upTo, wait } from '../../support/pipelines.js'
-import { programOf } from './recipes/excerpt.js'
 
 const MINUTE_MS = 60_000
 const now = () => asyncScheduler.now()

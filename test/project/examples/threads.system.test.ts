@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
-import { expectation } from './expectation.js'
+import { expectation } from '../../support/examples/expectation.js'
 
 const FIRST_TIME_LIMIT = `--import=${new URL('children/first-time-limit.js', import.meta.url)}`
 const source = new URL('../../../examples/threads/main.ts', import.meta.url)

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url'
 import { it } from 'vitest'
+import { ROOT } from '../../support/package/run.js'
 import { Project } from './project.js'
-import { ROOT } from './run.js'
 
 /** `false` is the program that always fails. */
 const NO_COMPILER = { CC: 'false', CXX: 'false', MAKE: 'false', NODE_GYP_FORCE_PYTHON: 'false' }

@@ -31,8 +31,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { condaCommand, isThere } from '../../../scripts/programs.js'
-import { packed } from './pack.js'
-import { CLIENTS, INSTALL, run, TRACE_SDK } from './run.js'
+import { packed } from '../../support/package/pack.js'
+import { CLIENTS, INSTALL, run, TRACE_SDK } from '../../support/package/run.js'
 
 declare module 'vitest' {
   interface ProvidedContext {

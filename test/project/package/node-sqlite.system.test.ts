@@ -1,6 +1,6 @@
 /** From Node 22.13 on, most users have `node:sqlite` and no better-sqlite3. Where `npm test` runs on Node 20, it never meets that. */
 import { expect, inject, it } from 'vitest'
-import { ROOT, run } from './run.js'
+import { ROOT, run } from '../../support/package/run.js'
 
 const TESTS = ['test/sources/conformance/sqlite', 'test/sources/sqlite']
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
-import { brokenLinksOf, documentsIn } from '../house/documents.js'
+import { brokenLinksOf, documentsIn } from '../../support/house/documents.js'
+import { CLIENTS, ROOT, run } from '../../support/package/run.js'
 import { BARE_ENTRIES, Project } from './project.js'
-import { CLIENTS, ROOT, run } from './run.js'
 
 const tarball = inject('tarball')
 const bare = Project.sharing('bare')

@@ -5,8 +5,8 @@ import { join, posix } from 'node:path'
 import { expect, it } from 'vitest'
 import { MOVED, newAddress } from '../../../site/moved.js'
 import { ROOT } from '../../../site/page.js'
-import { anchorsIn } from '../house/documents.js'
-import { NEWEST } from '../releases/versions.js'
+import { anchorsIn } from '../../support/house/documents.js'
+import { NEWEST } from '../../support/releases/versions.js'
 
 const git = (...args: string[]) => execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' })
 

@@ -9,9 +9,9 @@ import type { Browser, Page } from 'playwright-core'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { programFor } from '../../../src/cli/program.js'
 import { launchChromium } from '../../support/chromium.js'
+import { documentsIn } from '../../support/house/documents.js'
+import { ROOT } from '../../support/package/run.js'
 import { HANG_MS } from '../../support/real-time.js'
-import { documentsIn } from '../house/documents.js'
-import { ROOT } from '../package/run.js'
 
 const BASE = '/millrace/'
 const BUILT = join(ROOT, 'site/.vitepress/dist')

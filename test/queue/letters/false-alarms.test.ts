@@ -3,8 +3,8 @@ import { consume, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { quiet } from '../../support/pipelines.js'
+import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.js'
 import { queueOn } from '../../support/queues.js'
-import { CODECS, SCHEMAS, schemaOf } from './trips.js'
 
 const { gzip, v8 } = CODECS
 const ORDER = { amount: 25, country: ' France ' }

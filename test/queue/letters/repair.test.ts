@@ -2,12 +2,12 @@
 import { bytes, consume, DecodeError, InvalidOptionError, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { operatorOf } from '../../http/routes/operator.js'
+import { operatorOf } from '../../support/http/routes/operator.js'
 import { intercepted } from '../../support/intercepted.js'
 import { quiet } from '../../support/pipelines.js'
+import { failAll } from '../../support/queue/letters/routing.js'
+import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.js'
 import { expectStats, queueOn } from '../../support/queues.js'
-import { failAll } from './routing.js'
-import { CODECS, SCHEMAS, schemaOf } from './trips.js'
 
 const ORDER = { amount: 25, country: 'Frnace' }
 const inFrance = (order) => ({ ...order, country: 'France' })

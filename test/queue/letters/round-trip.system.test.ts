@@ -2,15 +2,15 @@
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startStores } from '../../project/releases/stores/stores.js'
 import { bundled } from '../../support/bundled.js'
 import { Child, STEADY } from '../../support/child.js'
 import { upTo } from '../../support/pipelines.js'
+import { failAll } from '../../support/queue/letters/routing.js'
 import { expectStats, queueOn } from '../../support/queues.js'
+import { startStores } from '../../support/releases/stores/stores.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { failAll } from './routing.js'
 
 ignoreStalls()
 

@@ -6,6 +6,8 @@
  */
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
+import { HASH_TAG, type Target } from '../../support/campaign-target.js'
+import type { Random } from '../../support/random.js'
 import { pause } from '../../support/real-time.js'
 import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import { postgresUrl } from '../../support/servers/postgres/server.js'
@@ -15,10 +17,8 @@ import { numberInInfo, untilFollowing } from '../../support/servers/redis-replic
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
-import type { Random } from '../workload/random.js'
 import { pooler } from './pooler.js'
 import type { ServerFaults } from './strike.js'
-import { HASH_TAG, type Target } from './target.js'
 
 const HOST = '127.0.0.1'
 

@@ -1,7 +1,7 @@
 /** `npm run simulate` searches for a seed that breaks a rule, or shows the record of one seed. */
 
 import { Command, Option } from 'commander'
-import { NEWEST, TODAY } from '../../project/releases/versions.js'
+import { NEWEST, TODAY } from '../../support/releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
 import { printVerdicts } from './adaptive/judge.js'
 import { KIND_COUNT } from './adaptive/scenario.js'

@@ -8,7 +8,7 @@ import { type Backend, BackendUnavailableError } from 'millrace'
 import type { BackendOwner, Hint, QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
-import type { Random } from '../workload/random.js'
+import type { Random } from '../../support/random.js'
 import { note } from './record.js'
 import { type Process, world } from './world.js'
 

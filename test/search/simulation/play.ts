@@ -2,11 +2,11 @@
 
 import { Queue } from 'millrace'
 import type { ClaimReply, ClaimRequest } from 'millrace/driver'
+import { Random } from '../../support/random.js'
 import { Actor, type Queues, sleep } from '../workload/actor.js'
 import { check, type Violation } from '../workload/checker/check.js'
 import { type Entry, lineOf, type Note, witnessed } from '../workload/history.js'
 import { runProducer } from '../workload/producer.js'
-import { Random } from '../workload/random.js'
 import { runFinisher, runWorker } from '../workload/workers.js'
 import type { Delay } from './isolation/rules.js'
 import { type FaultKind, Link, type Network, simulatedStore } from './network.js'

@@ -1,6 +1,6 @@
 /** Shrinks a scenario that is a tree of plain data. The trees of `fc.letrec` would keep their depth when they shrink. */
 import fc from 'fast-check'
-import { Random } from '../workload/random.js'
+import { Random } from '../../support/random.js'
 
 export interface Shape<Scenario> {
   /** The fields that a scenario can do without. */

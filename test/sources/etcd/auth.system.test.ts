@@ -13,10 +13,10 @@ import { pause } from '../../support/real-time.js'
 import type { Finished } from '../../support/rig.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, ROOT, startEtcd, turnAuthOn } from '../../support/servers/etcd-server.js'
+import { Rig, unpolled } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { Rig, unpolled } from './rig.js'
 
 ignoreStalls()
 

@@ -3,9 +3,9 @@ import { mergeMap, pipe, type Queue, run } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { isUnary } from '../../support/sources/etcd/rig.js'
 import { until } from '../../support/wait.js'
 import { startHandRig } from './hand-rig.js'
-import { isUnary } from './rig.js'
 
 /** Calls that a queue object makes once: for a lease, the head, the other sessions, and the number of outcomes. */
 const TO_BEGIN = 8

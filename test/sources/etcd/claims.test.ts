@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import type { Claim, RenewResult } from '../../../src/contract/driver.js'
 import type { DriverClient } from '../../support/driver-client.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { isTxn } from '../../support/sources/etcd/rig.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { startHandRig } from './hand-rig.js'
-import { isTxn } from './rig.js'
 
 const { server, rig } = await startHandRig()
 const KIB = 1_024

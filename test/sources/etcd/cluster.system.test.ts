@@ -12,11 +12,11 @@ import { Effects } from '../../support/rig.js'
 import { type EtcdCluster, startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import type { EtcdServer } from '../../support/servers/etcd-server.js'
 import { startRelay } from '../../support/servers/relay.js'
+import { Rig, urlOf } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, nameOf, untilAcked } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { schedulerOf } from './hand-rig.js'
-import { Rig, urlOf } from './rig.js'
 
 ignoreStalls()
 

@@ -7,10 +7,10 @@ import { scaled } from '../../support/scale.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { lostIn, Rig } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { lostIn, Rig } from './rig.js'
 
 ignoreStalls()
 

@@ -5,10 +5,10 @@ import { expectStats } from '../../support/queues.js'
 import { scaled } from '../../support/scale.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { isUnary, keysIn, rangesIn } from '../../support/sources/etcd/rig.js'
 import { followed } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
-import { isUnary, keysIn, rangesIn } from './rig.js'
 
 const FEW = 10
 /** Beyond the second span of a read, which has 2,048 rows. */

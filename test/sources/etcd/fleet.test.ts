@@ -2,10 +2,10 @@
 import { expect, it, vi } from 'vitest'
 import { WaitList } from '../../../src/sources/etcd/wait-list.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { isTxn } from '../../support/sources/etcd/rig.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { gate, until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { startHandRig } from './hand-rig.js'
-import { isTxn } from './rig.js'
 
 const { server, rig } = await startHandRig()
 

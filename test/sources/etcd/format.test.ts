@@ -2,8 +2,8 @@ import { type Queue, StoreVersionError } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { encode, KEY_AGEING_VERSION } from '../../../src/sources/etcd/records.js'
 import { eventsOf } from '../../support/events.js'
+import { startRig } from '../../support/sources/etcd/rig.js'
 import { until } from '../../support/wait.js'
-import { startRig } from './rig.js'
 
 const NAME = 'q'
 const HEAD = `millrace/${NAME}/w/head`

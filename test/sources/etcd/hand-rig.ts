@@ -13,8 +13,8 @@ import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { EtcdClient } from '../../../src/sources/etcd/client/client.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { Rig } from '../../support/sources/etcd/rig.js'
 import { tick, until } from '../../support/wait.js'
-import { Rig } from './rig.js'
 
 /** etcd ends a lease by its own clock. This one outlasts each test. */
 export const LEASE_MS = 300_000

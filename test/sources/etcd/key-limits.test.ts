@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { all, range } from '../../../src/testing/conformance/wait.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn, rangesIn, startRig } from './rig.js'
+import { isTxn, rangesIn, startRig } from '../../support/sources/etcd/rig.js'
 
 const HOUR_MS = 3_600_000
 const { server, rig } = await startRig()

@@ -7,9 +7,9 @@ import { scaled } from '../../support/scale.js'
 import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { isWrite, Rig } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { isWrite, Rig } from './rig.js'
 
 ignoreStalls()
 

@@ -3,10 +3,10 @@ import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
 import { expectStats } from '../../support/queues.js'
+import { revokeLeases } from '../../support/sources/etcd/rig.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { startHandRig } from './hand-rig.js'
-import { revokeLeases } from './rig.js'
 
 const { server, rig } = await startHandRig()
 

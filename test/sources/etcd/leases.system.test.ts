@@ -5,9 +5,9 @@ import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { revokeLeases } from '../../support/sources/etcd/rig.js'
 import { tick, until } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
-import { revokeLeases } from './rig.js'
 
 const { server, rig } = await startHandRig()
 let proxy: EtcdProxy

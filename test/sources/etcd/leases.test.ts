@@ -4,9 +4,9 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { leaseStates, revokeLeases, unpolled } from '../../support/sources/etcd/rig.js'
 import { gate } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
-import { leaseStates, revokeLeases, unpolled } from './rig.js'
 
 const { server, rig } = await startHandRig()
 let proxy: EtcdProxy

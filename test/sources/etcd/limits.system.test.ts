@@ -6,8 +6,8 @@ import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
+import { isTxn, isWrite, widthOf } from '../../support/sources/etcd/rig.js'
 import { startHandRig } from './hand-rig.js'
-import { isTxn, isWrite, widthOf } from './rig.js'
 
 const KIB = 1_024
 const MIB = KIB * KIB

@@ -8,8 +8,8 @@ import { describe, expect, it } from 'vitest'
 import { type Account, expectSameAs, type Life, lived, SEQUENCES, type Sequence } from '../../support/lost-replies.js'
 import { type EtcdProxy, type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { isTxn, isWrite, Rig, startRig } from '../../support/sources/etcd/rig.js'
 import { until } from '../../support/wait.js'
-import { isTxn, isWrite, Rig, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
 let lives = 0

@@ -9,8 +9,8 @@ import { clientFactory } from '../../../src/sources/etcd/target.js'
 import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import { ROOT, turnAuthOn } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { Rig, startRig, urlOf } from '../../support/sources/etcd/rig.js'
 import { until } from '../../support/wait.js'
-import { Rig, startRig, urlOf } from './rig.js'
 
 const auth = { username: ROOT.name, password: ROOT.password }
 const { server, rig } = await startRig()

@@ -6,10 +6,10 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { scaled } from '../../support/scale.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { Rig } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import type { ProducerMessage } from './children/producer.js'
 import { startHandRig } from './hand-rig.js'
-import { Rig } from './rig.js'
 
 ignoreStalls()
 

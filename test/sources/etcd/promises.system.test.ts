@@ -9,10 +9,10 @@ import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { isClaim, isTxn, urlOf } from '../../support/sources/etcd/rig.js'
 import { nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
-import { isClaim, isTxn, urlOf } from './rig.js'
 
 const { server, rig } = await startHandRig()
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { revokeLeases } from '../../support/sources/etcd/rig.js'
 import { startHandRig } from './hand-rig.js'
-import { revokeLeases } from './rig.js'
 
 const { server, rig } = await startHandRig()
 

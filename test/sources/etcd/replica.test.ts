@@ -2,8 +2,8 @@
 import { QueueFullError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { startHandRig } from './hand-rig.js'
 
 const { server, rig } = await startHandRig()

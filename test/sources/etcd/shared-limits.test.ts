@@ -4,7 +4,7 @@ import { REAL_CLOCK } from '../../../src/contract/clock.js'
 import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { clientFactory } from '../../../src/sources/etcd/target.js'
 import { upTo } from '../../support/pipelines.js'
-import { revokeLeases, startRig } from './rig.js'
+import { revokeLeases, startRig } from '../../support/sources/etcd/rig.js'
 
 const { server, rig } = await startRig()
 const RATE = { limit: 10, perMs: 1_000 }

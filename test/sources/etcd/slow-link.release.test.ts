@@ -2,7 +2,7 @@
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
 import { startSlowLink } from '../../support/servers/slow-link.js'
-import { startRig, urlOf } from './rig.js'
+import { startRig, urlOf } from '../../support/sources/etcd/rig.js'
 
 const { server, rig } = await startRig()
 

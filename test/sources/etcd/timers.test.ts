@@ -4,11 +4,11 @@ import { Leases } from '../../../src/sources/etcd/leases.js'
 import type { DriverClient } from '../../support/driver-client.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { isUnary, isWrite, revokeLeases, unpolled, urlOf } from '../../support/sources/etcd/rig.js'
+import { message } from '../../support/sources/memory/harness.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
-import { isUnary, isWrite, revokeLeases, unpolled, urlOf } from './rig.js'
 
 const { server, rig } = await startHandRig()
 const isWatch = ofMethod('Watch/Watch')

@@ -7,11 +7,11 @@ import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { Rig } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import type { Blocked } from './children/block.js'
-import { Rig } from './rig.js'
 
 ignoreStalls()
 

@@ -3,7 +3,7 @@ import type { Hint, QueueDriver } from '../../../src/contract/driver.js'
 import { ClosedError, InvalidOptionError } from '../../../src/contract/errors.js'
 import { memoryBackend } from '../../../src/sources/memory/index.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { LIMITS, message, Rig } from './harness.js'
+import { LIMITS, message, Rig } from '../../support/sources/memory/harness.js'
 
 const READY: Hint = { kind: 'ready' }
 

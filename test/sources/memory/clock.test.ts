@@ -2,8 +2,8 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { withWrongClock } from '../../../src/testing/conformance/time.js'
+import { Rig } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
-import { Rig } from './harness.js'
 
 describe('the clock of a memory queue', () => {
   it('ends delays, leases and times to live at the exact instant', async () => {

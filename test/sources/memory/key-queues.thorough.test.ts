@@ -14,7 +14,7 @@ import { nextDueOf, runWithUpkeep } from '../../../src/sources/lifecycle/upkeep.
 import type { MemoryQueue } from '../../../src/sources/memory/memory-queue.js'
 import { Queues } from '../../../src/sources/memory/queues.js'
 import { scaled } from '../../support/scale.js'
-import { message } from './harness.js'
+import { message } from '../../support/sources/memory/harness.js'
 
 const KEYS = [undefined, 'a', 'b', 'c']
 const LEASE_MS = 1_000

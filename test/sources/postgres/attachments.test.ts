@@ -6,8 +6,8 @@ import { Session } from '../../../src/sources/postgres/connection/session.js'
 import { MIN_ATTACHED_BYTES } from '../../../src/sources/postgres/sql/attachments.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from './operating/old-schema.js'
-import { changed, Rig } from './operating/rig.js'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
+import { changed, Rig } from '../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -4,12 +4,12 @@ import { postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, type MockInstance, onTestFinished, vi } from 'vitest'
 import { REVISIONS } from '../../../src/sources/postgres/sql/schema.js'
 import { all, range } from '../../../src/testing/conformance/wait.js'
-import { millrace } from '../../cli/in-process.js'
+import { millrace } from '../../support/cli/in-process.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from './operating/old-schema.js'
-import { changed, expectToWork, Rig } from './operating/rig.js'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
+import { changed, expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

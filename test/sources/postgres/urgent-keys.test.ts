@@ -3,8 +3,8 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { drainPayloads } from '../../../src/testing/conformance/steps.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from './operating/old-schema.js'
-import { Rig } from './operating/rig.js'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -2,9 +2,16 @@
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
+import {
+  backendOn,
+  Client,
+  freshServer,
+  inspect,
+  stopTidying,
+  untilLater,
+} from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { idsOf } from '../../support/traffic.js'
-import { backendOn, Client, freshServer, inspect, stopTidying, untilLater } from './harness.js'
 
 ignoreStalls()
 

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { pause, timed } from '../../support/real-time.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { skipBeside } from '../../support/sources/redis/harness.js'
+import { isScript, Rig } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { holdingTime } from '../../support/steady-time.js'
 import { until } from '../../support/wait.js'
-import { skipBeside } from './harness.js'
-import { isScript, Rig } from './rig.js'
 
 ignoreStalls()
 

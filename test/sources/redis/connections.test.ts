@@ -6,11 +6,11 @@ import { withoutPoll } from '../../support/rig.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { backendByHand } from '../../support/sources/redis/harness.js'
+import { Rig } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until, withoutTimers } from '../../support/wait.js'
 import { closeEarly, TARGETS } from './early-closes.js'
-import { backendByHand } from './harness.js'
-import { Rig } from './rig.js'
 
 ignoreStalls()
 

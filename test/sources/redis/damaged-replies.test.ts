@@ -5,8 +5,8 @@ import { afterAll, expect, it } from 'vitest'
 import type { RedisBackend } from '../../../src/sources/redis/backend.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client } from './harness.js'
 
 ignoreStalls()
 

@@ -4,10 +4,18 @@ import { conserved } from '../../../src/testing/conserved.js'
 import { scaled } from '../../support/scale.js'
 import { infoOf, numberIn } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { message } from '../../support/sources/memory/harness.js'
+import {
+  backendOn,
+  Client,
+  endLeases,
+  freshServer,
+  inspect,
+  queueOn,
+  skipBeside,
+} from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
-import { backendOn, Client, endLeases, freshServer, inspect, queueOn, skipBeside } from './harness.js'
 
 ignoreStalls()
 

@@ -5,8 +5,8 @@ import { describeKeyList } from '../../../src/diagnosis/words.js'
 import { HOUR_MS, outage } from '../../../src/testing/conformance/driver/outage-marks.js'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { DriverClient } from '../../support/driver-client.js'
+import { backendOn, freshServer } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, freshServer } from './harness.js'
 
 ignoreStalls()
 

@@ -3,10 +3,10 @@ import { afterAll, describe, it } from 'vitest'
 import { pause } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
+import { Fleet, fleetCases } from '../../support/sources/redis/fleet.js'
+import { backendOn, Client, freshServer } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { Fleet, fleetCases } from './fleet.js'
-import { backendOn, Client, freshServer } from './harness.js'
 
 ignoreStalls()
 

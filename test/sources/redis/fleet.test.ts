@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { Fleet, fleetCases } from '../../support/sources/redis/fleet.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { Fleet, fleetCases } from './fleet.js'
 
 ignoreStalls()
 

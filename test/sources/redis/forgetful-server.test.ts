@@ -5,10 +5,20 @@ import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import {
+  allKeys,
+  backendOn,
+  Client,
+  failureOf,
+  freshServer,
+  inspect,
+  queueOn,
+  timeOf,
+  untilLater,
+} from '../../support/sources/redis/harness.js'
+import { startLiar } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { tick, withoutTimers } from '../../support/wait.js'
-import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf, untilLater } from './harness.js'
-import { startLiar } from './rig.js'
 
 ignoreStalls()
 

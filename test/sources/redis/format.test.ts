@@ -2,8 +2,8 @@ import { StoreVersionError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
 import { VERBS } from './tour.js'
 
 ignoreStalls()

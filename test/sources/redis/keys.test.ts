@@ -2,8 +2,8 @@ import type { Redis } from 'ioredis'
 import { type Backend, Queue, Topic } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 import { tour, tourOfLimits } from './tour.js'
 
 ignoreStalls()

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
+import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
-import { backendOn, freshServer, queueOn } from './harness.js'
 
 ignoreStalls()
 

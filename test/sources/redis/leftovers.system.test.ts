@@ -3,10 +3,10 @@ import { run } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { it } from 'vitest'
 import { within } from '../../support/real-time.js'
+import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { closeEarly, TARGETS } from './early-closes.js'
-import { backendOn, freshServer, queueOn } from './harness.js'
 
 ignoreStalls()
 

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.js'
+import { allKeys, backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import type { WorkerMessage } from '../../support/worker.js'
-import { allKeys, backendOn, freshServer, inspect, queueOn } from './harness.js'
 
 ignoreStalls()
 

@@ -6,8 +6,8 @@ import { expectSameWithAnyLost, type Life, lived, SEQUENCES } from '../../suppor
 import { inGroups } from '../../support/rig.js'
 import { type RedisProxy, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
+import { isScript, Rig } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { isScript, Rig } from './rig.js'
 
 ignoreStalls()
 

@@ -2,10 +2,19 @@ import { BackendError, drain, mergeMap, pipe, rateLimit, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
+import { message } from '../../support/sources/memory/harness.js'
+import {
+  allKeys,
+  backendOn,
+  Client,
+  failureOf,
+  freshServer,
+  inspect,
+  queueOn,
+  untilLater,
+} from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { gate, tick } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
-import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, untilLater } from './harness.js'
 
 ignoreStalls()
 

@@ -4,8 +4,8 @@ import { channelOf, keysOf, prefixOf, slotOf, tagOf } from '../../../src/sources
 import { withoutPoll } from '../../support/rig.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 
 ignoreStalls()
 

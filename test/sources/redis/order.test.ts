@@ -3,9 +3,9 @@ import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { SOURCE } from '../../../src/sources/redis/source.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { message } from '../../support/sources/memory/harness.js'
+import { backendOn, Client, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { message } from '../memory/harness.js'
-import { backendOn, Client, queueOn } from './harness.js'
 
 ignoreStalls()
 

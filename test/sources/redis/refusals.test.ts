@@ -4,9 +4,9 @@ import { BackendError, InvalidOptionError, Topic } from 'millrace'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { message } from '../../support/sources/memory/harness.js'
+import { allKeys, backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { message } from '../memory/harness.js'
-import { allKeys, backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
 import { tour } from './tour.js'
 
 ignoreStalls()

@@ -3,9 +3,9 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Script } from '../../../src/sources/redis/calls/script.js'
 import type { RedisClient } from '../../../src/sources/redis/client.js'
+import { freshServer, inspect } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { gate, tick } from '../../support/wait.js'
-import { freshServer, inspect } from './harness.js'
 
 ignoreStalls()
 

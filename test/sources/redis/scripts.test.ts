@@ -4,8 +4,16 @@ import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
 import { callsIn, infoOf } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import {
+  backendOn,
+  Client,
+  failureOf,
+  freshServer,
+  inspect,
+  queueOn,
+  timeOf,
+} from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf } from './harness.js'
 
 ignoreStalls()
 

@@ -5,8 +5,8 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
 
 ignoreStalls()
 

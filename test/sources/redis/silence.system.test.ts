@@ -4,10 +4,10 @@ import { eventsOf } from '../../support/events.js'
 import { block } from '../../support/real-time.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client, failureOf, freshServer, queueOn, watched } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { backendOn, Client, failureOf, freshServer, queueOn, watched } from './harness.js'
 
 // In real time, because steady time would hide the block.
 describe('a connection', () => {

@@ -6,8 +6,8 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { writeCertificate } from '../../support/servers/certificate.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client, failureOf, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client, failureOf, queueOn } from './harness.js'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn, Client } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { backendOn, Client } from './harness.js'
 
 ignoreStalls()
 

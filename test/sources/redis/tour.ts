@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { RequestToken } from '../../../src/contract/driver.js'
-import type { Client } from './harness.js'
+import type { Client } from '../../support/sources/redis/harness.js'
 
 const HOUR_MS = 3_600_000
 

@@ -4,10 +4,10 @@ import { BackendUnavailableError, consume, type QueueOptions, Topic } from 'mill
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
+import { urlOf } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
-import { urlOf } from './rig.js'
 import { VERBS } from './tour.js'
 
 ignoreStalls()

@@ -5,9 +5,9 @@ import { Queue } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Statements } from '../../../src/sources/sqlite/database.js'
 import { OpenFiles } from '../../../src/sources/sqlite/file/open-files.js'
+import { backendOn, Client, connect, freshPath } from '../../support/sources/sqlite/rig.js'
 import { until } from '../../support/wait.js'
 import { databaseInStoppedTime, stepClock } from './clocks.js'
-import { backendOn, Client, connect, freshPath } from './rig.js'
 
 it('a claim writes few counters, and does not read the oldest outcome again in the same millisecond', async () => {
   const client = new Client(backendOn(databaseInStoppedTime()))

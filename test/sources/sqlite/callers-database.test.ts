@@ -2,7 +2,17 @@
 import { dirname } from 'node:path'
 import { StoreVersionError } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { backendOn, Client, clientOn, connect, Database, firstValue, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
+import {
+  backendOn,
+  Client,
+  clientOn,
+  connect,
+  Database,
+  firstValue,
+  freshPath,
+  IS_BUILT_IN,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 
 it('a database that was opened by a relative path keeps its file when the process changes its directory', async () => {
   const [here, there] = [freshPath(), freshPath()]

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { backendOn, connect, expectWhole, freshFolder, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import type { Left } from './children/leave.js'
-import { backendOn, connect, expectWhole, freshFolder, freshPath, queueOn } from './rig.js'
 
 const leave = await bundled(new URL('./children/leave.ts', import.meta.url))
 

@@ -4,9 +4,17 @@ import { describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import {
+  backendOn,
+  clientOn,
+  connect,
+  expectWhole,
+  freshFolder,
+  freshPath,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 import type { DiskReport } from './children/disk.js'
 import type { RemediesReport } from './children/remedies.js'
-import { backendOn, clientOn, connect, expectWhole, freshFolder, freshPath, queueOn } from './rig.js'
 
 const UNSHARE = ['unshare', '--user', '--map-root-user', '--mount']
 /** Mounts a disk on the folder, and then starts the program. */

@@ -6,7 +6,16 @@ import { type Backend, BackendError, BackendUnavailableError, StoreVersionError 
 import { describe, expect, it } from 'vitest'
 import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
 import { VERSION } from '../../../src/sources/sqlite/schema.js'
-import { backendOn, Client, clientOn, connect, expectWhole, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
+import {
+  backendOn,
+  Client,
+  clientOn,
+  connect,
+  expectWhole,
+  freshPath,
+  IS_BUILT_IN,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 
 /** Every way to read a queue. Each must reject, and none may report an empty queue. */
 async function refusals(backend: Backend): Promise<Error[]> {

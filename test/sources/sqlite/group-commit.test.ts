@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { BackendError, LimitError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
+import { type Client, clientOn, connect, expectWhole, freshPath } from '../../support/sources/sqlite/rig.js'
 import { stepClock } from './clocks.js'
-import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
 /** Counts the commits in the write-ahead log: a commit frame has the size of the database. */
 function commits(path: string): number {

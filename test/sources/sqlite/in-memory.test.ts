@@ -3,8 +3,8 @@
 import { BackendError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
+import { backendOn, clientOn, connect, expectWhole, firstValue, queueOn } from '../../support/sources/sqlite/rig.js'
 import { tick } from '../../support/wait.js'
-import { backendOn, clientOn, connect, expectWhole, firstValue, queueOn } from './rig.js'
 
 describe('a database in memory', () => {
   it('is shared with the caller, and never used inside its transactions', async () => {

@@ -8,9 +8,9 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
+import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import type { Note } from './children/churn.js'
-import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 ignoreStalls()
 

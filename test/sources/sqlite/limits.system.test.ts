@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.js'
+import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import type { WorkerMessage } from '../../support/worker.js'
-import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 ignoreStalls()
 

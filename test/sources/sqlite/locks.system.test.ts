@@ -5,9 +5,9 @@ import { Queue } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { backendOn, expectWhole, freshPath, lock, queueOn } from '../../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { databaseInStoppedTime } from './clocks.js'
-import { backendOn, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
 const hold = await bundled(new URL('./children/hold.ts', import.meta.url))
 

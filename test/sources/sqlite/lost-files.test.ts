@@ -4,7 +4,16 @@ import { copyFileSync, existsSync, renameSync, rmSync, symlinkSync } from 'node:
 import type BetterSqlite from 'better-sqlite3'
 import { BackendError, consume } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { backendOn, clientOn, connect, Database, expectWhole, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
+import {
+  backendOn,
+  clientOn,
+  connect,
+  Database,
+  expectWhole,
+  freshPath,
+  IS_BUILT_IN,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 
 const KILL = `process.kill(process.pid, 'SIGKILL')`
 

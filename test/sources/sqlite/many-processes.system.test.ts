@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest'
 import { allBundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import type { Consumed } from './children/consume.js'
 import type { Produced } from './children/enqueue.js'
-import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 ignoreStalls()
 

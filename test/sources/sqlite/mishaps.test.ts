@@ -2,9 +2,18 @@
 import { renameSync, rmSync } from 'node:fs'
 import { BackendError } from 'millrace'
 import { expect, it, vi } from 'vitest'
+import {
+  backendOn,
+  Client,
+  clientOn,
+  connect,
+  expectWhole,
+  freshPath,
+  IS_BUILT_IN,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 import { withoutTimers } from '../../support/wait.js'
 import { databaseInStoppedTime, stepClock } from './clocks.js'
-import { backendOn, Client, clientOn, connect, expectWhole, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
 
 const DAY_MS = 24 * 3_600_000
 

@@ -19,7 +19,7 @@ import {
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
-import { Database, transact } from './rig.js'
+import { Database, transact } from '../../support/sources/sqlite/rig.js'
 
 let folder: string
 let db: BetterSqlite.Database

@@ -3,7 +3,7 @@
 import type BetterSqlite from 'better-sqlite3'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { pathOf } from '../../../src/sources/sqlite/database.js'
-import { type Client, clientOn, connect, Database, freshPath } from './rig.js'
+import { type Client, clientOn, connect, Database, freshPath } from '../../support/sources/sqlite/rig.js'
 
 const prepared = new Set<string>()
 /** The tables that grow with the messages or with their keys. */

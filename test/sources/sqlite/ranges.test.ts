@@ -1,8 +1,16 @@
 /** Neighbouring rows are claimed and acked by one statement. The result must be that of one statement for each. */
 import { describe, expect, it } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
+import {
+  backendOn,
+  Client,
+  clientOn,
+  connect,
+  expectWhole,
+  freshPath,
+  queueOn,
+} from '../../support/sources/sqlite/rig.js'
 import { until } from '../../support/wait.js'
-import { backendOn, Client, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 const IDS = ['a', 'b', 'c', 'd', 'e']
 

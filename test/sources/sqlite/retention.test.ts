@@ -4,9 +4,9 @@ import { statSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { requestId } from '../../../src/contract/names.js'
 import { pathOf } from '../../../src/sources/sqlite/database.js'
+import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from '../../support/sources/sqlite/rig.js'
 import { until } from '../../support/wait.js'
 import { databaseInStoppedTime } from './clocks.js'
-import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from './rig.js'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }
 

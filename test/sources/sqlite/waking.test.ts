@@ -2,9 +2,9 @@
 import type { Backend } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { Hint } from '../../../src/contract/driver.js'
+import { backendOn, Client, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import { tick, until } from '../../support/wait.js'
 import { stepClock } from './clocks.js'
-import { backendOn, Client, clientOn, freshPath, queueOn } from './rig.js'
 
 /** Records the hints that a client gets from now on. */
 function hintsOf(client: Client): Hint[] {

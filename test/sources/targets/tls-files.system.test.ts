@@ -12,7 +12,7 @@ import { reservePort } from '../../support/servers/free-ports.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { expectRefusal, expectToWork, Rig } from '../postgres/operating/rig.js'
+import { expectRefusal, expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

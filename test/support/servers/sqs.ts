@@ -13,7 +13,7 @@ const OUTAGE_MS = 1_500
 
 export async function startFauxqs(): Promise<BrokerServer> {
   const { port } = await reservePort()
-  const program = fileURLToPath(new URL('../../broker/clients/sqs-emulator.js', import.meta.url))
+  const program = fileURLToPath(new URL('../clients/sqs-emulator.js', import.meta.url))
   const server = await spawnGuarded(process.execPath, [program, `${port}`])
   await hear(server, 'ready')
   return {

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
-import { inVirtualTime } from '../world.js'
+import { inVirtualTime } from '../../support/workflow/world.js'
 
 const program = await bundled(new URL('../children/branches.ts', import.meta.url))
 

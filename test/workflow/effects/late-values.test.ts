@@ -1,7 +1,7 @@
 /** A wait says what happens to a value that comes after its timeout. */
 import type { Run, WaitForOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { inVirtualTime, untilStep, type World, wait } from '../world.js'
+import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.js'
 
 type Rule = WaitForOptions['whenLate']
 

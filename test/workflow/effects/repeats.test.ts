@@ -1,7 +1,7 @@
 /** A retry runs a step from behind the failure again if the step or the caller says so. Otherwise the retry says what it keeps. */
 import { type DoOptions, NonRetryableError, type Run, type Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { inVirtualTime, type World } from '../world.js'
+import { inVirtualTime, type World } from '../../support/workflow/world.js'
 import { collecting, REFUSED, retried } from './retrying.js'
 
 const REPEAT = { afterRetry: 'repeat' } as const

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { onRecords } from '../../../src/diagnosis/open.js'
 import { CLEANUPS, messageForRun } from '../../../src/workflow/stored/record.js'
 import { STORES } from '../../support/differential/stores.js'
-import { all, on, range, until, viewOf } from '../world.js'
+import { all, on, range, until, viewOf } from '../../support/workflow/world.js'
 
 const KILOBYTE = 'x'.repeat(1_000)
 

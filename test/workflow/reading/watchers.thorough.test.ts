@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { type Run, type RunEvent, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { all, counted, inVirtualTime, on, range, viewOf, wait } from '../world.js'
+import { all, counted, inVirtualTime, on, range, viewOf, wait } from '../../support/workflow/world.js'
 
 async function talkAndWait(run: Run, values: readonly unknown[]): Promise<void> {
   for (const value of values) await run.do('talk', ({ emit }) => emit(value))

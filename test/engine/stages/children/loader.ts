@@ -17,7 +17,7 @@ import {
   type SinkOptions,
 } from 'millrace'
 import pg from 'pg'
-import { backendOf } from '../../../search/campaign/target.js'
+import { backendOf } from '../../../support/campaign-target.js'
 import { countryOf, type Line, linesOf } from '../files.js'
 import '../../../support/children/steady-timers.js'
 

@@ -2,7 +2,7 @@
 import { mergeMap, runWorker } from 'millrace'
 import { expect, it } from 'vitest'
 import { quiet, stopAt } from '../../../support/pipelines.js'
-import { downUntil, inHours, MINUTE, orders, SECOND } from '../kit.js'
+import { downUntil, inHours, MINUTE, orders, SECOND } from '../../../support/service-outages/kit.js'
 import { CORPUS, type Entry, PAYLOAD } from './corpus.js'
 
 const MESSAGES = 3

@@ -1,7 +1,7 @@
 /** A step polls with `RetryAfter` for longer than `maxMs`, and meets several outages. */
 import { RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
-import { inVirtualTime, wait } from '../../../workflow/world.js'
+import { inVirtualTime, wait } from '../../../support/workflow/world.js'
 import { HOUR, MINUTE, now, refused, Service, serve } from './shop.js'
 
 it.each([

@@ -2,7 +2,7 @@
 import { RetryAfter } from 'millrace'
 import { type DoOptions, NonRetryableError, type Run, type WorkflowWorkerOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, all, DAY, inVirtualTime, range, wait } from '../../../workflow/world.js'
+import { aborted, all, DAY, inVirtualTime, range, wait } from '../../../support/workflow/world.js'
 import { HOUR, MINUTE, now, refused, Service, serve, serverError } from './shop.js'
 
 const SLOW = { tags: 'slow' }

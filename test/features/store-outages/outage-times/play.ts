@@ -2,7 +2,7 @@
 import { BackendUnavailableError, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
-import { frames } from '../../../marbles/handlers.js'
+import { frames } from '../../../support/marbles/handlers.js'
 import type { Call, Outage, Program } from './programs.js'
 
 /** A call, and what became of it. The payload of a message is the `index` of its enqueue. */

@@ -7,8 +7,8 @@ import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { onTestFinished } from 'vitest'
-import { BullQueue, BullWorker, UnrecoverableError } from '../../../broker/clients/bullmq.js'
-import { programOf } from '../recipes/excerpt.js'
+import { BullQueue, BullWorker, UnrecoverableError } from '../../../support/clients/bullmq.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.js'
 
 export const NAMES_PAGE = 'manual/bullmq-names'
 const excerpt = (from: string, until: string, result: string) =>

@@ -2,14 +2,14 @@
 import { RetryAfter } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { BullWorker, DelayedError, UnrecoverableError } from '../../../broker/clients/bullmq.js'
 import { bundled } from '../../../support/bundled.js'
 import { Child, STEADY } from '../../../support/child.js'
+import { BullWorker, DelayedError, UnrecoverableError } from '../../../support/clients/bullmq.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.js'
 import { block, elapse, pause } from '../../../support/real-time.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { gate, until } from '../../../support/wait.js'
-import { programOf } from '../recipes/excerpt.js'
 import { NAMES_PAGE, OnBullMq, OnMillrace, type Settings } from './applications.js'
 import { differs, fail, finish, playOn, printed, skipDelays, succeed, untilState, workOff } from './comparing.js'
 
@@ -17,7 +17,7 @@ ignoreStalls()
 const server = await startRedis()
 afterAll(() => server.stop())
 const doomedWorker = await bundled(new URL('children/doomed-worker.ts', import.meta.url))
-const BULLMQ_URL = new URL('../../../broker/clients/bullmq.js', import.meta.url).href
+const BULLMQ_URL = new URL('../../../support/clients/bullmq.js', import.meta.url).href
 
 type App = OnBullMq | OnMillrace
 

@@ -8,17 +8,23 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type Api, startApi, TEXTS_PER_CALL, vectorOf } from '../../../../examples/ingest/api.js'
 import { SearchIndex } from '../../../../examples/ingest/search-index.js'
 import { range } from '../../../../src/testing/conformance/wait.js'
-import { Random } from '../../../search/workload/random.js'
 import { allBundled } from '../../../support/bundled.js'
 import { Child, STEADY } from '../../../support/child.js'
+import { expectation } from '../../../support/examples/expectation.js'
+import {
+  type Address,
+  documentOf,
+  type Inbox,
+  openInbox,
+  paragraphsOf,
+} from '../../../support/examples/ingest/inbox.js'
+import { SERVERS, type Started } from '../../../support/examples/ingest/servers.js'
+import { Random } from '../../../support/random.js'
 import { HANG_MS, pause } from '../../../support/real-time.js'
 import { scaled } from '../../../support/scale.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { expectation } from '../expectation.js'
 import type { Order } from './children/worker.js'
-import { type Address, documentOf, type Inbox, openInbox, paragraphsOf } from './inbox.js'
-import { SERVERS, type Started } from './servers.js'
 
 const STOPS = scaled(5)
 const KILLS = scaled(1)

@@ -3,7 +3,7 @@ import { abortable } from 'abort-controller-x'
 import { batch } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { programOf } from './excerpt.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.js'
 import { coroutines, forEver, NUMBERS, namesOf, RECIPES, type Recipe } from './recipes.js'
 import { sweepRecipe } from './sweep.js'
 

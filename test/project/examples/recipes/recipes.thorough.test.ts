@@ -1,9 +1,9 @@
 /** Each recipe of the documents that acks or drops messages runs through a bad week, and must lose nothing. */
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { listed } from '../../../features/splits/kit.js'
+import { blocksIn, PAGES, programOf } from '../../../support/examples/recipes/excerpt.js'
+import { listed } from '../../../support/splits/kit.js'
 import { badWeek } from './bad-week.js'
-import { blocksIn, PAGES, programOf } from './excerpt.js'
 import { NUMBERS, namesOf, RECIPES } from './recipes.js'
 
 /** A part of each other block that settles messages, and why a bad week says nothing about that block. */

@@ -5,9 +5,9 @@ import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web
 import { abortable, all, race, spawn } from 'abort-controller-x'
 import { bytes, type Delivery } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
+import { type Excerpt, programOf } from '../../../support/examples/recipes/excerpt.js'
 import { upTo, wait } from '../../../support/pipelines.js'
 import type { Week } from './bad-week.js'
-import { type Excerpt, programOf } from './excerpt.js'
 
 export interface Recipe extends Excerpt {
   /** The code's name for its queue. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 import * as millrace from 'millrace'
 import { Schedules } from 'millrace/workflow'
-import { blocksIn } from '../recipes/excerpt.js'
+import { blocksIn } from '../../../support/examples/recipes/excerpt.js'
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor
 const OPTIONS = /^\w+: /

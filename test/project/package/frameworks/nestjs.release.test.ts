@@ -1,13 +1,13 @@
 import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { useBrowser } from '../../../page/tab.system.js'
+import { ROOT } from '../../../support/package/run.js'
+import { useBrowser } from '../../../support/page/tab.system.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { startEtcd } from '../../../support/servers/etcd-server.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import type { Project } from '../project.js'
-import { ROOT } from '../run.js'
 import { Application, installCopy, TERMINATED } from './application.system.js'
 
 const { newTab } = useBrowser()

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { useBrowser } from '../../../page/tab.system.js'
+import { ROOT } from '../../../support/package/run.js'
+import { useBrowser } from '../../../support/page/tab.system.js'
 import type { Project } from '../project.js'
-import { ROOT } from '../run.js'
 import { Application, installCopy } from './application.system.js'
 
 const { newTab } = useBrowser()

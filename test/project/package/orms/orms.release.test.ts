@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, inject, it } from 'vitest'
+import { ROOT } from '../../../support/package/run.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import type { Project } from '../project.js'
-import { ROOT } from '../run.js'
 import { installOrms } from './install.system.js'
 
 const page = readFileSync(join(ROOT, 'docs/manual/transactions.md'), 'utf8')

@@ -1,5 +1,5 @@
 /** The tests of releases that fail on today's code, and stay so. Any other failure is a break, and must be fixed. */
-import { WITH_CLOSURES } from '../versions.js'
+import { WITH_CLOSURES } from '../../../support/releases/versions.js'
 import { REWORDED } from './reworded.js'
 
 interface Difference {

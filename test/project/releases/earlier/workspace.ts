@@ -1,7 +1,7 @@
 /** The tests of a release, on top of today's code. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { checkOutRelease, ROOT } from '../live/build-release.js'
+import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
 
 /** The conformance suite lies in `src`, but it is a test of the release too. */
 const SUITE = join('src', 'testing', 'conformance')

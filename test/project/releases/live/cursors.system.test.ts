@@ -1,7 +1,7 @@
 /** Releases that know no cursor, or no resumable split, share a queue with a worker that stores one. */
 import { expect, it } from 'vitest'
-import { startStores } from '../stores/stores.js'
-import { TODAY, WITHOUT_TURNS } from '../versions.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { TODAY, WITHOUT_TURNS } from '../../../support/releases/versions.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })

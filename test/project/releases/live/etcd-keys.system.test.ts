@@ -3,10 +3,10 @@ import { Queue } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { askLimit } from '../../../../src/diagnosis/shared-limit.js'
 import { endLeases } from '../../../support/end-leases.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { SAME_FORMAT, TODAY } from '../../../support/releases/versions.js'
 import { ofMethod, startEtcdProxy } from '../../../support/servers/etcd-proxy.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { startStores } from '../stores/stores.js'
-import { SAME_FORMAT, TODAY } from '../versions.js'
 import { Process } from './process.js'
 
 ignoreStalls()

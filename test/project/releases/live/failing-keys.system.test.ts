@@ -1,8 +1,8 @@
 /** A release that knows no failing keys shares a queue with a process that records them. */
 import { describe, expect, it } from 'vitest'
 import { HOUR_MS, outage } from '../../../../src/testing/conformance/driver/outage-marks.js'
-import { startStores } from '../stores/stores.js'
-import { TODAY } from '../versions.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { TODAY } from '../../../support/releases/versions.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })

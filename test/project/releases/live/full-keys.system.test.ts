@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { FullKeys } from '../../../../src/engine/consumer/full-keys.js'
 import { put, skipping } from '../../../../src/testing/conformance/consumers/full-keys.js'
 import { queueOn } from '../../../support/queues.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
 import { withoutPoll } from '../../../support/rig.js'
-import { startStores } from '../stores/stores.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })

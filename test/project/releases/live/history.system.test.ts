@@ -1,7 +1,7 @@
 /** A release that knows no history shares a queue that has one. */
 import { describe, expect, it } from 'vitest'
-import { startStores } from '../stores/stores.js'
-import { TODAY } from '../versions.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { TODAY } from '../../../support/releases/versions.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores()

@@ -1,7 +1,7 @@
 /** A release with resumable splits and today's code take turns on one file, as in a rolling deploy or a rollback. */
 import { expect, it } from 'vitest'
-import { startStores } from '../stores/stores.js'
-import { endsSince, TODAY, WITH_OUTAGES, WITH_SPLITS } from '../versions.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { endsSince, TODAY, WITH_OUTAGES, WITH_SPLITS } from '../../../support/releases/versions.js'
 import { BAD_ROWS, ROWS, range, UNNAMED_TWINS } from './children/imports.js'
 import { Process } from './process.js'
 

@@ -2,12 +2,12 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { drainPayloads } from '../../../../src/testing/conformance/steps.js'
-import { withOldSchema } from '../../../sources/postgres/operating/old-schema.js'
-import { Rig } from '../../../sources/postgres/operating/rig.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { SAME_FORMAT, WITH_CLOSURES } from '../../../support/releases/versions.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { startStores } from '../stores/stores.js'
-import { SAME_FORMAT, WITH_CLOSURES } from '../versions.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { Process } from './process.js'
 
 ignorePostgresStalls()

@@ -1,10 +1,10 @@
 /** A process of 0.10.0 goes on through the migration that adds the limits of single keys. Its role gets no new grant. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { range } from '../../../../src/testing/conformance/wait.js'
-import { withOldSchema } from '../../../sources/postgres/operating/old-schema.js'
-import { Rig } from '../../../sources/postgres/operating/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { Process } from './process.js'
 
 ignorePostgresStalls()

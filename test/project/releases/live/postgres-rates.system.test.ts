@@ -2,11 +2,11 @@
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { range } from '../../../../src/testing/conformance/wait.js'
-import { withOldSchema } from '../../../sources/postgres/operating/old-schema.js'
-import { Rig } from '../../../sources/postgres/operating/rig.js'
+import { TODAY } from '../../../support/releases/versions.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { TODAY } from '../versions.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { Process } from './process.js'
 
 ignorePostgresStalls()

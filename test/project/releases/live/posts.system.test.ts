@@ -1,10 +1,10 @@
 /** On PostgreSQL, earlier releases share a queue with enqueues that have found its lock busy. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { Rig } from '../../../sources/postgres/operating/rig.js'
-import { Stage } from '../../../sources/postgres/posts/stage.js'
+import { NEWEST, WITH_CLOSURES } from '../../../support/releases/versions.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { Stage } from '../../../support/sources/postgres/posts/stage.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { NEWEST, WITH_CLOSURES } from '../versions.js'
 import { Process } from './process.js'
 
 ignoreStalls()

@@ -9,7 +9,7 @@ import {
   type SharedSettings,
 } from '../../../../src/contract/driver.js'
 import { range } from '../../../../src/testing/conformance/wait.js'
-import type { Random } from '../../../search/workload/random.js'
+import type { Random } from '../../../support/random.js'
 
 /** `inlet` takes the new messages: the topic of a group, or else the queue itself. */
 export type Call = (drivers: Record<'queue' | 'inlet', QueueDriver>, token: RequestToken) => Promise<unknown>

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { build } from 'esbuild'
 import type { TestProject } from 'vitest/node'
 import { IS_GATE } from '../../../support/gate.js'
-import { packed } from '../../package/pack.js'
-import { run } from '../../package/run.js'
-import { NEWEST, OLDEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../versions.js'
-import { buildSteps, checkOutRelease, ROOT } from './build-release.js'
+import { packed } from '../../../support/package/pack.js'
+import { run } from '../../../support/package/run.js'
+import { buildSteps, checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
+import { NEWEST, OLDEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../../../support/releases/versions.js'
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -1,9 +1,9 @@
 /** A release and today's code share a store, as in a rolling deploy and in a rollback. */
 import { describe, expect, it } from 'vitest'
 import { endLeases } from '../../../support/end-leases.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
+import { NEWEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../../../support/releases/versions.js'
 import { scaled } from '../../../support/scale.js'
-import { KINDS, startStores } from '../stores/stores.js'
-import { NEWEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../versions.js'
 import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })

@@ -1,10 +1,10 @@
 /** A release that cannot send letters back shares its queues with one that can. */
 import { join } from 'node:path'
 import { expect, inject, it, onTestFinished } from 'vitest'
-import { failAll } from '../../../queue/letters/routing.js'
+import { failAll } from '../../../support/queue/letters/routing.js'
 import { queueOn } from '../../../support/queues.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { KINDS, startStores } from '../stores/stores.js'
 
 ignoreStalls()
 

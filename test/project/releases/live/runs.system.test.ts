@@ -1,9 +1,9 @@
 /** Workers of 3bc13bf meet the runs that today's code has begun, as in a rolling deploy. */
 import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
+import { startStores } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { startStores } from '../stores/stores.js'
 import { openShop } from './children/shop.js'
 import { Process } from './process.js'
 

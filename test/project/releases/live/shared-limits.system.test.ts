@@ -4,8 +4,8 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
+import { startStores } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { startStores } from '../stores/stores.js'
 import { Process } from './process.js'
 
 ignoreStalls()

@@ -3,9 +3,9 @@ import { consume, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { expect, it } from 'vitest'
 import { conserved } from '../../../../src/testing/conserved.js'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { KINDS, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { all } from '../stores/expectations.js'
-import { KINDS, startStores, WORKFLOW_KINDS } from '../stores/stores.js'
 import { Process } from './process.js'
 
 ignoreStalls()

@@ -2,8 +2,8 @@
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { drainPayloads } from '../../../../src/testing/conformance/steps.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { startStores } from '../stores/stores.js'
 import { Process } from './process.js'
 
 ignorePostgresStalls()

@@ -1,10 +1,10 @@
 /** On Redis today's workers wait on a list. The first releases do not know that list, and the later ones share it. */
 import { expect, it } from 'vitest'
-import { Fleet } from '../../../sources/redis/fleet.js'
-import { freshServer } from '../../../sources/redis/harness.js'
+import { NEWEST, WITHOUT_TURNS } from '../../../support/releases/versions.js'
+import { Fleet } from '../../../support/sources/redis/fleet.js'
+import { freshServer } from '../../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { NEWEST, WITHOUT_TURNS } from '../versions.js'
 import { Process } from './process.js'
 
 ignoreStalls()

@@ -1,8 +1,7 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
-import { maskFolders } from '../stores/folders.js'
-import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
+import { fileOf, type Kind, type Store, startStores } from '../../../support/releases/stores/stores.js'
 import {
   NEWEST,
   OLDEST,
@@ -16,7 +15,8 @@ import {
   WITH_ROUNDS,
   WITH_SPLITS,
   WITH_TURNS,
-} from '../versions.js'
+} from '../../../support/releases/versions.js'
+import { maskFolders } from '../stores/folders.js'
 import { CENTURY_MS } from './children/shop.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'

@@ -20,9 +20,9 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { limitedApi } from '../../../engine/stages/limited-api.js'
-import { Random } from '../../../search/workload/random.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
+import { Random } from '../../../support/random.js'
+import { limitedApi } from '../../../support/stages/limited-api.js'
 
 it.each([
   ['concatMap', (save) => concatMap(save)],

@@ -1,11 +1,11 @@
 /** The runs that a release has stored in `live/children/fill-again.js` get the right input, value and steps under today's code. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { runStoresOf, WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { openDesk } from '../live/children/fill-again.js'
 import { reach } from '../live/children/fill-shop.js'
-import { runStoresOf, WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../versions.js'
-import { startStores } from './stores.js'
 
 ignoreStalls()
 

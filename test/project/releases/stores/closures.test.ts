@@ -1,12 +1,12 @@
 /** The runs that a release has stored in `live/children/fill-bank.js` go on under today's code, and repeat no effect. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { runStoresOf, WITH_CLOSURES } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { openBank } from '../live/children/bank.js'
 import { LARGE } from '../live/children/shop.js'
-import { runStoresOf, WITH_CLOSURES } from '../versions.js'
-import { all } from './expectations.js'
-import { type Kind, startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -1,14 +1,14 @@
 /** The files that a release has begun in `live/children/fill-imports.js` resume under today's code. Its limits and reports count too. */
 import * as library from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { millrace } from '../../../cli/in-process.js'
+import { millrace } from '../../../support/cli/in-process.js'
 import { endsInGate } from '../../../support/gate.js'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { WITH_KEY_LIMITS, WITH_OUTAGES, WITH_SPLITS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { limitedCalls } from '../live/children/fill-imports.js'
 import { importFile, ROWS, range, rowOf, UNNAMED_TWINS } from '../live/children/imports.js'
-import { WITH_KEY_LIMITS, WITH_OUTAGES, WITH_SPLITS } from '../versions.js'
-import { all } from './expectations.js'
-import { startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -9,9 +9,9 @@ import { decode, encode } from '../../../../src/sources/etcd/records.js'
 import { Script } from '../../../../src/sources/redis/calls/script.js'
 import { SOURCE } from '../../../../src/sources/redis/source.js'
 import * as sqliteFormat from '../../../../src/sources/sqlite/schema.js'
+import { payloadsOf, settingsOf } from '../../../support/releases/stores/expectations.js'
+import { KINDS, type Store, startStores } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { payloadsOf, settingsOf } from './expectations.js'
-import { KINDS, type Store, startStores } from './stores.js'
 
 ignoreStalls()
 

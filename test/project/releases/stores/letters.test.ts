@@ -3,10 +3,10 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { drainPayloads } from '../../../../src/testing/conformance/steps.js'
 import { endsInGate } from '../../../support/gate.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
+import { WITH_RECEIPTS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { OWN } from '../live/children/fill-letters.js'
-import { WITH_RECEIPTS } from '../versions.js'
-import { KINDS, startStores } from './stores.js'
 
 ignoreStalls()
 

@@ -3,11 +3,11 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.js'
 import { endsInGate } from '../../../support/gate.js'
+import { all, payloadsOf } from '../../../support/releases/stores/expectations.js'
+import { type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { WITH_KEY_LIMITS, WITH_MARKS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { KEY_ERROR, OUTAGE } from '../live/children/fill-marks.js'
-import { WITH_KEY_LIMITS, WITH_MARKS } from '../versions.js'
-import { all, payloadsOf } from './expectations.js'
-import { type Kind, startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -2,13 +2,13 @@
 import * as library from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { endsInGate } from '../../../support/gate.js'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { WITH_OUTAGES } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { FIRST_UNSAVED_ROW, flowOf, HOOKS, refuse } from '../live/children/fill-outages.js'
 import { BAD_ROWS, ROWS, range } from '../live/children/imports.js'
 import { CENTURY_MS } from '../live/children/shop.js'
-import { WITH_OUTAGES } from '../versions.js'
-import { all } from './expectations.js'
-import { startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -4,11 +4,11 @@ import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.js'
 import { endsInGate } from '../../../support/gate.js'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { WITH_KEY_LIMITS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { PLANS, serveOrders } from '../live/children/fill-plans.js'
-import { WITH_KEY_LIMITS } from '../versions.js'
-import { all } from './expectations.js'
-import { startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -2,11 +2,11 @@
 import { Queue } from 'millrace'
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { all, idsIn } from '../../../support/releases/stores/expectations.js'
+import { type Kind, startStores } from '../../../support/releases/stores/stores.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
 import { LARGE, openShop } from '../live/children/shop.js'
-import { all, idsIn } from './expectations.js'
-import { type Kind, startStores } from './stores.js'
 
 ignoreStalls()
 

@@ -1,12 +1,12 @@
 /** The runs that a release has stored in `live/children/fill-turns.js` keep their places and their turns under today's code. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import { runStoresOf, WITH_TURNS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { World } from '../../../workflow/world.js'
+import { World } from '../../../support/workflow/world.js'
 import { openBank } from '../live/children/bank.js'
-import { runStoresOf, WITH_TURNS } from '../versions.js'
-import { all } from './expectations.js'
-import { startStores } from './stores.js'
 
 ignoreStalls()
 

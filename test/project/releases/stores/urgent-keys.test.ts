@@ -3,9 +3,9 @@ import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
 import { drainPayloads } from '../../../../src/testing/conformance/steps.js'
 import { endsInGate } from '../../../support/gate.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
+import { WITH_ROUNDS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { WITH_ROUNDS } from '../versions.js'
-import { KINDS, startStores } from './stores.js'
 
 ignoreStalls()
 

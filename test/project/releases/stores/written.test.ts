@@ -2,10 +2,10 @@
 import { Queue, Topic } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
+import { all, expectEveryKind, payloadsOf, workOff } from '../../../support/releases/stores/expectations.js'
+import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../versions.js'
-import { all, expectEveryKind, payloadsOf, workOff } from './expectations.js'
-import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from './stores.js'
 
 ignoreStalls()
 

@@ -3,7 +3,7 @@
  */
 import type { Command } from 'commander'
 import { programFor } from '../../../../src/cli/program.js'
-import type { Surface } from './entries.js'
+import type { Surface } from '../../../support/releases/surface/entries.js'
 
 export function readCommand(): Surface {
   const surface: Surface = new Map()

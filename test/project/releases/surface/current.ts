@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
+import type { Surface } from '../../../support/releases/surface/entries.js'
 import { readCommand } from './command.js'
-import type { Surface } from './entries.js'
 import { readRoutes } from './routes.js'
 import { readTypes } from './types.js'
 

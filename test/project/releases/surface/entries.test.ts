@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findBreaks, parse, readSnapshot, writeSnapshot } from './entries.js'
+import { findBreaks, parse, readSnapshot, writeSnapshot } from '../../../support/releases/surface/entries.js'
 
 function breaksOf(before: string, now: string): string[] {
   const parents = 'A both members\nf out function\n'

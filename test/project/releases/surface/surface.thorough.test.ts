@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { findBreaks, linesOf, readSnapshot } from '../../../support/releases/surface/entries.js'
 import { readSurface } from './current.js'
-import { findBreaks, linesOf, readSnapshot } from './entries.js'
 
 it('the public names, types, flags and routes have only grown, and the snapshot has them all', async () => {
   const [snapshot, surface] = [readSnapshot(), await readSurface()]

@@ -17,7 +17,7 @@ import {
   TypeFlags,
   type Symbol as TypeSymbol,
 } from 'typescript/unstable/sync'
-import type { Direction, Surface } from './entries.js'
+import type { Direction, Surface } from '../../../support/releases/surface/entries.js'
 
 /** Millrace makes these, and programs only pass them on. So their members need not work in both directions. */
 const MADE_BY_US = ['MillraceWarning', 'Delivery', 'Flow', 'ForwardTarget', 'QueueSource']

@@ -1,12 +1,12 @@
 /** A small import campaign. It bounds no time: the leases are long, and the test ends that of a killed process. */
 import { expect, it } from 'vitest'
 import { bundled } from '../../../support/bundled.js'
+import type { Target } from '../../../support/campaign-target.js'
 import { STEADY } from '../../../support/child.js'
 import { endLeases } from '../../../support/end-leases.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { scaled } from '../../../support/scale.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import type { Target } from '../target.js'
 import { IMPORT_STORES, IMPORT_WORKER, type ImportPlan, playImport } from './round.js'
 
 ignoreStalls()

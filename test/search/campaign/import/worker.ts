@@ -2,9 +2,9 @@
 import { appendFileSync } from 'node:fs'
 import { Queue, run } from 'millrace'
 import { type Customer, importCustomers, type Upload } from '../../../../examples/import/pipeline.js'
+import { backendOf, type Target } from '../../../support/campaign-target.js'
+import { Random } from '../../../support/random.js'
 import { pause } from '../../../support/real-time.js'
-import { Random } from '../../workload/random.js'
-import { backendOf, type Target } from '../target.js'
 
 export interface Orders {
   readonly target: Target

@@ -1,6 +1,6 @@
 /** Sends the messages of 10,000 tenants to the queue of one program. A few of the tenants send most messages. */
 import { type Backend, Queue } from 'millrace'
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import type { ProgramName } from '../../workload/readme-programs.js'
 import type { Behaviour, Endpoints } from './endpoints.js'
 import type { Job } from './worker.js'

@@ -1,6 +1,6 @@
 /** Plays one scenario with one rule for the concurrency. Its workers never stop: the next play drops their timers. */
 import { Queue, RetryAfter } from 'millrace'
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import { Link, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'
 import { CALLS_IN_A_ROW, type Scenario } from './scenario.js'

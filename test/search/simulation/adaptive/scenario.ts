@@ -1,5 +1,5 @@
 /** Draws a service and its workers. Seeds take the kinds in turn, so a run of seeds meets each kind equally often. */
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import type { ServicePlan } from './service.js'
 
 /** A play lasts so many times as long as a call, and its cold start counts. */

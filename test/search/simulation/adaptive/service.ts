@@ -1,5 +1,5 @@
 /** A simulated service with a capacity. A call goes on after its client has given up. */
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { world } from '../world.js'
 
 export interface ServicePlan {

@@ -15,7 +15,7 @@ import {
   route,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import type { AdviceScenario, Step } from './scenario.js'
 import { Service } from './service.js'
 

@@ -6,7 +6,7 @@
  *   remedies.ts  applies the advice
  */
 import { drawReport, type FlowReport, Queue, run } from 'millrace'
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import { Link, simulatedStore } from '../network.js'
 import type { Played, Trial } from '../play.js'
 import { Process, world } from '../world.js'

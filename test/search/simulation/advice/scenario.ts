@@ -1,5 +1,5 @@
 /** Draws a pipeline under steady load, and the services that its steps call. */
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { Scenarios } from '../shrinking.js'
 import type { ServicePlan } from './service.js'
 

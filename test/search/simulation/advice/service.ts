@@ -1,6 +1,6 @@
 /** The service that a step calls. The pipeline knows nothing of its capacity, its quota or its faults. */
 import { type Delivery, RetryAfter } from 'millrace'
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { world } from '../world.js'
 
 export interface ServicePlan {

@@ -1,5 +1,5 @@
 /** Draws an ordinary service. The weights are guesses of how common each kind and each trouble is. */
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import { HOUR, MINUTE, SECOND } from '../scale/load.js'
 import { QUOTA_MS, type Run, type Service, type Trouble } from './service.js'
 

@@ -6,7 +6,7 @@
  *   play.ts     sends the messages to the workers of worker.ts, which call targets.ts
  *   ledger.ts   records what happens
  */
-import { TODAY } from '../../../project/releases/versions.js'
+import { TODAY } from '../../../support/releases/versions.js'
 import { runOnRelease } from '../releases/compare.js'
 import { tableOf } from '../scale/judge.js'
 import type { Figures } from './ledger.js'

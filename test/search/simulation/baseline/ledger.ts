@@ -1,6 +1,7 @@
 /** Records what happens to each message of a play, and sums it up. */
+
+import { Random } from '../../../support/random.js'
 import { quantile } from '../../workload/quantile.js'
-import { Random } from '../../workload/random.js'
 import type { Row } from '../../workload/readme-programs.js'
 import { SECOND } from '../scale/load.js'
 import { world } from '../world.js'

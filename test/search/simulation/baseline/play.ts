@@ -1,7 +1,7 @@
 /** Plays one service in one style, in virtual time. */
 import { Queue } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
 import { MINUTE, SECOND } from '../scale/load.js'

@@ -1,5 +1,5 @@
 /** Draws an import. Each mistake is rare enough that many imports have only one, so that one mistake does not excuse another. */
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { Scenarios } from '../shrinking.js'
 import { EDITS, type Edit, type Shape } from './file.js'
 import type { ImportScenario, Reader, Shift, Split, Step } from './scenario.js'

@@ -15,9 +15,9 @@
  * planted-faults.ts lists the faults that test these rules.
  */
 import { Queue } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import { witnessed } from '../../workload/history.js'
-import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'

@@ -1,4 +1,6 @@
 /** Draws a pipeline with capacity to spare, a few quiet tenants, and one in trouble. Slow calls and few messages keep a play cheap. */
+
+import type { Random } from '../../../support/random.js'
 import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
 import { Fate } from '../../workload/pipelines/model.js'
 import {
@@ -14,7 +16,6 @@ import {
   type Steps,
   type Work,
 } from '../../workload/pipelines/pipeline.js'
-import type { Random } from '../../workload/random.js'
 import { withTarget } from '../pipelines/variations.js'
 import { Scenarios, type Shape } from '../shrinking.js'
 import type { IsolationScenario } from './recipe.js'

@@ -1,7 +1,7 @@
 /** Enqueues messages, starts and replaces workers, and records what is in the store when the queues are empty. */
 import { type Backend, type MillraceWarning, Queue, type SinkOptions } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'
 import { idOf, Journal } from './journal.js'

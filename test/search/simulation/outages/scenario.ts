@@ -1,5 +1,5 @@
 /** Draws a pipeline under `outlastOutages`, its workers, its messages and its troubles. Few messages keep a play of many hours cheap. */
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { Scenarios } from '../shrinking.js'
 
 export const SECOND = 1_000

@@ -10,7 +10,7 @@
  *   roomy.ts      a value for each limit that the load never comes near. play-roomy.ts compares the pace
  *   producers/    the options of an enqueue, a publish and a request, with their own play and rules
  */
-import { TODAY } from '../../../project/releases/versions.js'
+import { TODAY } from '../../../support/releases/versions.js'
 import type { Violation } from '../../workload/checker/check.js'
 import { runOnRelease } from '../releases/compare.js'
 

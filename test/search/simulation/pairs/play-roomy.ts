@@ -1,6 +1,7 @@
 /** A limit that the load never comes near must not change the pace. So this file compares a play with and without that limit. */
+
+import { Random } from '../../../support/random.js'
 import type { Violation } from '../../workload/checker/check.js'
-import { Random } from '../../workload/random.js'
 import type { Consumer } from './consumers.js'
 import { endOf, RUN_LENGTH, SECOND, type Trouble } from './facts.js'
 import { Play } from './play.js'

@@ -3,9 +3,9 @@
  * Further messages trickle in until the work should be back to normal.
  */
 import { type Backend, type Delivery, Queue, type QueueStats } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import type { Violation } from '../../workload/checker/check.js'
-import { Random } from '../../workload/random.js'
 import { Link, type Network, simulatedStore } from '../network.js'
 import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
 import { Process, world } from '../world.js'

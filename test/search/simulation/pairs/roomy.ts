@@ -1,5 +1,5 @@
 /** For each limit of a queue: a value that the load of a play never comes near. */
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { DAY, MINUTE, SECOND } from './facts.js'
 import type { Row, Setting } from './settings.js'
 

@@ -1,4 +1,6 @@
 /** Draws a chain, with enough messages to measure its rate. */
+
+import type { Random } from '../../../support/random.js'
 import { CIRCUIT } from '../../workload/pipelines/draw.js'
 import {
   type Batch,
@@ -8,7 +10,6 @@ import {
   type Step,
   type Work,
 } from '../../workload/pipelines/pipeline.js'
-import type { Random } from '../../workload/random.js'
 import { type Chain, limitOf, transitMsOf, withParts } from './chain.js'
 import type { PipelineScenario } from './scenario.js'
 import { drawStore } from './store.js'

@@ -1,7 +1,8 @@
 /** A seed draws a scenario, and fast-check shrinks it. */
+
+import type { Random } from '../../../support/random.js'
 import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
 import { type Input, innerOf, isWellFormed, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
-import type { Random } from '../../workload/random.js'
 import { Scenarios, type Shape } from '../shrinking.js'
 import { drawChain } from './draw-chain.js'
 import type { Incident, PipelineScenario } from './scenario.js'

@@ -20,10 +20,10 @@
  */
 
 import type { MemoryBackend } from '../../../../src/sources/memory/backend.js'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import { isTroubled } from '../../workload/pipelines/model.js'
 import { compile, type Main, sourceOf } from '../../workload/pipelines/source.js'
-import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'

@@ -1,9 +1,9 @@
 /** The world around a pipeline: it fills the input queues, and reads the queues that the pipeline writes to. */
 import { type Backend, Queue } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import { witnessed } from '../../workload/history.js'
 import { FIRST_TROUBLED, TROUBLED_KEY, tenantOf } from '../../workload/pipelines/model.js'
-import { Random } from '../../workload/random.js'
 import type { Journal } from './journal.js'
 import type { PipelineScenario } from './scenario.js'
 import { settingsOf } from './store.js'

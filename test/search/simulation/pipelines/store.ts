@@ -4,8 +4,8 @@ import { type BrokerSourceOptions, brokerSource } from 'millrace/broker'
 import type { Claim } from 'millrace/driver'
 import { type OpenQueue, openQueueOf } from '../../../../src/engine/store/open-queue.js'
 import { queueBroker } from '../../../../src/testing/broker/queue-broker.js'
+import type { Random } from '../../../support/random.js'
 import { tenantOf } from '../../workload/pipelines/model.js'
-import type { Random } from '../../workload/random.js'
 
 const MAX_DELIVERIES = 5
 

@@ -1,4 +1,6 @@
 /** Variations of a drawn scenario. Each has a share of the seeds, and they combine. */
+
+import type { Random } from '../../../support/random.js'
 import {
   allStepsOf,
   canResume,
@@ -11,7 +13,6 @@ import {
   type Step,
   type Steps,
 } from '../../workload/pipelines/pipeline.js'
-import type { Random } from '../../workload/random.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 
 type Variation = (scenario: PipelineScenario, random: Random) => PipelineScenario

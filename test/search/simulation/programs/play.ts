@@ -12,8 +12,8 @@
  * second-starts.ts plays a small workflow beside the program.
  */
 import { Workflow } from 'millrace/workflow'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'

@@ -1,6 +1,6 @@
 /** A program, its workers, and all that happens to them. A seed draws the scenario, and fast-check shrinks it. */
 import type { WorkflowOptions } from 'millrace/workflow'
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import { Scenarios, type Shape } from '../shrinking.js'
 import { type Block, drawProgram, statementsIn } from './program.js'
 import { type Call, drawCalls } from './second-starts.js'

@@ -1,7 +1,7 @@
 /** Calls around starts with `ifExists: 'again'`, on one id of a second workflow. Each call must count for the start before it. */
 import type { Run, Workflow } from 'millrace/workflow'
+import type { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import type { Random } from '../../workload/random.js'
 import type { Entry, Journal } from './journal.js'
 
 const ID = 'reminder'

@@ -1,6 +1,6 @@
 /** The comparison finds real regressions, and takes no jitter for one. A change of `draw.ts` needs new seeds. */
 import { expect, it } from 'vitest'
-import { NEWEST, TODAY } from '../../../project/releases/versions.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { compare } from './compare.js'
 
 it.each([

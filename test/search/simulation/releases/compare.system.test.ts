@@ -1,6 +1,6 @@
 /** These tests need the git history. `npm run simulate -- --compare --seed N` shows the program of a seed. */
 import { expect, it } from 'vitest'
-import { NEWEST, TODAY } from '../../../project/releases/versions.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { scaled } from '../../../support/scale.js'
 import { compare } from './compare.js'
 

@@ -3,7 +3,7 @@
  *
  * A release breaks a program where a trouble meets the feature that deals with it. So each trouble raises the odds of such features.
  */
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import type { Call, Outage, Program, Step, Trouble } from './program.js'
 
 const USUAL = {

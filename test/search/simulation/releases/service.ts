@@ -1,6 +1,6 @@
 /** The service of one step, for all workers. The program decides which calls fail, and the jitter decides only how long they take. */
 import { RetryAfter } from 'millrace'
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import { world } from '../world.js'
 import type { Call, Item, Outage, Program, Trouble } from './program.js'
 

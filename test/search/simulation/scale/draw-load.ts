@@ -1,5 +1,5 @@
 /** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, to stay cheap. */
-import { Random } from '../../workload/random.js'
+import { Random } from '../../../support/random.js'
 import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
 import { capacityOf, DAY, HOUR, type Load, MINUTE, mayHaveEffect, SECOND, type Trouble } from './load.js'
 

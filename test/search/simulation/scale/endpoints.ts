@@ -1,6 +1,6 @@
 /** The endpoints of all tenants. A call fails with the error that the README's `fetch` would throw. */
 import { RetryAfter } from 'millrace'
-import type { Random } from '../../workload/random.js'
+import type { Random } from '../../../support/random.js'
 import type { Row } from '../../workload/readme-programs.js'
 import { world } from '../world.js'
 import { idIn, type Ledger, type Message, PORT } from './ledger.js'

@@ -1,8 +1,8 @@
 /** Starts, stops and kills the workers of a play. Each worker is a process with its own link to the store. */
 import { type Backend, Queue } from 'millrace'
 import type { BackendOwner, QueueDriver } from 'millrace/driver'
+import type { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import type { Random } from '../../workload/random.js'
 import { type Row, runProgram } from '../../workload/readme-programs.js'
 import { Link, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'

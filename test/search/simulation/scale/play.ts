@@ -1,7 +1,7 @@
 /** Plays one load in virtual time. */
 import type { Queue } from 'millrace'
+import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import { Random } from '../../workload/random.js'
 import { world } from '../world.js'
 import { Endpoints } from './endpoints.js'
 import { Fleet, workerName } from './fleet.js'

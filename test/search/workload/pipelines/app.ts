@@ -14,7 +14,7 @@ import {
   type SourceOptions,
 } from 'millrace'
 import { BehaviorSubject, map, type Observable } from 'rxjs'
-import type { Random } from '../random.js'
+import type { Random } from '../../../support/random.js'
 import { branchOf, costOf, isPoisonFor, keyOf, type PartCounts, partsOf, passes, workFor } from './model.js'
 import type { Rate, Split, Work } from './pipeline.js'
 

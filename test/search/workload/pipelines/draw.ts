@@ -1,5 +1,5 @@
 /** Draws a pipeline. Most are small, so that a rare pair of operators meets without a crowd of others. */
-import type { Random } from '../random.js'
+import type { Random } from '../../../support/random.js'
 import {
   type Batch,
   type Handler,

@@ -4,9 +4,9 @@
  * Usage: `worker.ts HOSTS QUEUE handle|block LEASE_MS`
  */
 import { Queue } from 'millrace'
+import { steadyBackend } from '../../../support/sources/etcd/steady-backend.js'
 import { keepSteadyTime } from '../../../support/steady-time.js'
 import { work } from '../../../support/worker.js'
-import { steadyBackend } from '../steady-backend.js'
 import { block } from './block.js'
 
 const [, , hosts = '', name = '', what = '', leaseMs] = process.argv

@@ -3,7 +3,7 @@ import { VirtualTimeScheduler } from 'rxjs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../operating/rig.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

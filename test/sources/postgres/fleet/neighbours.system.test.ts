@@ -2,10 +2,10 @@
 import { Socket } from 'node:net'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { Rig } from '../operating/rig.js'
 import { idleMember, nextWaits } from './member.js'
 
 ignoreStalls()

@@ -8,10 +8,10 @@ import { DriverClient } from '../../../support/driver-client.js'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { Stage } from '../../../support/sources/postgres/posts/stage.js'
 import { until } from '../../../support/wait.js'
-import { withOldSchema } from '../operating/old-schema.js'
-import { Rig } from '../operating/rig.js'
-import { Stage } from '../posts/stage.js'
 import { idleMember, type Member, nextWaits } from './member.js'
 
 ignorePostgresStalls()

@@ -4,7 +4,7 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../operating/rig.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -3,10 +3,10 @@ import { DriverClient } from '../../../support/driver-client.js'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { withOldSchema } from '../operating/old-schema.js'
-import { Rig } from '../operating/rig.js'
 import { idleMember, type Member, nextWaits } from './member.js'
 
 ignorePostgresStalls()

@@ -7,8 +7,8 @@ import { expectStats } from '../../../support/queues.js'
 import { LOGIN, startHostedPooler } from '../../../support/servers/postgres/hosted-pooler.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { followed, nameOf } from '../../../support/traffic.js'
-import { expectToWork, Rig } from '../operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -5,9 +5,9 @@ import { REVISIONS } from '../../../../src/sources/postgres/sql/schema.js'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { expectRefusal, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { idsOf } from '../../../support/traffic.js'
-import { withOldSchema } from '../operating/old-schema.js'
-import { expectRefusal, expectToWork, Rig } from '../operating/rig.js'
 
 ignorePostgresStalls()
 

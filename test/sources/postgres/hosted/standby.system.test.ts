@@ -3,8 +3,8 @@ import { expectStats } from '../../../support/queues.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgresService } from '../../../support/servers/postgres/service.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { until } from '../../../support/wait.js'
-import { Rig } from '../operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -4,8 +4,8 @@ import { afterAll, it, type TestContext } from 'vitest'
 import { range } from '../../../../src/testing/conformance/wait.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { changed, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { changed, Rig } from './rig.js'
 
 ignoreStalls()
 

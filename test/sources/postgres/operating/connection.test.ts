@@ -8,8 +8,8 @@ import { HandClock } from '../../../support/hand-clock.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { startRelay } from '../../../support/servers/relay.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { changed, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { until } from '../../../support/wait.js'
-import { changed, Rig } from './rig.js'
 
 const server = await startPostgres()
 afterAll(() => server.stop())

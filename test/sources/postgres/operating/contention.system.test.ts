@@ -7,9 +7,9 @@ import { expectStats } from '../../../support/queues.js'
 import { pause } from '../../../support/real-time.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { Rig } from './rig.js'
 
 ignorePostgresStalls()
 

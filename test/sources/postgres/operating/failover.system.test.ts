@@ -3,9 +3,9 @@ import { expectStats } from '../../../support/queues.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { expectRefusal, expectToWork, hasListener, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
 
 ignorePostgresStalls()
 

@@ -4,7 +4,7 @@ import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { changed, expectToWork, Rig } from './rig.js'
+import { changed, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 

@@ -5,10 +5,16 @@ import { withoutPoll } from '../../../support/rig.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import {
+  changed,
+  expectRefusal,
+  expectToWork,
+  hasListener,
+  Rig,
+} from '../../../support/sources/postgres/operating/rig.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { idleMember, nextWaits } from '../fleet/member.js'
-import { changed, expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
 
 ignorePostgresStalls()
 

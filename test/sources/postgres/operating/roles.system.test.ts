@@ -4,9 +4,16 @@ import { expectStats } from '../../../support/queues.js'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import {
+  changed,
+  expectRefusal,
+  expectToWork,
+  hasListener,
+  PASSWORD,
+  Rig,
+} from '../../../support/sources/postgres/operating/rig.js'
 import { followed, idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { changed, expectRefusal, expectToWork, hasListener, PASSWORD, Rig } from './rig.js'
 
 ignorePostgresStalls()
 

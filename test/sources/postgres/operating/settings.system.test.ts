@@ -6,10 +6,10 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { changed, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
-import { changed, expectToWork, Rig } from './rig.js'
 
 ignoreStalls()
 

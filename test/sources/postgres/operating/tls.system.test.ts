@@ -5,8 +5,14 @@ import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import {
+  expectRefusal,
+  expectToWork,
+  hasListener,
+  PASSWORD,
+  Rig,
+} from '../../../support/sources/postgres/operating/rig.js'
 import { until } from '../../../support/wait.js'
-import { expectRefusal, expectToWork, hasListener, PASSWORD, Rig } from './rig.js'
 
 ignorePostgresStalls()
 

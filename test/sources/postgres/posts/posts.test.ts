@@ -3,9 +3,9 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { MAX_POSTED_MESSAGES, MAX_POSTS } from '../../../../src/sources/postgres/sql/posts.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { peeked, Stage } from '../../../support/sources/postgres/posts/stage.js'
 import { idsOf } from '../../../support/traffic.js'
-import { Rig } from '../operating/rig.js'
-import { peeked, Stage } from './stage.js'
 
 ignorePostgresStalls()
 

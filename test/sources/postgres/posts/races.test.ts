@@ -4,10 +4,10 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Session } from '../../../../src/sources/postgres/connection/session.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { Stage } from '../../../support/sources/postgres/posts/stage.js'
 import { gate, until } from '../../../support/wait.js'
 import { idleMember, nextWaits } from '../fleet/member.js'
-import { Rig } from '../operating/rig.js'
-import { Stage } from './stage.js'
 
 ignorePostgresStalls()
 

@@ -5,8 +5,8 @@ import { BackendError, BackendUnavailableError } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
 import { describe, expect, it } from 'vitest'
 import { asBackendError } from '../../../../src/sources/redis/errors.js'
+import { backendOn, Client, failureOf, freshServer } from '../../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { backendOn, Client, failureOf, freshServer } from '../harness.js'
 
 ignoreStalls()
 

@@ -5,8 +5,8 @@ import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { beginFailover, holdBack, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { Rig } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Rig } from '../rig.js'
 import { underLoad } from './load.system.js'
 
 ignoreStalls()

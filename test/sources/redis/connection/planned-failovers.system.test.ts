@@ -8,9 +8,9 @@ import { startCluster, swapRoles } from '../../../support/servers/redis-cluster.
 import { isReplica } from '../../../support/servers/redis-replica.js'
 import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
+import { Rig } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { Rig } from '../rig.js'
 import { underLoad } from './load.system.js'
 
 ignoreStalls()

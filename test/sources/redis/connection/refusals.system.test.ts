@@ -6,10 +6,10 @@ import { BackendUnavailableError, consume } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../../support/events.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
+import { backendOn, Client, failureOf, freshServer, inspect } from '../../../support/sources/redis/harness.js'
+import { Rig } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { backendOn, Client, failureOf, freshServer, inspect } from '../harness.js'
-import { Rig } from '../rig.js'
 
 ignoreStalls()
 

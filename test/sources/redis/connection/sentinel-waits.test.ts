@@ -7,9 +7,9 @@ import { beginFailover, startSentinel } from '../../../support/servers/redis-sen
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { RespExchange } from '../../../support/servers/resp-exchange.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { backendByHand, Client, settledAfter, watched } from '../../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { tick, until } from '../../../support/wait.js'
-import { backendByHand, Client, settledAfter, watched } from '../harness.js'
 
 ignoreStalls()
 

@@ -8,9 +8,9 @@ import { afterAll, describe, expect, it, vi } from 'vitest'
 import { eventsOf } from '../../../support/events.js'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { backendOn, Client, freshServer, queueOn } from '../../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { backendOn, Client, freshServer, queueOn } from '../harness.js'
 import { tour } from '../tour.js'
 
 ignoreStalls()

@@ -3,10 +3,18 @@ import { firstValueFrom } from 'rxjs'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { named, startProxy } from '../../../support/servers/proxy.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
+import {
+  backendByHand,
+  backendOn,
+  Client,
+  failureOf,
+  queueOn,
+  settledAfter,
+  watched,
+} from '../../../support/sources/redis/harness.js'
+import { isScript } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { tick, until } from '../../../support/wait.js'
-import { backendByHand, backendOn, Client, failureOf, queueOn, settledAfter, watched } from '../harness.js'
-import { isScript } from '../rig.js'
 
 const server = await startRedis()
 afterAll(() => server.stop())

@@ -1,10 +1,7 @@
 /** Each public call waits for a locked file. After `busyTimeoutMs` it fails, and never answers as if the store were empty. */
 import { BackendUnavailableError, SettlementUnknownError } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readSnapshot } from '../../../project/releases/surface/entries.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { backendOn } from '../rig.js'
-import { CONSUMERS, REQUESTS, SETTLEMENTS } from './calls.js'
+import { readSnapshot } from '../../../support/releases/surface/entries.js'
 import {
   BUSY_TIMEOUT_MS,
   copyOf,
@@ -16,7 +13,10 @@ import {
   pass,
   passUntilEnd,
   watch,
-} from './shop.js'
+} from '../../../support/sources/sqlite/locked-file/shop.js'
+import { backendOn } from '../../../support/sources/sqlite/rig.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { CONSUMERS, REQUESTS, SETTLEMENTS } from './calls.js'
 
 ignoreStalls()
 

@@ -1,7 +1,7 @@
 /** A writer locks the file in the middle of a command: before its first transaction, before its second, and so on. */
 import { expect, it } from 'vitest'
+import { copyOf, fillShop, inHeldTime, LOCKED } from '../../../support/sources/sqlite/locked-file/shop.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { copyOf, fillShop, inHeldTime, LOCKED } from './shop.js'
 import { LINES, runAndLock } from './verbs.js'
 
 ignoreStalls()

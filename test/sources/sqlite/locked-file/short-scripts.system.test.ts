@@ -1,8 +1,8 @@
 /** The last connection to close locks the whole file for a moment. So does each command, and each short script. */
 import { expect, it } from 'vitest'
-import { bundleCommand, start } from '../../../cli/running.js'
+import { bundleCommand, start } from '../../../support/cli/running.js'
 import { scaled } from '../../../support/scale.js'
-import { fillShop } from './shop.js'
+import { fillShop } from '../../../support/sources/sqlite/locked-file/shop.js'
 
 const { millrace } = await bundleCommand()
 

@@ -1,8 +1,18 @@
 /** Each verb of the command waits for a locked file. After `busyTimeoutMs` it fails, and never prints an empty store. */
 import { expect, it } from 'vitest'
 import { programFor } from '../../../../src/cli/program.js'
+import {
+  BUSY_TIMEOUT_MS,
+  copyOf,
+  fillShop,
+  inHeldTime,
+  LOCKED,
+  LOCKS,
+  pass,
+  passUntilEnd,
+  watch,
+} from '../../../support/sources/sqlite/locked-file/shop.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { BUSY_TIMEOUT_MS, copyOf, fillShop, inHeldTime, LOCKED, LOCKS, pass, passUntilEnd, watch } from './shop.js'
 import { LINES, runAndLock, runLine } from './verbs.js'
 
 ignoreStalls()

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { vi } from 'vitest'
 import { GroupCommit } from '../../../../src/sources/sqlite/group-commit.js'
-import { millrace } from '../../../cli/in-process.js'
+import { millrace } from '../../../support/cli/in-process.js'
+import { LOCKS, pass, watch } from '../../../support/sources/sqlite/locked-file/shop.js'
 import { tick } from '../../../support/wait.js'
-import { LOCKS, pass, watch } from './shop.js'
 
 /** The URL of the store follows the verb. */
 export const LINES = [

@@ -4,8 +4,8 @@ import { runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { ingest } from '../../../../../examples/ingest/pipeline.js'
 import { SearchIndex } from '../../../../../examples/ingest/search-index.js'
+import { openInbox } from '../../../../support/examples/ingest/inbox.js'
 import { keepSteadyTime } from '../../../../support/steady-time.js'
-import { openInbox } from '../inbox.js'
 
 export type Order =
   | { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number }

@@ -1,6 +1,6 @@
 /** A process of one release, which routes the letters of many pairs of queues, or sends them back. */
 import { pathToFileURL } from 'node:url'
-import { codecsOfFiles, codecsOfValues } from '../../../../queue/letters/codecs.js'
+import { codecsOfFiles, codecsOfValues } from '../../../../support/queue/letters/codecs.js'
 
 const [code, path] = process.argv.slice(2)
 const load = (entry) => import(pathToFileURL(`${code}/${entry}.js`).href)

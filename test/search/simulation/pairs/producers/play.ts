@@ -3,9 +3,9 @@
  * The worker keeps its link, so it gets each message as soon as the store allows.
  */
 import { Queue, Topic } from 'millrace'
+import { Random } from '../../../../support/random.js'
 import { sleep } from '../../../workload/actor.js'
 import type { Violation } from '../../../workload/checker/check.js'
-import { Random } from '../../../workload/random.js'
 import { Link, type Network, simulatedStore } from '../../network.js'
 import { NETWORK } from '../../scale/fleet.js'
 import { world } from '../../world.js'

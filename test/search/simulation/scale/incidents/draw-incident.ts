@@ -1,5 +1,5 @@
 /** Draws a service with one incident, and with some tenants that are down all the time. */
-import { Random } from '../../../workload/random.js'
+import { Random } from '../../../../support/random.js'
 import { capacityOf, type Load, MINUTE, SECOND, type Trouble } from '../load.js'
 
 export const KINDS = ['none', 'outage', 'bad deploy', 'broken worker', 'overload', 'tenants'] as const

@@ -1,6 +1,6 @@
 /** Holds the findings, the alerts and the scaling rules against the incident that a play really has. It needs `promtool`. */
 import { metricsOf } from '../../../../../src/http/dashboard/monitor/metrics.js'
-import { evaluateRules } from '../../../../http/monitor/promtool.js'
+import { evaluateRules } from '../../../../support/http/monitor/promtool.js'
 import { runBundled } from '../../simulator.js'
 import { drawIncident, type Incident, LOOK_MS, UNTIL_MS } from './draw-incident.js'
 import { type Evaluated, type Look, RULES } from './rules.js'

@@ -1,0 +1,64 @@
+import { endsInGate } from '../gate.js'
+
+/** The commits of the releases, by what they can store. The table of the changelog gives their versions. */
+export const OLDEST = '6f59bc4'
+/** The releases that have today's formats. */
+export const SAME_FORMAT = [
+  '57a0385',
+  '3bc13bf',
+  '55cebfad',
+  '137cf761',
+  'a25fca29',
+  '45f73e93',
+  'b358e522',
+  'd6b27d38',
+  'd4b738d4',
+  '9bc5c828',
+  'a66dfeb3',
+  'bfeafa80',
+]
+/** The releases that have closures, a history of messages, and PostgreSQL. */
+export const WITH_CLOSURES = SAME_FORMAT.slice(2)
+/** The releases that have turns of runs, cursors, bounds, and one wake-up for each message. */
+export const WITH_TURNS = SAME_FORMAT.slice(3)
+export const WITHOUT_TURNS = SAME_FORMAT.slice(0, 3)
+/** The releases that number the starts of a run, refuse late values, and repeat steps in a retry. On PostgreSQL they have posts. */
+export const WITH_GENERATIONS = SAME_FORMAT.slice(4)
+/** The releases whose record of a run has the `previousTag` of the start before it. */
+export const WITH_PREVIOUS_TAG = SAME_FORMAT.slice(5)
+/** The releases that have resumable splits, rows set aside, shared limits and published reports. */
+export const WITH_SPLITS = SAME_FORMAT.slice(6)
+/** The releases that note an outage in the log of a message, and keep counts and owners in a cursor. */
+export const WITH_OUTAGES = SAME_FORMAT.slice(7)
+/** The releases that mark a message in an outage, and keep a record of each failing key. */
+export const WITH_MARKS = SAME_FORMAT.slice(8)
+/** The releases that have limits of single keys, pauses and outages of workflows, and keys and cursors on etcd. */
+export const WITH_KEY_LIMITS = SAME_FORMAT.slice(9)
+/** The releases that combine ageing with keys, and keep moves and receipts of routed letters. */
+export const WITH_RECEIPTS = SAME_FORMAT.slice(10)
+/** The releases that mark a key that has had its turn in the present round. */
+export const WITH_ROUNDS = SAME_FORMAT.slice(11)
+export const NEWEST = SAME_FORMAT.at(-1) as string
+export const TODAY = 'today'
+
+/**
+ * The backends and the releases for a slow test of workflows. A record only grows, so a release in between adds no case: it ignores less
+ * than the `first` with a feature, and stores less than the newest. A record is the same on each backend, so the first release needs only
+ * one. `live/rolling-deploy.system.test.ts` holds the oldest driver of each backend to today's.
+ */
+export function endsSince(first: string) {
+  return [
+    ...(first === NEWEST ? [] : [['sqlite', first] as const]),
+    ...(['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, NEWEST] as const),
+  ]
+}
+
+/**
+ * The backends and the releases for a test of stored runs. The records have not changed since 45f73e93, so of those releases only the
+ * newest needs each backend.
+ */
+export function runStoresOf(releases: readonly string[]) {
+  return endsInGate(releases)
+    .flatMap((release) => (['sqlite', 'redis', 'postgres'] as const).map((kind) => [kind, release] as const))
+    .filter(([kind, release]) => kind === 'sqlite' || release === NEWEST || !WITH_PREVIOUS_TAG.includes(release))
+}

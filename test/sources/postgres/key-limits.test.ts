@@ -30,8 +30,10 @@ describe('the schema of 0.10.0', () => {
   it('is migrated by setKeyLimits and not by a read, and keeps all its rows', async () => {
     const { rig } = await oldRig()
     const tables = ['messages', 'key_queues', 'history', 'inbox']
-    const rows = () =>
-      Promise.all(tables.map((table) => server.query(`SELECT t::text FROM ${rig.schema}.${table} t ORDER BY 1`)))
+    // A migration may add columns, which are null.
+    const rowsOf = (table: string) =>
+      server.query(`SELECT json_strip_nulls(to_json(t))::text FROM ${rig.schema}.${table} t ORDER BY 1`)
+    const rows = () => Promise.all(tables.map(rowsOf))
     const [queue, before] = [rig.client(server.url, IN_ORDER), await rows()]
     expect([await queue.keyLimits('a'), await all(queue.listKeyLimits()), await revisionIn(rig)]).toEqual([
       undefined,

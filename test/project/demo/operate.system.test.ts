@@ -53,8 +53,12 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
     .toMatchObject({ status: { state: 'done' } })
   expect(await call(`queues/invoices/explain?id=${invoices.id}`)).toMatchObject({ state: 'done' })
   expect(await call('queues/payouts/explain?id=payout-1001')).toMatchObject({ state: 'done' })
-  const looks = []
-  const look = async () => looks[looks.push((await call('queues/files/history')).pipelines?.[0]) - 1]
+  const looks: { startedAt: number }[] = []
+  const look = async () => {
+    const pipeline = (await call('queues/files/history')).pipelines?.[0]
+    looks.push(pipeline)
+    return pipeline
+  }
   const steps = async () => (await look())?.steps.map(({ name }) => name)
   await expect.poll(steps, WAITING).toEqual(expect.arrayContaining(['split', 'embed', 'save']))
   // The pipeline stays while a deploy replaces its workers.

@@ -66,6 +66,7 @@ export const MOVED: Readonly<Record<string, string>> = {
   'manual/how-it-is-tested#an-adaptive-concurrency': 'manual/how-it-is-tested#other-searches',
   'manual/how-it-is-tested#an-outage': 'manual/how-it-is-tested#the-campaign',
   'manual/how-it-is-tested#each-setting-with-each-trouble': 'manual/how-it-is-tested#other-searches',
+  'manual/how-it-is-tested#generated-pipelines': 'manual/how-it-is-tested#the-simulator',
   'manual/how-it-is-tested#imports-with-ordinary-mistakes': 'manual/how-it-is-tested#other-searches',
   'manual/how-it-is-tested#isolation': 'manual/how-it-is-tested#other-searches',
   'manual/how-it-is-tested#on-brokers': 'manual/how-it-is-tested#the-campaign',

@@ -213,3 +213,29 @@ it('take lets a handler under autoAck run for longer than the grace', () =>
     const flow = pipe(queue.source({ autoAck: true, graceMs: 10 }), rx.take(3), mergeMap(mail, 3), rx.toArray())
     expect(await rx.lastValueFrom(flow)).toEqual([false, false, false])
   }))
+
+it('take before a delay passes its last batches on to their handler', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const work = worker<number>(5)
+    await run(chain(queue.source(), batch({ size: 2, withinMs: 50 }), rx.take(2), rx.delay(10), mergeMap(work, 2)))
+    expect(work.done).toEqual(upTo(4))
+    expect(await queue.stats()).toMatchObject({ ready: 5, claimed: 0 })
+  }))
+
+it('batch waits for the slowest call of an async mapPayload after take', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const work = worker<number>(5)
+    const slowerEachTime = mapPayload((payload: number) => wait(10 + 10 * payload).then(() => payload))
+    await run(chain(queue.source(), rx.take(3), slowerEachTime, batch({ size: 5, withinMs: 50 }), mergeMap(work, 1)))
+    expect(work.done).toEqual(upTo(3))
+  }))
+
+it('take before handle causes no warning while a later operator saves a result', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 5)
+    const payloadOf = handle(({ payload }: Delivery<number>) => wait(5).then(() => payload))
+    const flow = chain(queue.source({ credit: 1 }), rx.take(3), rx.mergeMap(payloadOf), slowly(50), rx.toArray())
+    expect([await rx.lastValueFrom(flow), seen.warnings]).toEqual([upTo(3), []])
+  }))

@@ -176,3 +176,14 @@ describe('a handler that begins after its consumer has ended', () => {
     }),
   )
 })
+
+it('a stop gives drainMs to a handler that has begun after the end of its consumer', () =>
+  onFakeClock(async () => {
+    const { queue } = await filled('a')
+    const { sent, send } = mailer(3_000)
+    const source = queue.source({ autoAck: true, until: 'empty', graceMs: 1_000 })
+    const stop = new AbortController()
+    void pass(500).then(() => stop.abort())
+    await run(pipe(source, rx.delay(100), mergeMap(send, 1)), { signal: stop.signal, drainMs: 5_000 })
+    expect(sent).toEqual(['a'])
+  }))

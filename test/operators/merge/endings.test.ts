@@ -1,10 +1,10 @@
 import { getEventListeners } from 'node:events'
-import { CancelledError, ClosedError, merge, mergeMap, run } from 'millrace'
+import { CancelledError, ClosedError, handle, merge, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { wait } from '../../support/pipelines.js'
-import { never } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { never, untilAborted } from '../../support/stages/calls.js'
 
 describe('merge', () => {
   it('names the place of a wrong source in its pair', () => {
@@ -38,5 +38,19 @@ describe('merge', () => {
         break
       }
       expect([other.observed, getEventListeners(signal, 'abort')]).toEqual([false, []])
+    }))
+
+  it('aborts the work of handle at its signal, also through an inner merge with another signal', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, abortedAt] = [await numbers(helpers, 1), []]
+      const work = handle((delivery) => {
+        delivery.signal.addEventListener('abort', () => abortedAt.push(helpers.scheduler.now()))
+        return untilAborted(delivery)
+      })
+      const inner = merge([queue.source()], { signal: new AbortController().signal })
+      const jobs = merge([inner], { signal: stopAt(5) })
+      await expect(rx.lastValueFrom(jobs.pipe(rx.mergeMap(work)))).rejects.toThrow(CancelledError)
+      await wait(1)
+      expect([abortedAt, await queue.stats()]).toMatchObject([[5], { ready: 1, claimed: 0 }])
     }))
 })

@@ -55,6 +55,13 @@ it('dead --purge offers the line that deletes a routed letter, and not the way b
   expect(await messagesOf(refused)).toMatchObject([{ key: 'c0' }, { key: 'c2' }])
 })
 
+it.each(['requeue', 'purge'])('dead --id --%s exits with 1 for a routed letter, which stays', async (verb) => {
+  const { command, refused } = await setUp()
+  const answer = await command(`dead orders --id order-1 --${verb} --yes`)
+  expect(answer).toMatchObject({ code: 1, out: expect.stringContaining(`0 ${verb}d.`) })
+  expect(await refused.size()).toBe(3)
+})
+
 it.each([
   ['its own letter', 'own', {}, 0],
   ['a routed letter', 'order-0', {}, 0],

@@ -1,4 +1,4 @@
-/** The async context of a closure, and its return after an abort. */
+/** The async context of a closure, its return after an abort, and the delay of its retry. */
 
 import type { DoContext, Run } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
@@ -56,3 +56,10 @@ describe('a closure that returns after its abort', () => {
       expect(reason).toContain('HandlerTimeoutError')
     }))
 })
+
+it('a closure runs again at once if its function for retry returns 0', () =>
+  inVirtualTime(async ({ play, failures }) => {
+    const flaky = ({ attempt }: DoContext) => (attempt === 1 ? Promise.reject(new Error('once')) : 'paid')
+    const { result } = await play((run) => run.do('pay', flaky, { retry: () => 0 }))
+    expect([result, failures]).toMatchObject(['paid', [{ step: 'pay', next: 'retry', delayMs: 0 }]])
+  }))

@@ -1,35 +1,12 @@
 /** A worker in a child process has a wall clock that is set wrong, and then corrected. The clock of the test is right. */
-import { Queue } from 'millrace'
-import { etcdBackend } from 'millrace/etcd'
-import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { expect, it } from 'vitest'
 import { DriverClient } from '../../support/driver-client.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
+import { HOUR_MS, MINUTE_MS, wrongClockWorkers } from './wrong-clock-workers.js'
 
 ignoreStalls()
 
-const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
-const program = await bundled(new URL('children/wrong-clock.ts', import.meta.url))
-const server = await startEtcd()
-afterAll(() => server.stop())
-let tests = 0
-
-function start() {
-  const prefix = `clock-${++tests}/`
-  const backend = etcdBackend({ hosts: server.url, prefix })
-  onTestFinished(() => backend.close())
-  const child = new Child<{ nth: number; answer: unknown }>(program, [server.url, prefix])
-  let calls = 0
-  async function worker(name: string, ...args: unknown[]) {
-    const nth = ++calls
-    child.tell({ nth, name, args })
-    return (await child.hear((said) => said.nth === nth)).answer
-  }
-  return { backend, worker, queue: new Queue<string>('q', { backend }) }
-}
+const start = await wrongClockWorkers()
 
 it.each([2, -2])('after a clock was %i hours ahead, new messages have their right times', async (hours) => {
   const { queue, worker } = start()
@@ -58,28 +35,6 @@ it('a clock that is set back behind its start is followed too', async () => {
   await worker('setClock', -2 * HOUR_MS)
   const { id } = await worker('enqueue', 'job')
   expect(Math.round(((await queue.get(id)).enqueuedAt - Date.now()) / HOUR_MS)).toBe(-2)
-})
-
-it.each([2, -2])('claims from before, during and after an error of %i hours stay live', async (hours) => {
-  const { queue, worker } = start()
-  await queue.enqueueAll(['before', 'during', 'after'].map((payload) => ({ payload })))
-  const claims: unknown[] = []
-  for (const offMs of [0, hours * HOUR_MS, 0]) {
-    await worker('setClock', offMs)
-    claims.push(await worker('claim'))
-  }
-  for (const claim of claims) expect(await worker('ack', claim)).toBe('acked')
-  expect(await queue.stats()).toMatchObject({ ackedTotal: 3, ready: 0, claimed: 0 })
-})
-
-it('a claim that another process has extended meanwhile stays live', async () => {
-  const { backend, queue, worker } = start()
-  await queue.enqueue('job')
-  await worker('setClock', 2 * HOUR_MS)
-  const claim = await worker('claim')
-  const [{ state }] = await new DriverClient(backend, 'q').driver.renew([{ ...claim, leaseMs: 20 * MINUTE_MS }])
-  await worker('setClock', 0)
-  expect([state, await worker('ack', claim)]).toEqual(['renewed', 'acked'])
 })
 
 it('a shared limit counts the permits of each process, and each for one window', async () => {

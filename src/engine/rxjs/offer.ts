@@ -18,6 +18,7 @@ export interface Offer {
   }
 }
 
+/** An entry outlasts its settlement, because under `autoAck` a call of `handle` may begin after that. */
 export const offerOf = new WeakMap<HeldClaim, Offer>()
 
 export function offersIn(deliveries: Deliveries): Offer[] {

@@ -121,6 +121,23 @@ describe.each(['was used before', 'is new'])('the outage of a queue that %s', (a
       expect(await taken).toBe('fresh')
     }))
 
+  it.each([0, 500])('does not let an expired version with a delay of %i ms keep its id as a dead letter', (delayMs) =>
+    inOutage({ whenExpired: 'dead-letter' }, async ({ queue, direct, downFor }) => {
+      const save = (payload, ttlMs) => queue.enqueue(payload, { id: 'page', ifExists: 'replace', delayMs, ttlMs })
+      const taken = direct.take({ timeoutMs: 60_000 })
+      await Promise.all([downFor(15_000), save('old', 3_000), frames(2_000).then(() => save('new', 60_000))])
+      expect(await taken).toBe('new')
+      expect(await direct.stats()).toMatchObject({ ready: 0, dead: 0 })
+    }),
+  )
+
+  it('makes a dead letter of the last version, if all versions have expired', () =>
+    inOutage({ whenExpired: 'dead-letter', ttlMs: 3_000 }, async ({ queue, direct, downFor }) => {
+      const save = (payload) => queue.enqueue(payload, { id: 'page', ifExists: 'replace' })
+      await Promise.all([downFor(15_000), save('old'), frames(2_000).then(() => save('new'))])
+      expect(await direct.get('page')).toMatchObject({ state: 'dead', payload: 'new' })
+    }))
+
   it('does not let a delayed check pass the charge behind it', () =>
     inOutage({ perKey: { concurrency: 1 } }, async ({ queue, direct, downFor }) => {
       const send = (payload, delayMs) => queue.enqueue(payload, { key: 'anna', delayMs })

@@ -70,6 +70,60 @@ it.each([
   }),
 )
 
+it('a stop does not warn of the members that a batch has acked after their work', () =>
+  onFakeClock(async () => {
+    const warnings: string[] = []
+    const { queue } = memoryQueue({ onWarning: ({ message }) => void warnings.push(message) })
+    await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+    const ackOneAndHang = ([first]) => first.ack().then(() => new Promise(() => {}))
+    const stop = new AbortController()
+    void pass(100).then(() => stop.abort())
+    await run(pipe(queue.source(), batch({ size: 2, withinMs: 1 }), mergeMap(ackOneAndHang, 1)), {
+      signal: stop.signal,
+    })
+    expect(warnings).not.toContainEqual(expect.stringContaining('will not run again'))
+  }))
+
+describe.each([
+  ['handle', (send) => rx.concatMap(handle(send))],
+  ['a lane behind a delay', (send) => rx.pipe(rx.delay(20), mergeMap(send, 1))],
+])('a stop aborts no acked work that follows other work, in %s', (_, operatorOf) => {
+  it.each([
+    [30_000, 30_000],
+    [30_000, 100],
+    [30_000, 0],
+    [0, 30_000],
+  ])('with a drain of %i ms and a grace of %i ms', (drainMs, graceMs) =>
+    onFakeClock(async () => {
+      const { queue } = await filled('a', 'b', 'c', 'd', 'e')
+      const aborted: boolean[] = []
+      const send = ({ signal }) => pass(200).then(() => aborted.push(signal.aborted))
+      const stop = new AbortController()
+      void pass(300).then(() => stop.abort())
+      await run(pipe(queue.source({ autoAck: true }), passOn, operatorOf(send)), {
+        signal: stop.signal,
+        drainMs,
+        graceMs,
+      })
+      await pass(1_000)
+      expect(aborted.length).toBeGreaterThan(2)
+      expect(aborted).not.toContain(true)
+    }),
+  )
+
+  it('but tells such work when the drain and the grace are over', () =>
+    onFakeClock(async () => {
+      const { queue } = await filled('a', 'b')
+      const signals: AbortSignal[] = []
+      const hangSecond = ({ signal }) => (signals.push(signal) === 1 ? pass(400) : new Promise(() => {}))
+      const stop = new AbortController()
+      void pass(300).then(() => stop.abort())
+      const flow = pipe(queue.source({ autoAck: true }), passOn, operatorOf(hangSecond))
+      await run(flow, { signal: stop.signal, drainMs: 1_000, graceMs: 1_000 })
+      expect(signals.map(({ aborted }) => aborted)).toEqual([false, true])
+    }))
+})
+
 it('the reason of the late abort names the reason of the stop', () =>
   onFakeClock(async () => {
     const { queue } = await filled('a')
@@ -95,6 +149,26 @@ it.each([
     const { sent, send } = mailer(30_000)
     await run(pipe(queue.source({ autoAck: true, ...options }), operator, mergeMap(send, 2)))
     expect(sent).toEqual(['a', 'b'])
+  }),
+)
+
+it.each([
+  ['in the buffer of concatMap', (handler) => rx.concatMap(handler)],
+  [
+    'for a lookup',
+    (handler) =>
+      rx.pipe(
+        rx.mergeMap((delivery) => (delivery.payload === 'a' ? rx.of(delivery) : rx.of(delivery).pipe(rx.delay(10)))),
+        rx.mergeMap(handler),
+      ),
+  ],
+])('take lets handle outlast the grace, if its message has waited %s under autoAck', (_, operatorOf) =>
+  onFakeClock(async () => {
+    const { queue } = await filled('a', 'b', 'c')
+    const [short, long] = [mailer(100), mailer(30_000)]
+    const send = handle((delivery) => (delivery.payload === 'a' ? short : long).send(delivery))
+    await run(queue.source({ autoAck: true }).pipe(rx.take(2), operatorOf(send)))
+    expect([short.sent, long.sent]).toEqual([['a'], ['b']])
   }),
 )
 

@@ -20,6 +20,7 @@ import {
   work,
   working,
 } from './loads.js'
+import { childRuns, longRun, postedValues, schedules, sleeps } from './run-loads.js'
 
 export const LANES = 10
 
@@ -137,6 +138,18 @@ const PIPELINES = {
   ),
   'rxjs-take': pipeline((source, { count, mergeMap }, done) => source.pipe(rx.take(count), mergeMap(done, LANES))),
   'rxjs-wait': behind(() => rx.concatMap(async (job) => job)),
+  // 0.13.0 loses the last messages of `take(count), delay(1)`, so this load takes them after the delay.
+  'rxjs-delay': pipeline((source, { count, mergeMap }, done) =>
+    source.pipe(rx.delay(1), rx.take(count), mergeMap(done, LANES)),
+  ),
+  'rxjs-groups': pipeline(
+    (source, { handle }, done) =>
+      source.pipe(
+        rx.groupBy(({ key }) => key),
+        rx.mergeMap((group) => group.pipe(rx.concatMap(handle(done)))),
+      ),
+    KEYED,
+  ),
   'rxjs-handle': pipeline((source, { handle }, done) => source.pipe(rx.mergeMap(handle(done), LANES))),
   stages: threeStages,
   'plain-stages': behind(({ filter, mapPayload }) =>
@@ -152,6 +165,25 @@ const PIPELINES = {
       mergeMap(done, LANES),
     ),
   ),
+  'batch-by': pipeline(
+    (source, { batch, mergeMap }, done) =>
+      source.pipe(
+        batch({ size: 20, withinMs: 10, by: async ({ key }) => key }),
+        mergeMap((jobs) => Promise.all(jobs.map(done)), LANES),
+      ),
+    KEYED,
+  ),
+  generator: behind(({ through }) =>
+    through(async function* (jobs: AsyncIterable<Job>) {
+      yield* jobs
+    }),
+  ),
+  route: pipeline((source, { mergeMap, route }, done) =>
+    source.pipe(route(() => 'mail', { mail: mergeMap(done, LANES), pdf: mergeMap(work, LANES) })),
+  ),
+  'retry-in-place': behind(({ retryInPlace }) => retryInPlace({ times: 2 })),
+  'outlast-outages': behind(({ outlastOutages }) => outlastOutages()),
+  adaptive: pipeline((source, { adaptive, mergeMap }, done) => source.pipe(mergeMap(done, adaptive({ max: LANES })))),
   split: splittingWith({}),
   'resumable-split': splittingWith({ resumable: true }),
   parts: pipeline((source, { mapParts, mapPayload, mergeMap }, done) =>
@@ -181,6 +213,15 @@ const PIPELINES = {
       await letters.deadLetters.purgeAll()
     },
     { settings: { maxDeliveries: 1 } },
+  ),
+  'send-back': consuming(async (queue, done, { millrace: { deadLetter, drain, mergeMap }, queue: letters }) => {
+    const refuse = mergeMap((job: Job) => job.deadLetter('the load refuses this job'), LANES)
+    await drain(queue.source().pipe(deadLetter({ to: letters as never, all: true }), refuse))
+    await queue.deadLetters.requeueAll({ from: letters })
+    await drain(queue.source().pipe(mergeMap(done, LANES)))
+  }),
+  forward: consuming((queue, done, { millrace: { drain, mergeMap }, queue: target }) =>
+    drain(queue.source().pipe(mergeMap((job) => job.forward(target, job.payload).then(done), LANES))),
   ),
   'to-queue': consuming((queue, done, { millrace: { toQueue }, queue: target }) =>
     toQueue(queue.source({ until: 'empty' }), target, ({ payload }) => done().then(() => payload)),
@@ -220,7 +261,17 @@ const PRODUCERS = {
   },
 } satisfies Record<string, Load>
 
-const WORKFLOWS = { closures, steps: messageSteps, 'fan-out': fanningOut('step'), 'fan-out-map': fanningOut('map') }
+const WORKFLOWS = {
+  closures,
+  steps: messageSteps,
+  'fan-out': fanningOut('step'),
+  'fan-out-map': fanningOut('map'),
+  'long-run': longRun,
+  'child-runs': childRuns,
+  sleeps,
+  values: postedValues,
+  schedules,
+}
 
 export const FEATURES = { ...WORKERS, ...SETTINGS, ...PIPELINES, ...PRODUCERS, ...WORKFLOWS }
 

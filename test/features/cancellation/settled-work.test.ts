@@ -82,6 +82,7 @@ it('a stop does not warn of the members that a batch has acked after their work'
       signal: stop.signal,
     })
     expect(warnings).not.toContainEqual(expect.stringContaining('will not run again'))
+    expect(await queue.stats()).toMatchObject({ ackedTotal: 1, ready: 1, claimed: 0 })
   }))
 
 describe.each([

@@ -9,8 +9,10 @@ import {
   WITH_CLOSURES,
   WITH_GENERATIONS,
   WITH_KEY_LIMITS,
+  WITH_LETTER_FORMATS,
   WITH_MARKS,
   WITH_OUTAGES,
+  WITH_RATES_IN_SQL,
   WITH_RECEIPTS,
   WITH_ROUNDS,
   WITH_SPLITS,
@@ -75,6 +77,17 @@ function writeRound(release: string, store: Store): Promise<void> {
   )
 }
 
+/** Uses 101 of the 103 starts of two rates. On PostgreSQL, the last start moves the others to `older_starts`. */
+function writeRates(release: string, store: Store): Promise<void> {
+  const entries = Array.from({ length: 105 }, (_, payload) => ({ payload, key: 'k' }))
+  const tasks = Object.entries({ 'queue-rate': false, 'key-rate': true }).flatMap(([name, perKey]) => [
+    ['call', name, 'configure', { rate: { limit: 103, perMs: CENTURY_MS, perKey } }],
+    ['call', name, 'enqueueAll', entries],
+    ...Array(101).fill(['call', name, 'take']),
+  ])
+  return write(release, store, ...tasks)
+}
+
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   [OLDEST]: (store) =>
     write(
@@ -114,6 +127,12 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
     WITH_RECEIPTS.map((release) => [`${release}-letters`, (store) => write(release, store, ['fillLetters'])]),
   ),
   ...Object.fromEntries(WITH_ROUNDS.map((release) => [`${release}-round`, (store) => writeRound(release, store)])),
+  ...Object.fromEntries(
+    WITH_LETTER_FORMATS.map((release) => [`${release}-codecs`, (store) => write(release, store, ['fillCodecs'])]),
+  ),
+  ...Object.fromEntries(
+    WITH_RATES_IN_SQL.map((release) => [`${release}-rates`, (store) => writeRates(release, store)]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -135,7 +154,7 @@ const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
   etcd: [
-    ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages)$/.test(name)),
+    ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages|rates)$/.test(name)),
     ...WITH_KEY_LIMITS.map((release) => `${release}-imports`),
   ],
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),

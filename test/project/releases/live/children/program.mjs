@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
+import { fillCodecs } from './fill-codecs.js'
 import { fillImports } from './fill-imports.js'
 import { fillLetters } from './fill-letters.js'
 import { fillMarks } from './fill-marks.js'
@@ -203,6 +204,8 @@ const tasks = {
   fillMarks: () => fillMarks(millrace, backend),
 
   fillLetters: () => fillLetters(millrace, backend, connect()),
+
+  fillCodecs: () => fillCodecs(millrace, backend),
 
   async fillPlans() {
     await fillPlans(millrace, backend)

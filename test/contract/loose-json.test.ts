@@ -78,5 +78,5 @@ it('a refusal of the default codec names the option that helps, if there is one'
   await queue.enqueue('a')
   const delivery = await queue.receive()
   await expect(delivery.ack(DATED)).rejects.toThrow(/^result\.at is .* set resultCodec: json/)
-  expect(() => delivery.progress(DATED)).toThrow(/^progress\.at is .* as it is$/)
+  expect(() => delivery.advance(DATED)).toThrow(/^cursor\.at is .* as it is$/)
 })

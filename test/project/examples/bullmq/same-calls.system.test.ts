@@ -206,7 +206,7 @@ describe('order and values', () => {
     await app.add('mail', 'm')
     await app.start(async ({ job, delivery, attempt }) => {
       if (attempt > 1) return job ? job.data.value : delivery.cursor
-      await (job ? job.updateProgress(value) : delivery.progress(plain))
+      await (job ? job.updateProgress(value) : delivery.progress(value))
       await (job ? job.updateData({ ...job.data, value }) : delivery.advance(plain))
       return end.promise.then(fail)
     })

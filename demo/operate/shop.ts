@@ -101,7 +101,7 @@ export class Shop {
     this.#work(deploys, 1, ({ payload }) => deploy(payload))
     this.#work(reports, 1, async (delivery) => {
       for (let page = 1; page <= 40; page += 1)
-        await this.#takeAbout(1_000).then(() => delivery.progress({ page, of: 40 }))
+        await this.#takeAbout(1_000).then(() => delivery.progress({ done: page, total: 40 }))
     })
     this.#running.push(schedules.work({ signal: this.#stop.signal }))
     await schedules.runNow('sales-report')

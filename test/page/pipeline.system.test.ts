@@ -44,7 +44,7 @@ it('draws the steps of all workers, keeps two versions apart, and shows names as
   await tab.follow('orders')
   const card = tab.get('region', 'Pipeline')
   await tab.sees(/2 workers.*enrich.*8 lanes/, card)
-  for (const text of ['Bottleneck', /\d failed/, `Error: ${MARKUP}`, `Feeds save, ${MARKUP}`, 'wait <b>anna</b>'])
+  for (const text of ['Failing', /\d failed/, `Error: ${MARKUP}`, `Feeds save, ${MARKUP}`, 'wait <b>anna</b>'])
     await tab.sees(text, card)
   await tab.sees(/Key.*<b>anna<\/b>/i, tab.get('region', 'Claimed'))
 
@@ -56,6 +56,7 @@ it('draws the steps of all workers, keeps two versions apart, and shows names as
     ),
   )
   await tab.sees(/1 worker .*bulkhead.*keys that wait.*<b>anna<\/b> \d.*ship/, tab.get('region', 'Pipeline 2 of 2'))
+  await tab.sees('Bottleneck', tab.get('region', 'Pipeline 2 of 2'))
   expect([...(await tab.flaws(WIDE, 'light')), ...(await tab.flaws(NARROW, 'dark'))]).toEqual([])
   await stopNew()
   await tab.sees('2 workers', card)

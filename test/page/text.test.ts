@@ -8,6 +8,7 @@ import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/
 import { layOut } from '../../src/page/text/json.js'
 import { asShown } from '../../src/page/text/letters.js'
 import { queueTitle } from '../../src/page/text/names.js'
+import { shareOf } from '../../src/page/text/progress.js'
 import { ownFramesOf } from '../../src/page/text/stack.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
 import { summaryOf } from '../../src/page/views/overview/summary.js'
@@ -197,4 +198,21 @@ it('a routed letter shows the failure in its first queue, until a worker has fai
   expect(asShown(letter)).toMatchObject({ state: 'dead', attempt: 3, errors: ['no funds'] })
   const retried = { state: 'ready', attempt: 2, errors: ['no mail server'] }
   expect(asShown({ ...letter, ...retried })).toMatchObject(retried)
+})
+
+describe('the bar of a progress', () => {
+  it.each([
+    ['{"percent":40}', 0.4],
+    ['{"percent":0}', 0],
+    ['{"percent":104}', 1],
+    ['{"step":"render","done":3,"total":12}', 0.25],
+    ['{"percent":null,"done":1,"total":2}', 0.5],
+  ])('shows %s as %d', (json, share) => {
+    expect(shareOf(json)).toBe(share)
+  })
+
+  it.each(['1', '0.5', 'null', '{"page":3,"of":4}', '{"percent":"40"}', '{"done":0,"total":0}', '{"percent":4'])(
+    'is absent for %s',
+    (json) => expect(shareOf(json)).toBeUndefined(),
+  )
 })

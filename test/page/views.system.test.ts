@@ -35,7 +35,7 @@ describe('all queues', () => {
     // The label has the rate of the last round, so messages must keep arriving.
     const showsArrivals = async () => {
       await queue.enqueueAll(numbered(10, '').map((payload) => ({ payload })))
-      return await tab.get('img', /^Arriving [1-9].*, finishing 0/, row).isVisible()
+      return await tab.get('img', /^Arriving [1-9].*, leaving 0/, row).isVisible()
     }
     await expect.poll(showsArrivals, { interval: 500 }).toBe(true)
     await tab.press('Resume queue', row)

@@ -156,11 +156,6 @@ export function leadingOutage(outages: readonly OutageReport[], succeededAt = 0)
   return outage ? { outage } : {}
 }
 
-/** No call of the step has succeeded since its outage began. */
-export function isDownForAll({ outage, succeeded, succeededAt = 0 }: StepDetails): boolean {
-  return outage !== undefined && succeeded === 0 && outage.since >= succeededAt
-}
-
 /** Keeps the end, which has the innermost cause. Without the copy, the pieces would keep the whole text in memory. */
 export function shortError(text: string): string {
   return structuredClone(shortened(printable(shortened(text, MAX_MASKED_LENGTH)), MAX_ERROR_LENGTH))

@@ -7,7 +7,7 @@ const HEIGHT = 24
 export function Sparkline(rates: Record<'arrivals' | 'finishes', readonly number[]>) {
   const [arrivals, finishes] = [smoothed(rates.arrivals), smoothed(rates.finishes)]
   const top = Math.max(...arrivals, ...finishes)
-  const label = `Arriving ${rate(arrivals.at(-1) ?? 0)}, finishing ${rate(finishes.at(-1) ?? 0)}`
+  const label = `Arriving ${rate(arrivals.at(-1) ?? 0)}, leaving ${rate(finishes.at(-1) ?? 0)}`
   const area = `0,${HEIGHT} ${pointsOf(finishes, top)} ${WIDTH},${HEIGHT}`
   return (
     <svg class="sparkline" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" role="img">

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 export interface Column<Row> {
   title: string
   /** Columns have fixed widths, so new values move nothing. The columns without a width share the rest. */
-  width?: 'narrow' | 'medium' | 'wide'
+  width?: 'narrow' | 'medium' | 'wide' | 'widest'
   look?: 'number' | 'actions'
   cell: (row: Row) => ComponentChildren
 }

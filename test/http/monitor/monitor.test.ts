@@ -361,6 +361,20 @@ describe('the history of a queue', () => {
     expect((await monitor.history('q')).series).toMatchObject({ arrivals: [null, 1, 5], deferrals: [null, 5, 0] })
   })
 
+  it('says how many of the finishes are deaths, and takes no purge for one', async () => {
+    const { monitor, make, pass } = watchMemory()
+    const worker = await make('q')
+    await worker.add(3)
+    await monitor.history('q')
+    await worker.finish(2)
+    await worker.kill('no such file')
+    pass(2_000)
+    await monitor.history('q')
+    await worker.driver.purge(['dead'], 10, worker.token())
+    pass(2_000)
+    expect((await monitor.history('q')).series).toMatchObject({ finishes: [null, 1.5, 0], deaths: [null, 0.5, 0] })
+  })
+
   it('keeps its trend through a burst of changes', async () => {
     const { monitor, make, pass, summaryOf } = watchMemory()
     const worker = await make('q')

@@ -1,10 +1,10 @@
 /**
  * The counters of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
  *
- * The points lie in a ring of typed arrays. So a queue takes 15 kB from its first sample on, and never more.
+ * The points lie in a ring of typed arrays. So a queue takes 16 kB from its first sample on, and never more.
  */
 import type { Sample } from '../../../diagnosis/evidence.js'
-import { trafficBetween } from '../../../diagnosis/trend.js'
+import { deathsBetween, trafficBetween } from '../../../diagnosis/trend.js'
 import type { QueueHistory } from '../answers.js'
 
 const HOUR_MS = 3_600_000
@@ -16,7 +16,17 @@ const MIN_GAP_MS = 1_000
 /** A scrape each minute leaves no gap. */
 const MAX_GAP_MS = 75_000
 
-const COLUMNS = ['ready', 'delayed', 'claimed', 'dead', 'oldestMs', 'arrivals', 'finishes', 'deferrals'] as const
+const COLUMNS = [
+  'ready',
+  'delayed',
+  'claimed',
+  'dead',
+  'oldestMs',
+  'arrivals',
+  'finishes',
+  'deferrals',
+  'deaths',
+] as const
 const ARRIVALS = COLUMNS.indexOf('arrivals')
 
 interface Point {
@@ -106,15 +116,19 @@ export class History {
 
 function valuesOf(sample: Sample, before: Sample | undefined): number[] {
   const { ready, delayed, claimed, dead, oldestReadyAgeMs } = sample.stats
-  const rates = before ? ratesBetween(before, sample) : [NaN, NaN, NaN]
+  const rates = before ? ratesBetween(before, sample) : [NaN, NaN, NaN, NaN]
   return [ready, delayed, claimed, dead, Math.round(oldestReadyAgeMs), ...rates]
 }
 
-function ratesBetween(from: Sample, to: Sample): [arrivals: number, finishes: number, deferrals: number] {
+function ratesBetween(
+  from: Sample,
+  to: Sample,
+): [arrivals: number, finishes: number, deferrals: number, deaths: number] {
   const { arrived, finished } = trafficBetween(from.stats, to.stats)
   const seconds = (to.at - from.at) / 1_000
   const deferred = Math.max(0, to.stats.enqueuedTotal - from.stats.enqueuedTotal - arrived)
-  return [arrived / seconds, finished / seconds, deferred / seconds]
+  const died = Math.max(0, deathsBetween(from.stats, to.stats))
+  return [arrived / seconds, finished / seconds, deferred / seconds, died / seconds]
 }
 
 /** Puts a point without values into each gap. */

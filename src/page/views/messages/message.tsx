@@ -22,6 +22,7 @@ import { type Label, MESSAGE_STATES } from '../../text/labels.js'
 import { asShown, nameOfMessage } from '../../text/letters.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { LetterSearch } from './letter-search.js'
+import { ProgressBar } from './progress.js'
 
 const RETRY_VERBS: Partial<Record<Message['state'], string>> = { delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
@@ -169,6 +170,7 @@ function Body({ queue, stored }: { queue: string; stored: Message }) {
         {log && <Log lines={log} />}
         {progress && !isPartsProgress(progress.text) && (
           <Card title="Progress">
+            <ProgressBar {...progress} />
             <Stored content={progress} />
           </Card>
         )}

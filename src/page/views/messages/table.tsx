@@ -5,9 +5,11 @@ import { Table } from '../../parts/table.js'
 import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { links } from '../../text/address.js'
+import { count } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
 import { asShown, nameOfMessage } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
+import { Progress } from './progress.js'
 
 const INSTANTS = {
   ready: ['Enqueued', 'enqueuedAt'],
@@ -33,7 +35,8 @@ export function MessageTable({ queue, messages: stored, state }: MessageTablePro
   const hasErrors = useEver(hidesPayloads || messages.some(({ errors, origin }) => errors.length > 0 || origin))
   const hasOrigins = useEver(messages.some(({ origin }) => origin))
   const hasResults = useEver(messages.some(({ result }) => result !== undefined))
-  const hasParts = useEver(messages.some(({ parts }) => parts !== undefined))
+  const hasProgress = useEver(messages.some(({ progress, parts }) => progress ?? parts))
+  const hasPriorities = useEver(messages.some(({ priority }) => priority !== 0))
   return (
     <Table
       label="Messages"
@@ -57,7 +60,7 @@ export function MessageTable({ queue, messages: stored, state }: MessageTablePro
         },
         hasKeys && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
-        hasParts && { title: 'Progress', cell: ({ parts }) => <Parts text={parts} /> },
+        hasProgress && { title: 'Progress', cell: (message) => <Progress {...message} /> },
         hasResults && { title: 'Result', cell: ({ result }) => <Snippet text={result?.text} /> },
         state === 'claimed' && {
           title: 'Consumer',
@@ -68,6 +71,13 @@ export function MessageTable({ queue, messages: stored, state }: MessageTablePro
           title: 'Last error',
           cell: ({ errors, origin }) => <Snippet text={errors.at(-1) ?? origin?.reason} />,
         },
+        state === 'ready' &&
+          hasPriorities && {
+            title: 'Priority',
+            width: 'narrow',
+            look: 'number',
+            cell: ({ priority }) => count(priority),
+          },
         { title: areDead ? 'Attempts' : 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
         { title, width: 'medium', look: 'number', cell: (message) => <When at={message[instant]} /> },
       ]}
@@ -84,11 +94,6 @@ function useEver(isTrue: boolean): boolean {
   const was = useRef(false)
   was.current ||= isTrue
   return was.current
-}
-
-/** How far a split is. It wraps, because a narrow column would cut off the parts that were set aside. */
-export function Parts({ text }: { text: string | undefined }) {
-  return text ? <span class="parts soft">{text}</span> : <Snippet text={undefined} />
 }
 
 interface MessageLinkProps {

@@ -34,7 +34,11 @@ export function QueueTable({ label, entries, summaries }: TableProps) {
               {title}
             </th>
           ))}
-          <th scope="col" class="traffic" title="Arrivals and finishes. A delayed message arrives when it is due.">
+          <th
+            scope="col"
+            class="traffic"
+            title="A delayed message comes in when it is due. A message goes out when it finishes or dies."
+          >
             <i class="swatch arrivals" /> In <i class="swatch finishes" /> Out
           </th>
           <th scope="col" class="unseen">

@@ -26,17 +26,19 @@ export function Charts({ series }: Pick<QueueHistory, 'series'>) {
     { title: 'Dead', look: 'dead', values: series.dead },
   ]
   const age = [{ title: 'Oldest ready message', look: 'ready', values: series.oldestMs }]
+  const successes = series.finishes.map((finishes, index) => finishes && finishes - (series.deaths[index] ?? 0))
   const rates = [
-    { title: 'Finishes', look: 'finishes', values: series.finishes },
+    { title: 'Finishes', look: 'finishes', values: successes },
     { title: 'Arrivals', look: 'arrivals', values: series.arrivals },
     // A delayed message arrives when it is due. Without this line, a queue that collects reminders would look unused.
     { title: 'For later', look: 'delayed', values: series.deferrals, isDashed: true },
+    ...(series.deaths.some(Boolean) ? [{ title: 'Deaths', look: 'dead', values: series.deaths }] : []),
   ]
   return (
     <div class="charts">
       <Chart title="Depth" at={series.at} lines={depth} scale={COUNTS} />
       <Chart title="Age" at={series.at} lines={age} scale={AGES} />
-      <Chart title="Rates" at={series.at} lines={rates} scale={RATES} />
+      <Chart key={rates.length} title="Rates" at={series.at} lines={rates} scale={RATES} />
     </div>
   )
 }

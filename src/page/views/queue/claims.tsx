@@ -1,4 +1,3 @@
-import { isPartsProgress } from '../../../contract/parts-progress.js'
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { Card } from '../../parts/layout.js'
 import { Empty } from '../../parts/states.js'
@@ -6,7 +5,8 @@ import { Table } from '../../parts/table.js'
 import { Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { count } from '../../text/format.js'
-import { MessageLink, Parts } from '../messages/table.js'
+import { Progress } from '../messages/progress.js'
+import { MessageLink } from '../messages/table.js'
 
 /** The card has room for so many rows, and keeps its height. The list of messages has the others. */
 const ROWS = 5
@@ -29,7 +29,7 @@ export function Claims({ queue, claims, total }: { queue: string; claims: QueueH
             { title: 'Message', cell: ({ id }) => <MessageLink queue={queue} id={id} /> },
             rows.some(({ key }) => key !== undefined) && { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
             { title: 'Consumer', cell: ({ consumer }) => <Snippet text={consumer} /> },
-            !hidesPayloads && { title: 'Progress', cell: (claim) => <Progress {...claim} /> },
+            !hidesPayloads && { title: 'Progress', width: 'widest', cell: (claim) => <Progress {...claim} /> },
             { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
             { title: 'Since', width: 'medium', look: 'number', cell: ({ claimedAt }) => <When at={claimedAt} /> },
           ]}
@@ -37,9 +37,4 @@ export function Claims({ queue, claims, total }: { queue: string; claims: QueueH
       )}
     </Card>
   )
-}
-
-/** The progress that user code has reported comes first. */
-function Progress({ progress, parts }: QueueHistory['claims'][number]) {
-  return progress && !isPartsProgress(progress.text) ? <Snippet text={progress.text} /> : <Parts text={parts} />
 }

@@ -1,0 +1,27 @@
+/** How far the work on a message is. */
+import { isPartsProgress } from '../../../contract/parts-progress.js'
+import { escaped } from '../../../contract/safe-text.js'
+import type { Content, Message } from '../../../http/dashboard/answers.js'
+import { None } from '../../parts/text.js'
+import { shareOf } from '../../text/progress.js'
+
+/** A table's cell. It wraps, because the numbers often come last. The handler's own progress replaces the count of parts. */
+export function Progress({ progress, parts }: Pick<Message, 'progress' | 'parts'>) {
+  if (!progress || isPartsProgress(progress.text)) return parts ? <span class="progress soft">{parts}</span> : <None />
+  const fields = escaped(progress.text).split(/(?<=,)/)
+  return (
+    <>
+      <ProgressBar {...progress} />
+      <bdi class="progress mono soft">
+        {fields.flatMap((field, index) => [field, <wbr key={index} />])}
+        {progress.isCut && '…'}
+      </bdi>
+    </>
+  )
+}
+
+export function ProgressBar({ text }: Content) {
+  const share = shareOf(text)
+  if (share === undefined) return null
+  return <progress class="progress-bar" value={share} aria-label="Progress" />
+}

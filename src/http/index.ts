@@ -17,6 +17,8 @@
  *   batch/               pushes, receives and settles many messages in one request
  *   stream.ts            the event stream
  *   run-events.ts        `runEvents()`: the event stream of a run
+ *   message-events.ts    `messageEvents()`: the event stream of a message
+ *   watcher-events.ts    what those two share
  *   http-call.ts         writes the response to one request
  *   transport/           Node's response or a `Response` below an `HttpCall`, and a server of our own
  *   budget.ts            bounds the bytes that all requests hold together
@@ -31,6 +33,7 @@ export type {
   DashboardAction,
   DashboardOptions,
 } from './dashboard/options.js'
+export { type MessageEventsOptions, messageEvents } from './message-events.js'
 export type { HttpAccess, HttpAction, HttpOptions, HttpServer, Served } from './options.js'
 export { type RunEventsOptions, runEvents } from './run-events.js'
 export { serve } from './server.js'

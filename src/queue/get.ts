@@ -23,7 +23,7 @@ const PLAIN_FIELDS = [
 ] as const
 
 /** A status before its values are decoded. */
-interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
+export interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
   readonly bytes?: Uint8Array | undefined
   readonly progress?: Uint8Array | undefined
   readonly result?: Uint8Array | undefined
@@ -32,7 +32,10 @@ interface StoredStatus extends Omit<MessageStatus<unknown>, 'id' | 'reason'> {
 
 export async function getStatus<T>(queue: OpenQueue<T>, id: string): Promise<MessageStatus<T> | undefined> {
   const found = await queue.call((driver) => readStatus(driver, id))
-  if (!found) return undefined
+  return found && decodeStatus(queue, id, found)
+}
+
+export async function decodeStatus<T>(queue: OpenQueue<T>, id: string, found: StoredStatus): Promise<MessageStatus<T>> {
   const move = moveIn(found.result)
   const stored: StoredStatus = move ? { ...found, ...move, state: 'dead', result: undefined } : found
   const { state, bytes, progress, result } = stored
@@ -48,7 +51,7 @@ export async function getStatus<T>(queue: OpenQueue<T>, id: string): Promise<Mes
   }
 }
 
-async function readStatus(driver: WholeDriver, id: string): Promise<StoredStatus | undefined> {
+export async function readStatus(driver: WholeDriver, id: string): Promise<StoredStatus | undefined> {
   // `explain` counts the messages ahead of a ready one, so it comes second.
   const message = await driver.inspect(id, { isBrief: true })
   if (message) return message.state === 'dead' ? { ...message, endedAt: message.deadAt } : statusOfLive(message)

@@ -16,19 +16,20 @@ import type { OpenQueue } from '../engine/store/open-queue.js'
 import { decodeResult, decodeResultBy, isEncodedResult, type LoadedResult } from '../engine/store/stored-result.js'
 
 const POLL_MS = 1_000
-/** How many outcomes one poll reads. The next poll reads the next ones. */
-const POLLED_AT_ONCE = 100
+/** For how many waiters one poll reads. The next poll reads for the next ones. */
+export const POLLED_AT_ONCE = 100
 
 export interface Waiter {
   readonly id: string
   /** Reads the outcome, and calls `resolve` or `reject` if the wait is over. Never rejects. `signal` aborts when the waiter leaves. */
-  readonly read: (signal: AbortSignal) => Promise<void>
+  readonly read: (signal: AbortSignal, isPoll: boolean) => Promise<void>
   readonly resolve: (outcome: Outcome) => void
   readonly reject: (error: unknown) => void
 }
 
 export class OutcomeWatch<T> implements Member {
   readonly servesCalls = true
+  protected readonly pollMs: number = POLL_MS
   /** In the order in which the poll reads for them. */
   readonly #waiters = new Set<Waiter>()
   readonly #waitersOf = new Map<string, Set<Waiter>>()
@@ -51,7 +52,7 @@ export class OutcomeWatch<T> implements Member {
     this.#waitersOf.set(waiter.id, (this.#waitersOf.get(waiter.id) ?? new Set<Waiter>()).add(waiter))
     this.#keepsListening ||= isRequest(waiter.id) && !backend.features.exactHints
     hints.join(this)
-    this.#poll.setTo(clock.now() + POLL_MS)
+    this.#poll.setTo(clock.now() + this.pollMs)
   }
 
   delete(waiter: Waiter): void {
@@ -63,7 +64,7 @@ export class OutcomeWatch<T> implements Member {
   }
 
   /** Reads for a waiter. A read that is on its way may be too old, so another follows it. */
-  async read(waiter: Waiter): Promise<void> {
+  async read(waiter: Waiter, isPoll = false): Promise<void> {
     const running = this.#reading.get(waiter)
     if (running) {
       running.mustReadAgain = true
@@ -73,7 +74,8 @@ export class OutcomeWatch<T> implements Member {
     this.#reading.set(waiter, reading)
     do {
       reading.mustReadAgain = false
-      await inBackground(() => waiter.read(reading.controller.signal))
+      await inBackground(() => waiter.read(reading.controller.signal, isPoll))
+      isPoll = false
     } while (reading.mustReadAgain && this.#waiters.has(waiter))
     this.#reading.delete(waiter)
   }
@@ -94,17 +96,21 @@ export class OutcomeWatch<T> implements Member {
     return NOTHING_RELEASED
   }
 
+  protected readsOfPoll(_inFlight: number): number {
+    return POLLED_AT_ONCE
+  }
+
   #onPoll(): void {
     if (this.#waiters.size === 0 && !this.#keepsListening) return this.#leave()
     // The last `delete` must not leave at once while requests come and go.
     this.#keepsListening &&= this.#waiters.size > 0
-    this.#poll.setTo(this.queue.clock.now() + POLL_MS)
-    let left = Math.min(POLLED_AT_ONCE, this.#waiters.size)
+    this.#poll.setTo(this.queue.clock.now() + this.pollMs)
+    let left = Math.min(this.readsOfPoll(this.#reading.size), this.#waiters.size)
     for (const waiter of this.#waiters) {
-      if (left-- === 0) break
+      if (left-- <= 0) break
       this.#waiters.delete(waiter)
       this.#waiters.add(waiter)
-      if (!this.#reading.has(waiter)) void this.read(waiter)
+      if (!this.#reading.has(waiter)) void this.read(waiter, true)
     }
   }
 

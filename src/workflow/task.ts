@@ -3,6 +3,7 @@
  */
 import type { Delivery } from '../contract/delivery.js'
 import type { Failure, FailureOf, SinkSummary } from '../contract/events.js'
+import type { Flow } from '../contract/flow.js'
 import type { MessageStatus } from '../contract/message-status.js'
 import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
@@ -59,6 +60,10 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
 
   override get(id: string): Promise<MessageStatus<I, O> | undefined> {
     return super.get(id) as Promise<MessageStatus<I, O> | undefined>
+  }
+
+  override watch(id: string, options?: { readonly signal?: AbortSignal }): Flow<MessageStatus<I, O>> {
+    return super.watch(id, options) as Flow<MessageStatus<I, O>>
   }
 
   override outcome(id: string, options?: ReceiveOptions): Promise<TaskOutcome<O>> {

@@ -4,6 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { workOn } from '../support/diagnosis/shop.js'
+import { memoryQueue } from '../support/queues.js'
 import { until } from '../support/wait.js'
 
 /** The run `r` fails once, emits a value, and waits. The dashboard lacks its codec. */
@@ -90,8 +91,9 @@ it('hides values and quotes with hidePayloads', async () => {
   expect(JSON.stringify(events)).not.toContain('sesame')
 })
 
-it("refuses Node's request, and a bad limit", async () => {
+it("refuses a queue, Node's request, and a bad limit", async () => {
   const { agent } = await startAgent()
+  await expect(runEvents(memoryQueue().queue, 'r', new Request('http://localhost/'))).rejects.toThrow('a Workflow')
   await expect(runEvents(agent, 'r', { url: '/', headers: {} })).rejects.toThrow(InvalidOptionError)
   await expect(runEvents(agent, 'r', new Request('http://localhost/'), { maxWaiters: 0 })).rejects.toThrow('maxWaiters')
 })

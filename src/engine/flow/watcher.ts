@@ -1,0 +1,42 @@
+/**
+ * The flow of a watcher, which follows a message or a run and claims nothing. One `AbortController` ends all that a watcher waits for.
+ */
+import type { Clock } from '../../contract/clock.js'
+import type { Flow } from '../../contract/flow.js'
+import { DONE } from '../async/reader.js'
+import { cancelled, onAbort } from '../async/signals.js'
+import { DerivedFlow } from './flow.js'
+
+/** Yields the values for one watcher. `ending` aborts when the flow ends. If `follow` aborts it, the flow fails with that reason. */
+type Follow<T> = (ending: AbortController) => AsyncIterable<T>
+
+export function watcherFlow<T>(clock: Clock, follow: Follow<T>): Flow<T> {
+  return new DerivedFlow(clock, () => {
+    const ending = new AbortController()
+    const values = valuesOf(follow, ending)
+    return {
+      next: () => values.next(),
+      return() {
+        ending.abort(DONE)
+        return values.return(undefined)
+      },
+    }
+  })
+}
+
+/** Lets the caller's signal end a watcher with an `AbortError`. Throws that error if the signal has aborted. */
+export function endOnAbort(ending: AbortController, signal: AbortSignal | undefined): void {
+  if (signal?.aborted) throw cancelled(signal)
+  const stopListening = onAbort(signal, () => ending.abort(cancelled(signal)))
+  ending.signal.addEventListener('abort', stopListening)
+}
+
+async function* valuesOf<T>(follow: Follow<T>, ending: AbortController): AsyncGenerator<T, undefined> {
+  try {
+    yield* follow(ending)
+  } catch (error) {
+    if (ending.signal.reason !== DONE) throw ending.signal.reason ?? error
+  } finally {
+    ending.abort(DONE)
+  }
+}

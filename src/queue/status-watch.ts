@@ -1,0 +1,165 @@
+/**
+ * Follows messages for all calls of `watch()` on one queue object. The watchers of one id share their reads.
+ *
+ * A store sends a hint for the end of a message, but none for its progress. So this is an `OutcomeWatch` with a faster poll.
+ */
+import { sleep } from '../contract/clock.js'
+import { codecOutageMsOf } from '../contract/codec-calls.js'
+import { BackendUnavailableError } from '../contract/errors.js'
+import type { MessageStatus } from '../contract/message-status.js'
+import { type Deferred, deferred } from '../engine/async/deferred.js'
+import { SharedByKey } from '../engine/async/shared-by-key.js'
+import { endOnAbort } from '../engine/flow/watcher.js'
+import { decodeStatus, readStatus, type StoredStatus } from './get.js'
+import { OutcomeWatch, POLLED_AT_ONCE, type Waiter } from './outcome-watch.js'
+
+/** A worker stores a progress within 500 ms. With this poll, a watcher has it within a second. */
+const POLL_MS = 250
+
+export function hasEnded({ state }: Pick<MessageStatus<unknown>, 'state'>): boolean {
+  return state !== 'ready' && state !== 'delayed' && state !== 'claimed'
+}
+
+export class StatusWatch<T> extends OutcomeWatch<T> {
+  protected override readonly pollMs = POLL_MS
+  readonly #messages = new SharedByKey((id) => new WatchedMessage(this, id))
+
+  async *follow(
+    id: string,
+    ending: AbortController,
+    signal: AbortSignal | undefined,
+  ): AsyncGenerator<MessageStatus<T>, undefined> {
+    this.queue.assertUsable()
+    endOnAbort(ending, signal)
+
+    const { value: message, leave } = this.#messages.join(id)
+    const watcher: Watcher<T> = new Watcher(ending, () => message.watchers.delete(watcher) && leave())
+    message.watchers.add(watcher)
+    void this.read(message)
+    yield* watcher.statuses()
+  }
+
+  /** Reads that a slow store has not answered count too. Otherwise an outage would put a read in flight for each message. */
+  protected override readsOfPoll(inFlight: number): number {
+    return POLLED_AT_ONCE - inFlight
+  }
+}
+
+/** Reads one message for all its watchers. */
+class WatchedMessage<T> implements Waiter {
+  readonly watchers = new Set<Watcher<T>>()
+
+  constructor(
+    readonly watch: StatusWatch<T>,
+    readonly id: string,
+  ) {
+    watch.add(this)
+  }
+
+  async read(signal: AbortSignal, isPoll: boolean): Promise<void> {
+    try {
+      const isOpen = await this.#update(signal)
+      if (isOpen && !isPoll) await this.#askForHint(signal)
+    } catch (error) {
+      if (!signal.aborted) await this.#onError(error, signal)
+    }
+  }
+
+  /** A hint has brought a result, but a status has more fields. */
+  resolve(): void {
+    void this.watch.read(this)
+  }
+
+  reject(error: unknown): void {
+    for (const { ending } of this.watchers) ending.abort(error)
+  }
+
+  close(): void {
+    this.watch.delete(this)
+  }
+
+  /** Gives the watchers the present status. Resolves to whether the message has yet to end. */
+  async #update(signal: AbortSignal): Promise<boolean> {
+    const { queue } = this.watch
+    // A watcher that joins during this read waits for the next one, because it must see the changes that its caller has made.
+    const watchers = [...this.watchers]
+    const stored = await queue.call((driver) => readStatus(driver, this.id), signal)
+    if (!stored) {
+      for (const watcher of watchers) watcher.finish()
+      return false
+    }
+
+    // A codec or a schema may be costly, so only a change is decoded.
+    const facts = factsOf(stored)
+    if (watchers.some(({ latest }) => latest?.facts !== facts)) {
+      const status = await decodeStatus(queue, this.id, stored)
+      for (const watcher of watchers) watcher.offer({ facts, status })
+    }
+    return !hasEnded(stored)
+  }
+
+  /** After an outage, the next poll reads again. A codec may ask for a wait before that. */
+  async #onError(error: unknown, signal: AbortSignal): Promise<void> {
+    const { clock, warnings } = this.watch.queue
+    const waitMs = codecOutageMsOf(error)
+    if (waitMs === undefined && !(error instanceof BackendUnavailableError)) return this.reject(error)
+    warnings.warn('reconnecting', { error })
+    if (waitMs) await sleep(clock, waitMs, { signal }).catch(() => {})
+  }
+
+  /** Asks the store for a hint at the end of the message. The store sends it once, so each read after a hint asks again. */
+  async #askForHint(signal: AbortSignal): Promise<void> {
+    const { state } = await this.watch.queue.call((driver) => driver.outcome(this.id, true), signal)
+    if (state !== 'pending') this.resolve()
+  }
+}
+
+interface Change<T> {
+  /** The fields whose change a watcher emits, as one string. */
+  readonly facts: string
+  readonly status: MessageStatus<T>
+}
+
+function factsOf({ state, attempts, cancelRequested, progress = new Uint8Array() }: StoredStatus): string {
+  return `${state} ${attempts} ${cancelRequested} ${Buffer.from(progress)}`
+}
+
+/** Keeps the latest status for one reader. After the end of the message it reads no more, so a slow reader still gets that end. */
+class Watcher<T> {
+  latest: Change<T> | undefined
+  #isFinished = false
+  #changed: Deferred<void> | undefined
+
+  constructor(
+    readonly ending: AbortController,
+    readonly leave: () => unknown,
+  ) {
+    ending.signal.addEventListener('abort', () => this.finish())
+  }
+
+  offer(change: Change<T>): void {
+    this.latest = change
+    if (hasEnded(change.status)) this.finish()
+    else this.#changed?.resolve()
+  }
+
+  finish(): void {
+    this.#isFinished = true
+    this.leave()
+    this.#changed?.resolve()
+  }
+
+  async *statuses(): AsyncGenerator<MessageStatus<T>, undefined> {
+    for (let emitted: string | undefined; ; ) {
+      this.ending.signal.throwIfAborted()
+      if (this.latest && this.latest.facts !== emitted) {
+        emitted = this.latest.facts
+        yield this.latest.status
+      } else if (this.#isFinished) return
+      else {
+        this.#changed = deferred()
+        await this.#changed.promise
+      }
+    }
+  }
+}

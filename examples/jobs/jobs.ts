@@ -77,7 +77,7 @@ export function runJobs(
     refuseIfCrashed(delivery)
     const { payload, cursor, signal } = delivery
     for (let scene = Number(cursor ?? 0); scene < payload.scenes; scene += 1) {
-      delivery.progress({ scene, of: payload.scenes })
+      delivery.progress({ done: scene, total: payload.scenes })
       await services.encodeScene(payload.row, scene, signal)
       delivery.advance(scene + 1)
     }

@@ -1,9 +1,11 @@
 /** A web server that takes jobs and shows their status, and the worker of those jobs. The routes have no login. */
+import type { Server } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { serve } from '@hono/node-server'
 import Database from 'better-sqlite3'
 import { Hono } from 'hono'
 import { InvalidOptionError, type PageState } from 'millrace'
+import { messageEvents } from 'millrace/http'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { addJob, listJobs, openJobs, runJobs, type Services } from './jobs.js'
@@ -43,11 +45,13 @@ const app = new Hono()
     const status = await jobs.get(c.req.param('id'))
     return status ? Response.json(status) : c.notFound()
   })
+  .get('/jobs/:id/events', (c) => messageEvents(jobs, c.req.param('id'), c.req.raw))
 const options = { fetch: app.fetch, hostname: '127.0.0.1', port: Number(PORT) }
-const server = serve(options, ({ port }) => console.log(`http://127.0.0.1:${port}`))
+const server = serve(options, ({ port }) => console.log(`http://127.0.0.1:${port}`)) as Server
 
 await runJobs(jobs, rows, services) // ends at SIGTERM or Ctrl-C
 
-await new Promise((resolve) => server.close(resolve))
-await jobs.close()
+server.close()
+await jobs.close() // ends the event streams, and their browsers resume them at the next server
+server.closeAllConnections()
 rows.database.close()

@@ -4,7 +4,9 @@ import { mkdtempSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it } from 'vitest'
+import { openJobs } from '../../../examples/jobs/jobs.js'
 import { bundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
 import { ProcessGroup } from '../../support/process-group.system.js'
@@ -30,12 +32,27 @@ it('the status route shows a report and a video that end while a mail waits for 
   for (const path of ['/mails/ada@example.org', '/reports/2027-01', '/videos'])
     await fetch(url + path, { method: 'POST' })
   await Promise.all([untilState('mail-1', 'delayed'), untilState('report-2', 'done'), untilState('video-3', 'done')])
+  const events = await fetch(`${url}/jobs/mail-1/events`)
   mailStatus = 200
-  await untilState('mail-1', 'done')
+  expect(await events.text()).toMatch(/^id: end\ndata: .*"state":"done"/m)
 
   expect(await read('/jobs/mail-1')).toMatchObject({ attempts: 1, payload: { to: 'ada@example.org' } })
   expect(await read('/jobs/video-3')).toMatchObject({ result: 'video-3.mp4' })
   expect([await read('/failed'), (await fetch(`${url}/jobs/mail-9`)).status]).toEqual([[], 404])
+  service.signalAll('SIGTERM')
+  expect(await service.ended).toBe(0)
+})
+
+it('an open event stream does not hold up the stop of the server', async (test) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'millrace-jobs-'))
+  const service = new ProcessGroup(test, [process.execPath, STEADY, program], { env: { PORT: '0' }, cwd })
+  const url = await service.hear(/http:\S+/)
+  await using jobs = openJobs(sqliteBackend(join(cwd, 'jobs.db')))
+  await jobs.enqueue({ kind: 'report', row: 1, month: '2027-01' }, { id: 'later', delayMs: 3_600_000 })
+  const events = await fetch(`${url}/jobs/later/events`)
+  expect(events.status).toBe(200)
+  events.text().catch(() => {})
+
   service.signalAll('SIGTERM')
   expect(await service.ended).toBe(0)
 })

@@ -95,7 +95,7 @@ it('a video of three hours shows its progress, and a deploy repeats one scene', 
     const id = await add('video', 180)
     const working = runFor(100.5 * MINUTE).then(() => runFor(81 * MINUTE))
     await wait(90.5 * MINUTE)
-    expect(await jobs.get(id)).toMatchObject({ state: 'claimed', progress: { scene: 90, of: 180 } })
+    expect(await jobs.get(id)).toMatchObject({ state: 'claimed', progress: { done: 90, total: 180 } })
     await working
     expect(await jobs.get(id)).toMatchObject({ state: 'done', attempts: 1, result: 'video-1.mp4' })
     expect(calls.encodeScene).toHaveLength(181)

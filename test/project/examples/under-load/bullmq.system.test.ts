@@ -163,7 +163,7 @@ runAsServices(server, {
   'the hook hears once of each completed job': completedHook,
   'a schedule goes on after the outage': repeatableJobs,
   'each client gets the 30 events of its job in their order, and then the outcome': (service) =>
-    streamEvents(applicationOf(service), names.block('new Topic(')),
+    streamEvents(applicationOf(service), new Samples('topics').block("new Topic('job-news'")),
   'the move from BullMQ leaves no job behind, and stores none twice': move,
   'without a backoff, and with a global concurrency': withOptions(
     { worker: names.options('retry: () => 1'), queue: names.options('limits: { maxClaimed: n }', { n: 20 }) },

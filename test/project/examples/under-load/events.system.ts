@@ -1,4 +1,4 @@
-/** Runs the sample "Events of other processes" of `bullmq-names.md`, which streams the events of each job to a client. */
+/** Runs the sample "Send each event of a job to a client" of `topics.md`. */
 import { Topic } from 'millrace'
 import { expect } from 'vitest'
 import { evaluate, replaced } from './samples.js'

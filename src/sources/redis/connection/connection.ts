@@ -46,7 +46,7 @@ export class Connection {
   /** Why a socket has failed. The client rejects its commands only with "Connection is closed." */
   #failure: Error | undefined
   /** The server has carried out a request, so the address and the password were right. */
-  #hasWorked = false
+  hasWorked = false
   readonly #silence: SilenceWatch
 
   constructor(
@@ -71,7 +71,7 @@ export class Connection {
       const client = this.isOpen ? (this.#client as RedisClient) : await this.#ready()
       const sent = send(client)
       const reply = await this.#silence.watch(this.target.sentinels?.confirm(sent, this.#timeouts) ?? sent, args)
-      this.#hasWorked = true
+      this.hasWorked = true
       // The master has died since. Its replica may lack the change, and the reply must not pass for the end of the outage.
       if (this.target.sentinels && client.stream?.writable === false) throw new Error('the connection was closed')
       return reply
@@ -125,7 +125,7 @@ export class Connection {
   #asError(error: unknown): Error {
     // Copy only the text of the failure. The request may have run, so it must count as unanswered.
     const cause = isCloseError(error) && this.#failure ? new Error(this.#failure.message) : error
-    return asBackendError(cause, this.target.server, this.#hasWorked)
+    return asBackendError(cause, this.target.server, this.hasWorked)
   }
 
   /** Ends the connection, or the attempt to make one. The requests that wait for either reject with `error`. */

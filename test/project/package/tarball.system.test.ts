@@ -49,6 +49,13 @@ it('holds the whole manual, with links that work there', () => {
   expect(documentsIn(ROOT).flatMap((document) => brokenLinksOf(installed, document))).toEqual([])
 })
 
+it('brings only the packages that we have chosen', () => {
+  const { packages } = JSON.parse(readFileSync(join(bare.folder, 'package-lock.json'), 'utf8'))
+  const names = Object.keys(packages).filter(Boolean).map((path) => path.replace('node_modules/', ''))
+  const ours = ['@hono/node-server', '@standard-schema/spec', 'abort-controller-x', 'commander', 'croner', 'hono']
+  expect(names).toEqual([...ours, 'millrace', 'rxjs', 'tslib'])
+})
+
 it('passes publint', async () => {
   expect(await run(ROOT, ['npx', '--no', '--', 'publint', '--strict', tarball])).toContain('All good')
 })

@@ -1,6 +1,0 @@
-/**
- * CommonJS, because bundlers follow its `require`.
- *
- * @type {() => typeof import('prom-client')}
- */
-module.exports = () => require('prom-client')

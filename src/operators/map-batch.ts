@@ -34,6 +34,8 @@ type MapAll<T, R> = (payloads: T[], deliveries: Delivery<T>[]) => readonly R[] |
 /** `Exclude<R, Error>` would also drop a row that has a `name` and a `message`. */
 type WithoutErrors<R> = R extends Error ? ('stack' extends keyof R ? never : R) : R
 
+type AllMapBatchOptions<R> = StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<R>
+
 const RULES = { ...stageRules, returnsErrors: boolean } satisfies Rules<MapBatchOptions & ReturnsErrorsOption>
 
 /**
@@ -93,16 +95,17 @@ export function mapBatch<T, R>(
 /** A stage with one call for each batch. If `returnsErrors` has the type `boolean`, the type of the results keeps its errors. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<NoInfer<Awaited<R>>>,
+  options: AllMapBatchOptions<NoInfer<Awaited<R>>>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
 /** A stage with one call for each batch, and a fixed number of lanes. */
 export function mapBatch<T, R>(
   map: MapAll<T, R>,
-  options: MapBatchOptions,
+  // The second type lets an error name a misspelt option. `Parameters<typeof mapBatch>` lacks it, and keeps its `number`.
+  options: MapBatchOptions | (unknown extends T ? never : AllMapBatchOptions<NoInfer<Awaited<R>>>),
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<Awaited<R>>>
 export function mapBatch<T>(
   map: MapAll<T, unknown>,
-  options: StageOptions<MapBatchOptions> & ReturnsErrorsOption & ResultCleanUpOption<unknown>,
+  options: AllMapBatchOptions<unknown>,
 ): (source: Observable<readonly Delivery<T>[]>) => Flow<Delivery<unknown>> {
   checkArguments('mapBatch(map, { concurrency })', { map }, options)
   const checked = checkOptions(options, 'mapBatch', RULES, { required: options ? [] : ['concurrency'] })

@@ -62,10 +62,10 @@ export function mergeMapSettled<T, R>(
   n: Concurrency,
   options: MergeMapOptions & { readonly resumable: true },
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
-/** As `mergeMap`, but emits how each delivery ended. Short for `mergeMapSettled(handler, { concurrency: n })`. */
+/** As `mergeMap`, but emits how each delivery ended. A number is short for `{ concurrency }`. */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  n: Concurrency,
+  nOrOptions: Concurrency | (MergeMapOptions & StepOptions),
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 export function mergeMapSettled<T, R>(

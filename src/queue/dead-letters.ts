@@ -74,6 +74,8 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
    * ```
    */
   requeue(id: string, options: RepairOptions): Promise<boolean>
+  /** Both forms with options in one, so that an error names a misspelt option of either. */
+  requeue(id: string, options: { readonly from?: OtherQueue } & RepairOptions): Promise<boolean | RequeueReport>
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
   requeue(id: string): Promise<boolean>
   async requeue(id: string, given?: { from?: OtherQueue } & RepairOptions): Promise<boolean | RequeueReport> {

@@ -1,5 +1,5 @@
 /** Types as a user of the release dfe95eff wrote them, where later parameters, overloads and members could get in their way. */
-import { type Delivery, type Flow, type MergeMapOptions, mergeMap, pipe, type Queue } from 'millrace'
+import { concatMap, type Delivery, type Flow, type MergeMapOptions, mergeMap, pipe, type Queue } from 'millrace'
 import type { QueueDriver } from 'millrace/driver'
 import { expectTypeOf, it } from 'vitest'
 
@@ -22,4 +22,13 @@ it('a program may give mergeMap its lanes as a number, in the options, or as eit
   expectTypeOf(pipe(mails.source(), mergeMap(send, 2, options))).toEqualTypeOf<Flow<number>>()
   expectTypeOf(pipe(mails.source(), mergeMap(send, { ...options, concurrency: 2 }))).toEqualTypeOf<Flow<number>>()
   expectTypeOf(pipe(mails.source(), mergeMap(send, either))).toEqualTypeOf<Flow<number>>()
+})
+
+it('a program may pass on options whose type it has derived from an operator', () => {
+  const send = async ({ payload }: Delivery<string>) => payload.length
+  const ownOptions = { timeoutMs: 1_000, concurrency: 1 as number }
+  const inTurn = <V, R>(...args: Parameters<typeof concatMap<V, R>>) => concatMap(...args)
+  const lanes: Parameters<typeof mergeMap>[1] = 2
+  expectTypeOf(pipe(mails.source(), inTurn(send, ownOptions))).toEqualTypeOf<Flow<number>>()
+  expectTypeOf(pipe(mails.source(), mergeMap(send, lanes))).toEqualTypeOf<Flow<number>>()
 })

@@ -161,3 +161,11 @@ it('mapBatch refuses an array that holds a delivery and another value', () =>
     )
     await expect(drain(flow)).rejects.toThrow(/takes batches, but its source has emitted (?!one delivery)/)
   }))
+
+it.each([
+  [() => batch({ size: 2 }), 'batch.withinMs must be given'],
+  [() => batch({ size: 2, withinMs: 1, bytesOf: () => 1 }), 'batch.bytes must be given together with `bytesOf`'],
+  [() => rateLimit({ limit: 1, perMs: 1, lookAhead: 5 }), 'rateLimit.by must be given together with lookAhead'],
+])('the error for a missing option quotes no value: %#', (call, message) => {
+  expect(call).toThrow(expect.objectContaining({ message }))
+})

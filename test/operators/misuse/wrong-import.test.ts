@@ -1,5 +1,5 @@
 /** A subscriber has imported its flattening operator from RxJS, which acks nothing. */
-import { batch, type Delivery, handle, pipe, retryLater } from 'millrace'
+import { batch, type Delivery, handle, mapPayload, pipe, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -31,6 +31,15 @@ it.each([
   const warnings = await warningsOf(operators)
   expect(warnings).toEqual([{ frame: 100, message: expect.stringMatching(/mergeMap .*from millrace.* rxjs/) }])
   expect(warnings[0].message.split(' ').length).toBeLessThan(45)
+})
+
+it.each([
+  ['mapPayload', mapPayload(ship)],
+  ['mapPayload with lanes', mapPayload(ship, { concurrency: 2 })],
+  ['batch', batch({ size: 2, withinMs: 5 })],
+])('a pipeline that ends in %s is first told that it lacks a handler', async (_, last) => {
+  const [{ message }] = await warningsOf([last], { leaseMs: 3_000 })
+  expect(message).toContain('nobody settles it. End the pipeline in a handler')
 })
 
 const slowly = [rx.delay(2_000), rx.mergeMap(handle(ship), 4)]

@@ -28,26 +28,31 @@ interface Reported {
 
 /** All reports must have the same steps. */
 export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] {
-  const healthy = reports.flatMap((report) =>
-    report.worker && !report.worker.isFailing ? { ...report.worker, details: countsOf(report) } : [],
-  )
   return reports.flatMap(({ worker, details }) => {
     const index = details.findLastIndex(onlyFails)
     const step = details[index]
     if (!worker?.isFailing || !step) return []
-    const { name, since, failures, failedAt, reportedAt } = worker
-    const peers = healthy.filter((peer) => failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS)
-    const chance = failedShareOf(peers.flatMap((peer) => peer.details[index] ?? [])) ** failures
-    const isBroken = chance < MAX_CHANCE && reportedAt - failedAt <= MAX_SILENCE_MS
-    return isBroken ? { name, since, error: step.lastError ?? '' } : []
+
+    const { name, since, failures } = worker
+    const peers = reports.filter((peer) => peer.worker && wasHealthyMeanwhile(peer.worker, worker, step))
+    const chance = failedShareOf(peers.map((peer) => countsOf(peer, index, since))) ** failures
+    return chance < MAX_CHANCE ? { name, since, error: step.lastError ?? '' } : []
   })
 }
 
-/** The counts of a quiet worker cover only the end of its rest. Its rates also show the successes before that. */
-function countsOf({ steps, details }: Reported): StepDetails[] {
-  return details.map((step, index) =>
-    step.succeeded + step.failed + step.refused === 0 && steps[index]?.perSecond ? { ...step, succeeded: 1 } : step,
-  )
+function wasHealthyMeanwhile(peer: WorkerState, worker: WorkerState, step: StepDetails): boolean {
+  if (peer.isFailing) return false
+  const { since, failedAt, reportedAt } = worker
+  if (failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS && reportedAt - failedAt <= MAX_SILENCE_MS) return true
+  // Without an outage, nothing slows the worker. It may fail a whole backlog within one report, and then get only retries.
+  return !step.outage && (step.failed > 0 || peer.failedAt < since - MIN_OVERLAP_MS)
+}
+
+/** A quiet worker, or one with long calls, may have ended no call in its last report. An earlier success then counts. */
+function countsOf({ steps, details }: Reported, index: number, since: number): StepDetails {
+  const step = details[index] as StepDetails
+  const hasSucceeded = Boolean(steps[index]?.perSecond) || (step.succeededAt ?? 0) >= since
+  return step.succeeded + step.failed + step.refused === 0 && hasSucceeded ? { ...step, succeeded: 1 } : step
 }
 
 /** Adds one failure, because a few successes do not prove that no call fails. */

@@ -1,11 +1,12 @@
 /**
- * Calls meet an outage: all calls, those of one worker, or those of some keys. Each gives a finding with the code `failing`.
+ * Calls meet an outage: all calls, or those of some keys. Each gives a finding with the code `failing`.
  */
 
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { describeCause, describeOutage, describePlace, leadingWait, MEND_SERVICE, outageRemedy } from '../outage.js'
 import { age, count, MINUTE_MS } from '../words.js'
+import { brokenWorker } from './broken-worker.js'
 import { type Facts, listOf, nameOf } from './facts.js'
 import { findMassFailure } from './mass-failure.js'
 import { findOutage, isStalledByOutage, presentWaits } from './outage.js'
@@ -26,25 +27,6 @@ export function outageOfAll(facts: Facts): Finding | undefined {
     severity: isGrave ? 'alarm' : 'warning',
     sentence: `${describeOutage(outage, now)}${example} ${describeCause(outage)}`,
     remedy: isStored ? outageRemedy(queue, outage, stats, storedKeys) : { text: MEND_SERVICE },
-  }
-}
-
-export function brokenWorker({ now, pipelines }: Facts): Finding | undefined {
-  const broken = pipelines.flatMap(({ brokenWorkers }) => brokenWorkers)
-  const [first] = broken
-  if (!first) return undefined
-  const names = listOf(
-    broken.map(({ name }) => name),
-    broken.length,
-  )
-  const [noun, target] = broken.length > 1 ? ['workers', 'those workers'] : ['worker', 'that worker']
-  return {
-    code: 'failing',
-    severity: 'warning',
-    sentence: `All calls of ${noun} ${names} have failed for ${age(first.since, now)}, while other workers succeed. ${describeCause(first)}`,
-    remedy: {
-      text: `Check the network and the configuration of ${target}, or replace ${target}. A stop loses no message.`,
-    },
   }
 }
 

@@ -1,5 +1,15 @@
 /** An outage has one warning, which no other warning contradicts or hides. */
-import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
+import {
+  batch,
+  circuitBreaker,
+  type FlowReport,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  retryInPlace,
+  runWorker,
+} from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
 import {
@@ -107,6 +117,22 @@ describe('failures that cost attempts', () => {
         expect.stringContaining('of key "a" failed on attempt 1'),
         expect.stringMatching(/new messages have all failed in "handler".*pause the queue.*wrong password/),
       ])
+    }),
+  )
+
+  it.each([
+    ['names the breaker, and its alternative for tenants', [], true],
+    [
+      'names no breaker to a worker that has one',
+      [{ failures: 999, windowMs: MINUTE, halfOpenAfterMs: MINUTE }],
+      false,
+    ],
+  ])('get a warning that %s', { tags: 'slow' }, (_, breakers, isNamed) =>
+    inHours(async (helpers) => {
+      const steps = [...breakers.map((each) => circuitBreaker(each)), mergeMap(reject, 8)]
+      const warning = failedOf(await play(helpers, 16 * SECOND, steps)).at(-1)
+      expect(warning).toContain('If only this host is broken, stop this worker')
+      expect(/circuitBreaker.*one tenant.*outlastOutages\.when/.test(warning)).toBe(isNamed)
     }),
   )
 

@@ -1,0 +1,46 @@
+/**
+ * All calls of some workers fail, while other workers succeed: `failing`.
+ */
+import type { Finding } from '../../contract/finding.js'
+import { BREAKER_ADVICE } from '../../engine/events/causes/failures.js'
+import { describeCause } from '../outage.js'
+import type { Pipeline } from '../pipelines.js'
+import { age } from '../words.js'
+import { type Facts, listOf } from './facts.js'
+import { describeDead, findMassFailure, isOfFewWorkers } from './mass-failure.js'
+
+export function brokenWorker(facts: Facts): Finding | undefined {
+  const { queue, now, stats, pipelines } = facts
+  const broken = pipelines.flatMap(({ brokenWorkers }) => brokenWorkers)
+  const [first] = broken
+  if (!first) return undefined
+
+  const names = listOf(
+    broken.map(({ name }) => name),
+    broken.length,
+  )
+  const [noun, target] = broken.length > 1 ? ['workers', 'those workers'] : ['worker', 'that worker']
+  const trouble = `All calls of ${noun} ${names} have failed for ${age(first.since, now)}, while other workers succeed.`
+  const fix = `Stop ${target}, which loses no message. Check the host, the network and the configuration.`
+  if (!findMassFailure(facts) || !isOfFewWorkers(facts))
+    return {
+      code: 'failing',
+      severity: 'warning',
+      sentence: `${trouble} ${describeCause(first)}`,
+      remedy: { text: fix },
+    }
+
+  // This alarm takes the place of "Nearly all calls fail".
+  const { dead, requeue } = describeDead(stats)
+  const prevention = pipelines.every(hasBreaker) ? '' : ` ${BREAKER_ADVICE}`
+  return {
+    code: 'failing',
+    severity: 'alarm',
+    sentence: `${trouble} The messages use up their attempts.${dead} ${describeCause(first)}`,
+    remedy: { text: `${fix}${requeue}${prevention}`, action: { verb: 'dead', queue } },
+  }
+}
+
+function hasBreaker({ details }: Pipeline): boolean {
+  return details.some(({ limits }) => limits.includes('circuitBreaker'))
+}

@@ -5,9 +5,10 @@ export const TIERS = {
   'Begin here':
     'Queue Delivery EnqueueOptions runWorker pipe mergeMap mapPayload flatMapPayload batch rateLimit RetryAfter',
   'More shapes': 'Topic filter mapBatch batchSignal mapParts checkpoint merge route broadcast concatMap oneAtATime',
-  'Failures and tuning': 'retryLater retryInPlace deadLetter Outage BatchError adaptive drawReport ignoreWarnings',
+  'Failures and tuning':
+    'retryLater retryInPlace deadLetter circuitBreaker Outage BatchError adaptive drawReport ignoreWarnings',
   'Scripts and streams': 'drain collect forEach toQueue toReadable through handle mergeMapSettled',
-  'Rarely needed with `runWorker`': 'run consume gracefulShutdown outlastOutages bulkhead circuitBreaker',
+  'Rarely needed with `runWorker`': 'run consume gracefulShutdown outlastOutages bulkhead',
 }
 
 export function inTiers<E extends { readonly name: string }>(exports: readonly E[]): { overview: string; sorted: E[] } {

@@ -8,7 +8,7 @@ export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
 
 export interface OutlastOutagesOptions {
   /**
-   * Returns true for further errors that may mean an outage. Millrace treats them like a timeout, so a message that keeps failing
+   * Returns true for further errors that may mean an outage, such as a full disk. Millrace treats them like a timeout, so a message that keeps failing
    * while others succeed still uses up its attempts. If you are sure that the service is down, throw an `Outage`. Not async.
    */
   readonly when?: (error: unknown) => boolean
@@ -21,7 +21,10 @@ export interface OutlastOutagesOptions {
    * With `by`, the queue never cools down, because its next message may need another service. Each message is delayed alone.
    */
   by?(message: Pick<Delivery<unknown>, 'key' | 'headers' | 'payload'>): string | undefined
-  /** After a message has waited so long for a service, its failures count as attempts again. Default: a day. */
+  /**
+   * After a message has waited so long for a service, its failures count as attempts again. A message that polls with `RetryAfter`
+   * counts this time from its first outage, so allow for the whole job. Default: a day.
+   */
   readonly maxMs?: number
 }
 

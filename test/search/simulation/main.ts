@@ -29,10 +29,11 @@ const FAMILIES = {
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
   workers: 'play a pipeline that has only runWorker through two troubles at once, and compare the other keys',
+  hosts: "follow the manual's advice beside a broken host and in a bad deploy, and check the jobs and the findings",
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
-const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300, pairs: 4 }
+const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300, pairs: 4, hosts: 100 }
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')

@@ -9,6 +9,8 @@ import { drawService } from './baseline/draw-service.js'
 import { Play as BaselinePlay } from './baseline/play.js'
 import { ChangePlay } from './changes/play.js'
 import { CHANGE_SCENARIOS, type ChangeScenario } from './changes/scenario.js'
+import { playHosts } from './hosts/play.js'
+import { HOST_SCENARIOS, type HostScenario } from './hosts/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
 import { ImportPlay } from './imports/play.js'
 import type { ImportScenario } from './imports/scenario.js'
@@ -46,6 +48,7 @@ const FAMILIES = {
   imports: IMPORT_SCENARIOS,
   outages: OUTAGE_SCENARIOS,
   workers: WORKER_SCENARIOS,
+  hosts: HOST_SCENARIOS,
 }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
@@ -60,6 +63,7 @@ type AnyScenario =
   | ImportScenario
   | OutageScenario
   | WorkerScenario
+  | HostScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -101,6 +105,7 @@ async function play(scenario: AnyScenario): Promise<Played> {
 
 function playByKind(scenario: AnyScenario): Promise<Played> {
   if ('troubles' in scenario) return playWorkers(scenario)
+  if ('hosts' in scenario) return playHosts(scenario)
   if ('outlast' in scenario) return playOutage(scenario)
   if ('handlers' in scenario) return playAdvice(scenario)
   if ('changingSteps' in scenario) return new ChangePlay(scenario).run()

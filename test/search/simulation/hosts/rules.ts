@@ -1,0 +1,58 @@
+/** What the manual promises for a broken host and a bad deploy. */
+import { workerName } from '../scale/fleet.js'
+import { SECOND } from '../scale/load.js'
+import type { Journal, Look } from './fleet.js'
+import type { HostScenario } from './scenario.js'
+
+/** So many failures of new jobs on one worker are no chance. */
+const MANY = 20
+/** Within this time, each worker has published a report that covers no earlier call. */
+const TWO_REPORTS_MS = 11 * SECOND
+
+/** `alone` is the same play without the broken host. */
+type Rule = (journal: Journal, scenario: HostScenario, alone: Journal | undefined) => Iterable<string>
+
+export const HOST_RULES: Record<string, Rule> = {
+  *'with the advice, each good job gets done'({ jobs, doneAt, dead }, { advice }) {
+    if (advice !== 'none' && doneAt.length < jobs) yield `${doneAt.length} of ${jobs} are done, and ${dead} are dead`
+  },
+
+  *'with the advice, the healthy workers keep 0.9 of their rate'({ doneAt }, _, alone) {
+    const endMs = alone?.doneAt.at(-1) ?? 0
+    const done = doneAt.filter((atMs) => atMs <= endMs).length
+    // Among a few jobs, a single retry would count as a loss of rate.
+    if (alone && alone.jobs >= 100 && done < 0.9 * alone.jobs)
+      yield `${done} jobs are done when the healthy workers alone have done ${alone.jobs}`
+  },
+
+  *'no finding pauses all workers for one broken host'(journal, scenario) {
+    for (const look of looksWithEvidence(journal, scenario))
+      if (look.findings.some(({ remedy }) => remedy.pauseFirst)) yield textOf(look)
+  },
+
+  *'a finding names the broken host'(journal, scenario) {
+    // `diagnose()` reads no report of an empty queue.
+    const looks = looksWithEvidence(journal, scenario).filter(({ findings }) => findings.length > 0)
+    if (looks.length > 0 && !looks.some((look) => blamedIn(look))) yield textOf(looks[0])
+  },
+
+  *'no finding blames another worker'({ looks }, { trouble }) {
+    const broken = trouble === 'broken host' ? `worker "${workerName(0)}"` : undefined
+    for (const look of looks) if (![undefined, broken].includes(blamedIn(look))) yield textOf(look)
+  },
+}
+
+/** The looks at which the reports show many failures of the broken host, and a success of another. */
+function looksWithEvidence({ looks, firstFailuresAt, doneAt }: Journal, { trouble }: HostScenario): Look[] {
+  const fromMs = Math.max(firstFailuresAt[MANY - 1] ?? Infinity, doneAt[0] ?? Infinity) + TWO_REPORTS_MS
+  return trouble === 'broken host' ? looks.filter(({ atMs }) => atMs >= fromMs) : []
+}
+
+function blamedIn({ findings }: Look): string | undefined {
+  return findings.map(({ sentence }) => /^All calls of (workers? .*) have failed for/.exec(sentence)?.[1]).find(Boolean)
+}
+
+export function textOf({ atMs, findings }: Look): string {
+  const texts = findings.map(({ severity, sentence, remedy }) => `${severity}: ${sentence} ${remedy.text}`)
+  return `at ${Math.round(atMs / SECOND)} s: ${texts.join(' | ') || 'no finding'}`
+}

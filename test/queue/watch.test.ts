@@ -237,6 +237,22 @@ describe('many watchers', () => {
       }),
   )
 
+  it('of 900 ids see a progress within three seconds, as the manual says', { tags: 'slow' }, () =>
+    onFakeClock(async () => {
+      const { web, worker } = await twoProcesses()
+      const delivery = await worker.receive()
+      const others = await worker.enqueueAll(Array.from({ length: 899 }, () => ({ payload: '' })))
+      for (const { id } of others) follow(web.watch(id))
+      const { seen } = follow(web.watch('a'))
+      for (const step of [1, 2]) {
+        delivery.progress(step)
+        await pass(3_000)
+        expect(seen.at(-1).progress).toBe(step)
+      }
+      await delivery.ack()
+    }),
+  )
+
   it('keep at most 100 polls in flight while the store is silent', { tags: 'slow' }, () =>
     onFakeClock(async () => {
       const { backend, web, worker } = await twoProcesses()

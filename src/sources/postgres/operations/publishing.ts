@@ -4,6 +4,7 @@
 import { noChanges } from '../../lifecycle/changes.js'
 import { NEVER } from '../../lifecycle/message.js'
 import type { PostgresHints } from '../hints.js'
+import { RETRIER_MS } from '../sql/waking.js'
 import { fromText } from '../working-set/rows.js'
 import type { Conflict, Stored } from './calls.js'
 import type { ExactPlan } from './exact-plan.js'
@@ -21,7 +22,8 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
     // If this call has claimed the message that it made ready, no other consumer need wake.
     changes.isReady = (changes.isReady || wasHeldBack || hasWoken) && isClaimable
     const unsent = hasNotified ? { ...changes, isReady: false, dueAt: hasDelay ? NEVER : changes.dueAt } : changes
-    hints.publish(name, changes, now, isWatched, unsent)
+    const dueAt = changes.dueAt + (reply.queues[index]?.hasPassedRetryOn ? RETRIER_MS : 0)
+    hints.publish(name, { ...changes, dueAt }, now, isWatched, unsent)
   }
 }
 

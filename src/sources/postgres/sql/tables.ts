@@ -116,3 +116,6 @@ CREATE INDEX IF NOT EXISTS key_queues_backlog ON key_queues (queue, ready DESC, 
 
 /** The processes that wait for a message, the longest waiting first. */
 export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[];'
+
+/** The last process that has left a retry to another: see `waking.ts`. */
+export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'

@@ -5,6 +5,11 @@
  * from the front. All listeners get the notice, which names the chosen processes and a deputy. A notice without names wakes all
  * processes, and the living ones then form a new line.
  *
+ * The end of a delay is for the last process of the line, whose claim has told it that time. But a process that has just failed a message
+ * may be broken, and is usually the last. So a retry moves it to the end as the `retrier`, and moves the first process in front of it:
+ *
+ *   A B C  ->  B A C     C has failed a message. A gets the exact time, and C is its deputy
+ *
  * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because any may have room, and sets
  * the line to `'{}'` instead of null. No notice follows until another key opens. That sets the line to null, and wakes all again.
  */
@@ -14,11 +19,19 @@ import { CLAIMABLE } from './rules.js'
 /** A chosen process may be dead, frozen or stopping. So the deputy claims so much later, and after the deputy all others do. */
 export const DEPUTY_MS = 100
 export const OTHERS_MS = 2_000
+/** The retrier claims so much later than the process in front of it. If that process is gone, a delay ends so late. */
+export const RETRIER_MS = 20
 /** Keeps the row of the state small. */
 const MAX_WAITERS = 256
 
 /** The process that has called last, and so is most likely alive. */
 const LAST_WAITER = 's.waiters[cardinality(s.waiters)]'
+
+const ALL_BUT_LAST = 's.waiters[:cardinality(s.waiters) - 1]'
+const RETRIER_IS_LAST = `${LAST_WAITER} = s.retrier AND cardinality(s.waiters) > 1`
+/** The position of the process that claims when a delay ends. */
+const TIMEKEEPER = `cardinality(s.waiters) - CASE WHEN ${RETRIER_IS_LAST} THEN 1 ELSE 0 END`
+const DEPUTY = `CASE WHEN ${RETRIER_IS_LAST} THEN s.retrier ELSE s.waiters[1] END`
 
 /** While a backlog lasts and the line is empty, an earlier notice has woken all processes. */
 export const IS_BACKLOG = `${CLAIMABLE} > 0 AND s.waiters IS NULL`
@@ -26,9 +39,11 @@ export const IS_BACKLOG = `${CLAIMABLE} > 0 AND s.waiters IS NULL`
 /** The notice of a new entry in the inbox. Its writer lacks the lock, so the chosen process stays in the line. */
 export const NOTICE_OF_ENTRY = `notice_of(s.queue, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]))`
 
-/** The end of a delay is for the last process of the line, whose claim has told it that time. The first process is its deputy. */
-export const DUE_AT_OF_WAITER = `${NEXT_DUE_AT} + CASE WHEN waiter = ${LAST_WAITER} THEN 0
-      WHEN waiter = s.waiters[1] THEN ${DEPUTY_MS} WHEN waiter = ANY (s.waiters) THEN ${OTHERS_MS} ELSE 0 END`
+/** The deputy of the timekeeper is the retrier if that is last, and otherwise the first process. */
+export const DUE_AT_OF_WAITER = `${NEXT_DUE_AT} + CASE WHEN waiter = s.waiters[${TIMEKEEPER}] THEN 0
+      WHEN waiter = s.waiters[1] AND (${RETRIER_IS_LAST}) IS NOT TRUE THEN ${DEPUTY_MS}
+      WHEN waiter = ANY (${ALL_BUT_LAST}) THEN ${OTHERS_MS}
+      WHEN waiter = s.retrier AND s.waiters <> '{}' THEN ${RETRIER_MS} ELSE 0 END`
 
 export const WAKING_FUNCTIONS = `
 -- The text of a Notice of hints.ts. A stored name has the escapes of JSON already.
@@ -45,7 +60,8 @@ DECLARE
   -- A claim that leaves messages behind wakes one more process.
   wanted int := least(${CLAIMABLE}, greatest(${CLAIMABLE} - had, least(s.claims_granted, 1)));
   -- The chosen process has not come, so others in the line may be gone too.
-  is_doubtful boolean := had > 0 AND s.claims_granted > 0 AND s.written_at - at_start.written_at >= ${DEPUTY_MS};
+  is_doubtful boolean := s.claims_granted > 0 AND CASE WHEN had > 0 THEN s.written_at - at_start.written_at >= ${DEPUTY_MS}
+    ELSE waiter = s.retrier AND s.written_at - at_start.delayed_due_from >= ${RETRIER_MS} END;
 BEGIN
   IF ${CLAIMABLE} > 0 AND (waits OR at_start.waiters = '{}') THEN
     IF waits OR ${ALL_SKIP} THEN line := '{}'; END IF;
@@ -65,8 +81,18 @@ BEGIN
   line := nullif(line, '{}');
 END $$;
 
--- Only a new delay that ends before all others needs a notice.
+-- Makes the first other process the timekeeper, after "writer" has scheduled a retry. The notice is null if no other process waits.
+CREATE OR REPLACE FUNCTION pass_retry_on(INOUT s queue_states, writer int, OUT notice text) LANGUAGE plpgsql STABLE AS $$
+DECLARE others int[] := array_remove(s.waiters, writer);
+BEGIN
+  IF others[1] IS NULL THEN RETURN; END IF;
+  s.waiters := others[2:] || others[1] || CASE WHEN writer = ANY (s.waiters) THEN ARRAY[writer] END;
+  s.retrier := writer;
+  notice := notice_of(s.queue, writer, greatest(${NEXT_DUE_AT} - s.written_at, 0), others[:1], ${DEPUTY});
+END $$;
+
+-- Only a new delay that ends before all others needs a notice. It is no retry of the retrier, so that process need not be late.
 CREATE OR REPLACE FUNCTION delay_notice(s queue_states, at_start queue_states, writer int) RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN
-  RETURN (SELECT CASE WHEN version > at_start.version THEN notice_of(s.queue, writer, due_at - s.written_at, ARRAY[${LAST_WAITER}], s.waiters[1]) END
+  RETURN (SELECT CASE WHEN version > at_start.version THEN notice_of(s.queue, writer, due_at - s.written_at, s.waiters[${TIMEKEEPER}:], ${DEPUTY}) END
     ${dueIn('delayed')} LIMIT 1);
 END $$;`

@@ -25,7 +25,7 @@ it('a clock that is set back warns of the delays from before, and a retry ends s
   await worker('enqueue', 'job', { id: 'a', delayMs: MINUTE_MS })
   expect(await worker('warnings')).toEqual([])
   await worker('setClock', 0)
-  expect(await worker('warnings')).toEqual(['MILLRACE_CLOCK_SET_BACK'])
+  expect(await worker('warnings')).toEqual([expect.stringMatching(/^MILLRACE_CLOCK_SET_BACK/)])
   await worker('retry', 'a')
   expect(await worker('tryTake')).toBe('job')
 })

@@ -37,7 +37,9 @@ it('a clock that is set back warns and frees the rate, although that clock stays
   await worker('setClock', 2 * HOUR_MS)
   expect(await worker('tryTake')).toBe('first')
   await worker('setClock', MINUTE_MS)
-  expect.soft(await worker('warnings')).toEqual(['MILLRACE_CLOCK_SET_BACK'])
+  expect
+    .soft(await worker('warnings'))
+    .toEqual([expect.stringMatching(/^MILLRACE_CLOCK_SET_BACK: .* new messages may expire/)])
   await worker('setClock', 12 * MINUTE_MS)
   expect(await worker('tryTake')).toBe('second')
 })

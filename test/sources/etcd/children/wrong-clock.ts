@@ -1,6 +1,6 @@
 /** A worker whose wall clock the test sets. Each message from the test is one call, and gets one answer. */
 import '../../backend/children/wall-clock.js'
-import { Queue } from 'millrace'
+import { type MillraceWarning, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { DriverClient } from '../../../support/driver-client.js'
 import { keepSteadyTime } from '../../../support/steady-time.js'
@@ -10,8 +10,8 @@ keepSteadyTime()
 
 const [hosts, prefix] = process.argv.slice(2)
 const backend = etcdBackend({ hosts, prefix })
-const warnings: string[] = []
-const queue = new Queue<string>('q', { backend, onWarning: ({ code }) => void warnings.push(code) })
+const warnings: MillraceWarning[] = []
+const queue = new Queue<string>('q', { backend, onWarning: (warning) => void warnings.push(warning) })
 const client = new DriverClient(backend, 'q')
 const limit = new DriverClient(backend, '@limit/api')
 
@@ -24,7 +24,7 @@ const calls = {
     wallClock.stoppedAt = Date.now()
   },
   enqueue: (payload, options) => queue.enqueue(payload, options),
-  warnings: () => queue.size().then(() => warnings),
+  warnings: () => queue.size().then(() => warnings.map(({ code, message }) => `${code}: ${message}`)),
   retry: (id) => queue.retry(id),
   tryTake: () => queue.tryTake(),
   take: () => queue.take(),

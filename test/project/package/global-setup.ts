@@ -22,7 +22,7 @@
  *   git.release.test.ts     the install from a git URL
  *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
  *   rxjs.release.test.ts    the earlier versions of RxJS
- *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
+ *   frameworks/             the applications of examples/, the manual's recipes and the guide's tests, in the real frameworks
  *   orms/orms.release.test.ts  the manual's transactions, in the real ORMs
  */
 

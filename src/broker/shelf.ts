@@ -106,7 +106,8 @@ export class Shelf {
 
   #plan(entry: Entry, extendsInMs: number): void {
     const dueInMs = entry.isDue ? Number.POSITIVE_INFINITY : entry.dueAt - this.clock.now()
-    entry.timer = this.clock.after(Math.max(0, Math.min(extendsInMs, dueInMs)), () => void this.#extend(entry))
+    const options = entry.isDue ? ({ upkeep: 'renewal' } as const) : undefined
+    entry.timer = this.clock.after(Math.max(0, Math.min(extendsInMs, dueInMs)), () => void this.#extend(entry), options)
   }
 
   /** Also runs at the end of a delay. Otherwise a handler could get a message whose claim has ended with its connection. */

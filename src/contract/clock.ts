@@ -19,9 +19,17 @@ export interface Timer {
   stop(): void
 }
 
+/**
+ * Why a timer may repeat for ever: it polls or samples, it renews leases, or it waits for the store. The last kind leads to work only
+ * while the store has some.
+ */
+export type Upkeep = 'poll' | 'renewal' | 'store'
+
 export interface TimerOptions {
   /** With `true`, the timer does not keep the process alive. Default `false`. */
   readonly unref?: boolean
+  /** A marble test does not run past its last frame for upkeep. Default: the timer leads to work. */
+  readonly upkeep?: Upkeep
 }
 
 /** Not with Node's `Abortable`, because the published types must compile without those of Node. */
@@ -91,8 +99,8 @@ function realTimer(delayMs: number, work: () => void, options?: TimerOptions): T
 function virtualClock(scheduler: SchedulerLike): Clock {
   return {
     now: () => scheduler.now(),
-    after(delayMs, work) {
-      const action = scheduler.schedule(work, Math.max(0, Math.ceil(delayMs)))
+    after(delayMs, work, options) {
+      const action = scheduler.schedule(work, Math.max(0, Math.ceil(delayMs)), options?.upkeep)
       return { stop: () => action.unsubscribe() }
     },
     afterMicrotasks: (work) => work(),
@@ -118,8 +126,9 @@ export function sleep(clock: Clock, ms: number, { signal, ...options }: SleepOpt
   })
 }
 
-/** Runs `work` every `ms`, until the timer is stopped. */
-export function every(clock: Clock, ms: number, work: () => void, options?: TimerOptions): Timer {
+/** Polls: runs `work` every `ms`, until the timer is stopped. */
+export function every(clock: Clock, ms: number, work: () => void, given?: TimerOptions): Timer {
+  const options: TimerOptions = { ...given, upkeep: 'poll' }
   const onTime = () => {
     // Set the next timer first, so that `work` can stop it.
     timer = clock.after(ms, onTime, options)
@@ -147,6 +156,7 @@ export class Alarm {
   constructor(
     readonly clock: Clock,
     readonly onTime: () => void,
+    readonly options?: TimerOptions,
   ) {}
 
   setTo(at: number, minDelayMs = Number.NEGATIVE_INFINITY): void {
@@ -156,10 +166,11 @@ export class Alarm {
     if (firesAt >= this.#firesAt) return
     this.stop()
     this.#firesAt = firesAt
-    this.#timer = this.clock.after(firesAt - now, () => {
+    const fire = (): void => {
       this.#firesAt = Number.POSITIVE_INFINITY
       this.onTime()
-    })
+    }
+    this.#timer = this.clock.after(firesAt - now, fire, this.options)
   }
 
   stop(): void {

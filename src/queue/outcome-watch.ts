@@ -43,7 +43,7 @@ export class OutcomeWatch<T> implements Member {
     /** Takes the place of all decoding, for a reader that shows results as they are stored. */
     readonly show?: (stored: Uint8Array) => LoadedResult,
   ) {
-    this.#poll = new Alarm(queue.clock, () => this.#onPoll())
+    this.#poll = new Alarm(queue.clock, () => this.#onPoll(), { upkeep: 'poll' })
   }
 
   add(waiter: Waiter): void {

@@ -37,5 +37,6 @@ function cellOf(marbles: readonly Marble[], frame: number): string {
 }
 
 function drawPause(frames: number): string {
-  return frames > MAX_DASHES ? ` ${frames}ms ` : '-'.repeat(Math.max(0, frames))
+  if (frames <= 0) return ''
+  return frames > MAX_DASHES || !Number.isInteger(frames) ? ` ${frames}ms ` : '-'.repeat(frames)
 }

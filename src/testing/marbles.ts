@@ -2,6 +2,7 @@
  * Marble tests of queues and pipelines, in virtual time.
  */
 import type { TestScheduler } from 'rxjs/testing'
+import { InvalidOptionError } from '../contract/errors.js'
 import { integer } from '../contract/options.js'
 import { supervised } from './supervised.js'
 import { type Arrival, TestQueue, type TestQueueOptions } from './test-queue.js'
@@ -14,42 +15,48 @@ export interface MarbleHelpers extends Omit<RunHelpers, 'flush'> {
   readonly scheduler: TestScheduler
   /**
    * Makes a queue on a memory backend in virtual time. Each marble enqueues a message in its frame. The character is the id
-   * and, unless `values` has another one, the payload. `|` means that no more messages arrive: the queue's sources complete
-   * when all have ended.
+   * and, unless `values` has another one, the payload. So a repeated letter is a duplicate, and the queue warns. `|` means that no
+   * more messages arrive: the queue's sources complete when all have ended.
    */
   testQueue<T = string>(
     marbles: string,
     values?: Readonly<Record<string, Arrival<T>>>,
     options?: TestQueueOptions<T>,
   ): TestQueue<T>
-  /** Lets virtual time run. Fulfils when nothing is scheduled any more, or at `maxFrames`. */
+  /** Lets virtual time run. Await it: it resolves when nothing is scheduled any more, or at `maxFrames`. */
   flush(): Promise<void>
 }
 
 export interface MarbleOptions {
   /**
-   * The last frame. Default 100,000. Without it a test might never end, because an unsettled message is renewed for ever.
+   * The last frame. A test needs it to await something that takes longer than 100 seconds, or to end while work is still due.
+   * With `Infinity`, the clock runs until only upkeep is left, such as polls and the renewals of a handler that hangs.
+   *
+   * Default 100,000, or that many after the last marble, if a diagram goes beyond that frame. After the test function has returned, the
+   * clock also continues while work is due that could change an expectation, such as a retry. It gives up with a warning after 1,000
+   * more timers.
    */
   readonly maxFrames?: number
   /** The instant of frame 0, in epoch milliseconds, for `scheduler.now()` and for stores. `Date` stays real. Default 0. */
   readonly startAt?: number
 }
 
-const MAX_FRAMES = 100_000
-
 /**
  * Runs a marble test in virtual time: an hour of leases and backoffs takes milliseconds. Works in any test runner.
  *
- * Fulfils when all frames are over and every expectation holds. Rejects with the error of the test, and with an
+ * Resolves when all frames are over and every expectation holds. Rejects with the error of the test, and with an
  * `AssertionError` if marbles differ, whose stack leads to the line of the expectation. Also rejects when the test waits for
  * something that comes neither in virtual time nor within a second of real time.
+ *
+ * Two errors match if they have the same class, message and fields. Stacks do not count. Neither does a `cause`, or the `info` of a
+ * `TimeoutError`, if the expected error has none.
  *
  * The test and its handlers may be async functions. The next frame begins only when all promises of this one have settled.
  * RxJS operators such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is made within the test.
  * `setTimeout` and the `delay` of abort-controller-x stay real, so let a fake wait with `await firstValueFrom(timer(ms))` instead.
  * Tests that are started together run one after the other.
  *
- * Await it. If you forget that, a test of Vitest or `node:test` still waits for it, and fails with its error.
+ * Await it. If you forget that, a test of Vitest, Jest 30, Mocha or `node:test` still waits for it, and fails with its error.
  *
  * @example
  * ```ts
@@ -63,9 +70,11 @@ const MAX_FRAMES = 100_000
  */
 export function marbles(
   test: (helpers: MarbleHelpers) => void | PromiseLike<void>,
-  { maxFrames = MAX_FRAMES, startAt = 0 }: MarbleOptions = {},
+  { maxFrames, startAt = 0 }: MarbleOptions = {},
 ): Promise<void> {
   integer(0)(startAt, 'marbles.startAt')
+  if (maxFrames !== undefined && !(maxFrames >= 0))
+    throw new InvalidOptionError('marbles.maxFrames', maxFrames, 'a number of at least 0')
   const time = new VirtualTime(maxFrames, startAt)
   return supervised(time.play(() => test(helpersOf(time))))
 }

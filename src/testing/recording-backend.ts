@@ -2,6 +2,7 @@
  * A memory backend that records the life of every claim in frames of virtual time, and answers with the latencies of a test.
  */
 import { Observable, type SchedulerLike, Subject, type Subscription } from 'rxjs'
+import type { Upkeep } from '../contract/clock.js'
 import type {
   Backend,
   BackendOwner,
@@ -122,10 +123,11 @@ export class ClaimRecord {
 
   /** Ends a claim when its lease ends. The store itself notices that only at its next call. */
   #endLeaseAt(id: string, expiresAt: number): Subscription {
-    return this.#scheduler.schedule(() => {
+    const end = (): void => {
       this.#end(id)
       this.changed()
-    }, expiresAt - this.#scheduler.now())
+    }
+    return this.#scheduler.schedule<Upkeep>(end, expiresAt - this.#scheduler.now(), 'store')
   }
 
   #end(id: string): void {

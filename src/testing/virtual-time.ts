@@ -15,9 +15,12 @@ import { TestScheduler } from 'rxjs/testing'
 import { setDefaultScheduler } from '../contract/default-scheduler.js'
 import { loadDiagnosis } from '../diagnose.js'
 import { Expectations } from './expectations.js'
+import { Horizon, type Waiter } from './horizon.js'
+import { RealTimers } from './real-timers.js'
 
 type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
 type Expectation<T> = ReturnType<typeof TestScheduler.prototype.expectObservable<T>>
+type Hot<T> = ReturnType<typeof TestScheduler.prototype.createHotObservable<T>>
 
 /** How many real immediates may follow each other within a frame. */
 const MAX_TICKS = 10
@@ -31,15 +34,17 @@ const yieldToEventLoop = globalThis.setImmediate
 let previous: Promise<unknown> = Promise.resolve()
 
 export class VirtualTime extends TestScheduler {
-  #lastFrame: number
+  readonly #horizon: Horizon
   readonly #startAt: number
-  readonly #expectations = new Expectations()
-  #waiting: { readonly frame: number; readonly resolve: () => void }[] = []
+  readonly #expectations = new Expectations((frame) => this.#horizon.include(frame))
+  readonly #realTimers = new RealTimers()
+  /** The calls of `until()`. Those without a frame wait for the last one. */
+  #waiting: { readonly frame: number | undefined; readonly resolve: () => void }[] = []
 
-  constructor(lastFrame: number, startAt = 0) {
+  constructor(maxFrames: number | undefined, startAt = 0) {
     // RxJS compares the lists after the first frame. `Expectations` does so after the last.
     super(() => {})
-    this.#lastFrame = lastFrame
+    this.#horizon = new Horizon(maxFrames, this)
     this.#startAt = startAt
     // `run()` of RxJS sets this too, but it ends before promises settle.
     this['runMode'] = true
@@ -48,11 +53,21 @@ export class VirtualTime extends TestScheduler {
   override now = (): number => this.#startAt + this.frame
 
   override expectObservable<T>(observable: Observable<T>, subscription: string | null = null): Expectation<T> {
-    return this.#expectations.trace(super.expectObservable(observable, subscription), this['flushTests'].at(-1))
+    const expectation = super.expectObservable(observable, subscription)
+    const { subscribedFrame, unsubscribedFrame } = TestScheduler.parseMarblesAsSubscriptions(subscription, true)
+    this.#horizon.include(subscribedFrame)
+    this.#horizon.include(unsubscribedFrame)
+    return this.#expectations.trace(expectation, this['flushTests'].at(-1), unsubscribedFrame)
   }
 
   override expectSubscriptions(windows: SubscriptionWindows) {
     return this.#expectations.trace(super.expectSubscriptions(windows), this['flushTests'].at(-1))
+  }
+
+  override createHotObservable<T = string>(marbles: string, values?: Record<string, T>, error?: unknown): Hot<T> {
+    const hot = super.createHotObservable(marbles, values, error)
+    this.#horizon.include(hot.messages.at(-1)?.frame ?? 0)
+    return hot
   }
 
   /** Paints an animation frame of RxJS at each marble. */
@@ -62,14 +77,14 @@ export class VirtualTime extends TestScheduler {
     animate(marbles)
   }
 
-  /** Fulfils when everything that is scheduled up to a frame has happened. Default: the last frame. */
-  until(frame = this.#lastFrame): Promise<void> {
+  /** Resolves when everything that is scheduled up to a frame has happened. Default: the last frame. */
+  until(frame?: number): Promise<void> {
     return new Promise((resolve) => this.#waiting.push({ frame, resolve }))
   }
 
   /** Makes this frame the last one. */
   end(): void {
-    this.#lastFrame = this.frame
+    this.#horizon.lastFrame = this.frame
   }
 
   /** Runs a test after the ones before it. Rejects with its error, or with that of the first expectation that fails. */
@@ -83,7 +98,11 @@ export class VirtualTime extends TestScheduler {
       } finally {
         leave()
       }
-      this.#expectations.check()
+      this.#expectations.check((expected, actual) => [
+        ...this.#horizon.hintsFor(expected, actual),
+        ...this.#realTimers.hints,
+      ])
+      if (this.#expectations.areOpenAfter(this.frame)) this.#horizon.warnOfDueWork()
     })
     previous = played.catch(() => {})
     return played
@@ -93,7 +112,9 @@ export class VirtualTime extends TestScheduler {
   #enter(): () => void {
     const { frameTimeFactor } = TestScheduler
     TestScheduler.frameTimeFactor = 1
-    const { immediate, interval, timeout } = this['createDelegates']()
+    // Not `now()`: the sum with `startAt` rounds a fraction of a millisecond, and RxJS would then find no timer due.
+    const frames = { now: () => this.frame, schedule: this.schedule.bind(this) }
+    const { immediate, interval, timeout } = this['createDelegates'].call(frames)
     immediateProvider.delegate = immediate
     intervalProvider.delegate = interval
     timeoutProvider.delegate = timeout
@@ -112,24 +133,29 @@ export class VirtualTime extends TestScheduler {
   /** Plays frame after frame until nothing is scheduled and the test has ended. */
   async #playFrames(test: () => unknown): Promise<void> {
     let state = 'running' as 'running' | 'ended' | 'failed'
+    let resources = process.getActiveResourcesInfo()
     const result = Promise.resolve(test())
     result.then(
       () => {
         state = 'ended'
+        this.#horizon.onTestEnded()
       },
       () => {
         state = 'failed'
       },
     )
+
     this.maxFrames = 0
     let busyAt = performance.now()
     for (;;) {
-      this.flush()
-      await settlePromises()
+      resources = await this.#playActions(resources)
       if (state === 'failed') return void (await result)
+
       const next = this.#nextFrame()
-      if (next <= this.frame || this.#resume(next)) continue
-      if (next <= this.#lastFrame) {
+      if (next <= this.frame) continue
+      if (next > this.#horizon.lastFrame) this.#horizon.extendTo(next, this.#waiterOf(state))
+      if (this.#resume(next)) continue
+      if (next <= this.#horizon.lastFrame) {
         this.maxFrames = next
         busyAt = performance.now()
       } else if (state === 'ended') return
@@ -137,10 +163,23 @@ export class VirtualTime extends TestScheduler {
     }
   }
 
+  /** Runs the actions that are due, and the promises that follow. Takes and resolves to Node's active resources. */
+  #playActions(resources: readonly string[]): Promise<string[]> {
+    // Only the message of an expectation names a real timer, so other tests need not pay for the search.
+    if (!this.#expectations.isEmpty) this.#realTimers.watch(resources)
+    this.flush()
+    return settlePromises()
+  }
+
+  #waiterOf(state: 'running' | 'ended'): Waiter {
+    if (state === 'running') return this.#waiting.length > 0 ? 'flush' : 'test'
+    return this.#expectations.areOpenAfter(this.frame) ? 'expectation' : 'nobody'
+  }
+
   #whyStuck(next: number): string {
     const text = `the test waits in frame ${this.frame}`
     return next < Number.POSITIVE_INFINITY
-      ? `${text} for frame ${next}, which is after maxFrames (${this.#lastFrame}). Pass marbles a larger maxFrames, unless a handler waits for real time, such as a timer of Node: then use those of RxJS`
+      ? `${text} for frame ${next}, which is after maxFrames (${this.#horizon.lastFrame}). Pass marbles a larger maxFrames, unless a handler waits for real time, such as a timer of Node: then use those of RxJS`
       : `${text} for something that never happens in virtual time, such as a timer of Node, a request, a backend that was made outside the test, or the end of a queue whose marbles have no |`
   }
 
@@ -152,18 +191,20 @@ export class VirtualTime extends TestScheduler {
 
   /** Resolves the promises of `until()` for frames before `next`. False if there are none. */
   #resume(next: number): boolean {
-    const due = this.#waiting.filter(({ frame }) => frame < next)
-    this.#waiting = this.#waiting.filter(({ frame }) => frame >= next)
+    const { lastFrame } = this.#horizon
+    const due = this.#waiting.filter(({ frame = lastFrame }) => frame < next)
+    this.#waiting = this.#waiting.filter(({ frame = lastFrame }) => frame >= next)
+    if (due.some(({ frame }) => frame === undefined)) this.#horizon.warnOfDueWork()
     for (const { resolve } of due) resolve()
     return due.length > 0
   }
 }
 
-/** Runs the event loop until all promises have settled, also those that wait for real immediates. */
-async function settlePromises(): Promise<void> {
-  let ticks = 0
-  do {
+/** Runs the event loop until all promises have settled, also those that wait for real immediates. Resolves to Node's active resources. */
+async function settlePromises(): Promise<string[]> {
+  for (let ticks = 1; ; ticks += 1) {
     await new Promise((resolve) => yieldToEventLoop(resolve))
-    ticks += 1
-  } while (ticks < MAX_TICKS && process.getActiveResourcesInfo().includes('Immediate'))
+    const resources = process.getActiveResourcesInfo()
+    if (ticks === MAX_TICKS || !resources.includes('Immediate')) return resources
+  }
 }

@@ -19,6 +19,16 @@ describe('a marble test', () => {
       { startAt: 5_000 },
     ))
 
+  it.each([0.1, 1 / 3, 2.7])('plays timers of %d ms after a startAt', (ms) =>
+    marbles(
+      async ({ scheduler }) => {
+        for (let count = 0; count < 20; count += 1) await firstValueFrom(timer(ms))
+        expect(scheduler.frame).toBeCloseTo(20 * ms)
+      },
+      { startAt: Date.UTC(2030, 0) },
+    ),
+  )
+
   it('shows the results, and the life of each claim', () =>
     marbles(({ testQueue, expectObservable, expectSubscriptions }) => {
       const arrivals = '-a-b|'
@@ -153,13 +163,18 @@ describe('a marble test that fails', () => {
   })
 
   it.each([
-    ['a late result', '----a', '------a'],
-    ['a group', '-(ab)-|', '-a----#'],
-    ['a long wait', '----a', '----- 49996ms a'],
-    ['no result', '--a', '-'],
-  ])('draws %s below the expected diagram', async (_, expected, actual) => {
+    ['a late result', '----a', '------a', 4],
+    ['a group', '-(ab)-|', '-a----#', 1],
+    ['a long wait', '----a', '----- 49996ms a', 4],
+    ['no result', '--a', '-', 2],
+    ['a fraction of a frame', 'a', 'a 0.5ms b', 1.5],
+  ])('draws %s below the expected diagram, and blames no timer', async (_, expected, actual, frame) => {
     const test = marbles(({ cold, expectObservable }) => expectObservable(cold(actual)).toBe(expected))
-    await expect(test).rejects.toThrow(`\n  expected ${expected}\n  actual   ${actual}\n`)
+    const { message } = (await test.catch((error) => error)) as Error
+    expect(message.split('\n\n').slice(1)).toEqual([
+      `  expected ${expected}\n  actual   ${actual}`,
+      `The timing first differs in frame ${frame}.`,
+    ])
   })
 
   it('draws a value with its letter, and blames no timer if only the values differ', async () => {

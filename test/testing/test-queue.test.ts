@@ -110,6 +110,18 @@ describe('a test queue', () => {
     await expect(test).rejects.toThrow('marble a could not be enqueued')
   })
 
+  it.each([
+    ['warns of a repeated letter', undefined, [expect.stringContaining('marble a was dropped as a duplicate')]],
+    ['takes a repeated id as intended', { a: { payload: 'a', id: 'a' } }, []],
+  ])('%s', async (_, values, expected) => {
+    const warnings: string[] = []
+    await marbles(({ testQueue, expectObservable }) => {
+      const queue = testQueue('-a-a-a|', values, { onWarning: ({ message }) => warnings.push(message) })
+      expectObservable(pipe(queue.source(), mergeMap(takes(0), 1))).toBe('-a----|')
+    })
+    expect(warnings).toEqual(expected)
+  })
+
   it('completes its sources after | when all messages have ended', () =>
     marbles(({ testQueue, expectObservable }) => {
       const queue = testQueue('a|', { a: { payload: 'a', delayMs: 20 } })

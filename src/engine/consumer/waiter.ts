@@ -57,7 +57,7 @@ export class Waiter {
     const { hints, clock } = this.queue
     this.#resumed = deferred()
     hints.waiting.set(this, hints.count)
-    if (pollMs !== undefined) this.#timer = clock.after(pollMs, () => this.wake())
+    if (pollMs !== undefined) this.#timer = clock.after(pollMs, () => this.wake(), { upkeep: 'poll' })
     await this.#resumed.promise
     this.#leave()
   }

@@ -26,7 +26,7 @@ export class SharedTimer {
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#alarm = new Alarm(clock, () => inBackground(() => this.#onTime()))
+    this.#alarm = new Alarm(clock, () => inBackground(() => this.#onTime()), { upkeep: 'store' })
   }
 
   add(call: Timed): void {

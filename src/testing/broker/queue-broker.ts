@@ -46,7 +46,7 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
     const { promise: woken, resolve: wake } = deferred()
     const hints = queue.driver.arrivals().subscribe((hint) => ['ready', 'due'].includes(hint.kind) && wake())
     const forgetSignal = onAbort(signal, wake)
-    const alarm = new Alarm(clock, wake)
+    const alarm = new Alarm(clock, () => wake(), { upkeep: 'store' })
     try {
       const { claims, nextDueMs = Number.POSITIVE_INFINITY } = await claim(max, leaseMs)
       alarm.setTo(Math.min(endsAt, clock.now() + nextDueMs))

@@ -15,7 +15,7 @@ import {
 } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
-import { marbles } from 'millrace/testing'
+import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { NonRetryableError, type Run, Schedules, Workflow } from 'millrace/workflow'
 import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
@@ -35,7 +35,7 @@ const codes = rows.map(({ code }) => code)
 
 type OnWarning = NonNullable<QueueOptions<unknown>['onWarning']>
 /** A program that gets a warning, unless it says that its case is intended. */
-type Scene = (onWarning: OnWarning, isIntended: boolean) => Promise<unknown>
+type Scene = (onWarning: OnWarning, isIntended: boolean, helpers: MarbleHelpers) => Promise<unknown>
 
 const fail = () => Promise.reject(new Error('out of paper'))
 
@@ -131,6 +131,10 @@ const OWN_WAYS: Record<string, Scene> = {
     }
     return working(onWarning, checkout, (flow) => flow.retry('r'))
   },
+  async MILLRACE_TEST_SCHEDULER(onWarning, isIntended, { testQueue }) {
+    testQueue('aa', isIntended ? { a: { payload: 'a', id: 'a' } } : undefined, { onWarning })
+    await frames(2)
+  },
   MILLRACE_VALUE_LATE: (onWarning, isIntended) =>
     working(
       onWarning,
@@ -168,9 +172,9 @@ const GENERAL_WAY: Record<string, (onWarning: OnWarning) => Promise<unknown>> = 
   },
 }
 
-async function warningsOf(play: (onWarning: OnWarning) => Promise<unknown>): Promise<string[]> {
+async function warningsOf(play: (onWarning: OnWarning, helpers: MarbleHelpers) => Promise<unknown>): Promise<string[]> {
   const heard = new Set<string>()
-  await marbles(async () => void (await play(({ code }) => heard.add(code))), { maxFrames: 10_000 })
+  await marbles(async (helpers) => void (await play(({ code }) => heard.add(code), helpers)), { maxFrames: 10_000 })
   return [...heard]
 }
 
@@ -190,8 +194,8 @@ describe('the table of warnings', () => {
 })
 
 it.each(Object.entries(OWN_WAYS))('%s does not come if the program says that it is intended', async (code, scene) => {
-  expect(await warningsOf((onWarning) => scene(onWarning, false))).toEqual([code])
-  expect(await warningsOf((onWarning) => scene(onWarning, true))).toEqual([])
+  expect(await warningsOf((onWarning, helpers) => scene(onWarning, false, helpers))).toEqual([code])
+  expect(await warningsOf((onWarning, helpers) => scene(onWarning, true, helpers))).toEqual([])
 })
 
 describe('ignoreWarnings', () => {

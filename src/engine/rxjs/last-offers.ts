@@ -1,5 +1,5 @@
 /**
- * Keeps a source open for the offers that are still on their way to a handler, or whose handler outlasts their ack.
+ * Keeps a source open for the offers that are still on their way to a handler.
  *
  * In `take(5), delay(10), mergeMap(send, 8)`, `take` unsubscribes from the source while five offers wait in `delay`. A
  * stop of the source would release them. But an offer that `filter` has dropped never arrives, so the source waits only
@@ -8,8 +8,6 @@
 import type { Timer } from '../../contract/clock.js'
 import type { Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { StoreClaim } from '../claims/store-claim.js'
-import type { Workload } from '../claims/workload.js'
 import type { Offer } from './offer.js'
 import { type Wait, waitAt } from './waits.js'
 import { isPassingDelivery } from './wiring.js'
@@ -23,20 +21,12 @@ export class LastOffers {
   #awaited: Wait['until'] | undefined
   #limit: Timer | undefined
   #isOverdue = false
-  /** The workloads of the consumers behind the offers. */
-  readonly #workloads = new Set<Workload<StoreClaim>>()
-  /** The settled claim whose handler keeps the source open. */
-  #outlasted: HeldClaim | undefined
 
   constructor(readonly onChange: () => void) {}
 
   /** The wait has used up the grace, so the stop must not give it again. */
   get isOverdue(): boolean {
     return this.#isOverdue
-  }
-
-  onOffer(deliveries: Deliveries): void {
-    for (const { root } of deliveries) this.#workloads.add(root.workload)
   }
 
   /** Call it during the unsubscribe, with the open offers. */
@@ -57,18 +47,6 @@ export class LastOffers {
       return !this.#isOverdue
     }
     return false
-  }
-
-  /**
-   * Returns whether user code still works on a settled message, as under `autoAck`. If so, calls `onChange` when that
-   * code has ended. The end of the source would abort that code after the grace.
-   */
-  awaitSettledWork(): boolean {
-    const claims = [...this.#workloads].flatMap(({ claims }) => claims)
-    const held = claims.find(({ isHeld, handlers }) => !isHeld && handlers.isAtWork)
-    if (held && held !== this.#outlasted) void held.handlers.whenIdle().then(this.onChange)
-    this.#outlasted = held
-    return held !== undefined
   }
 
   /** Ends the present wait, so that the next one gets its whole time. */

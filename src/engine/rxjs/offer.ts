@@ -7,11 +7,15 @@ import type { HeldClaim } from '../claims/held-claim.js'
 
 export interface Offer {
   readonly claims: readonly HeldClaim[]
+  /** Counts the offers of its `Offers`, from 1. */
+  readonly number: number
   /** The last subscriber that has got the offer, and the subscribers downstream of that one. */
   chain: readonly Subscriber<unknown>[]
   /** The `Offers` that has made this offer. */
   readonly offers: {
+    readonly ackedBuffers: { add(held: HeldClaim, chain: readonly Subscriber<unknown>[]): void }
     onBegan(offer: Offer): void
+    warnIfAckedFarAhead(offer: Offer): void
     onHandlerBegan(offer: Offer, subscriber: Subscriber<unknown>): void
     onHandlerEnded(isCancelled: boolean): void
     onThrown(offer: Offer, deliveries: Deliveries, error: unknown): void

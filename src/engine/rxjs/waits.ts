@@ -29,7 +29,7 @@ export function waitAt([input, ...downstream]: readonly Link[]): Wait | undefine
   const leaves = pending.flatMap(leavesOf)
   const delays = leaves.map((leaf) => Reflect.get(leaf, 'delay') as number | undefined)
   const expectedMs = delays.reduce<number>((longest, ms) => Math.max(longest, ms ?? 0), 0)
-  return { until: pending[0] ?? output, isUserCode: pending.length === 0 || delays.includes(undefined), expectedMs }
+  return { until: pending.at(-1) ?? output, isUserCode: pending.length === 0 || delays.includes(undefined), expectedMs }
 }
 
 /** The open inputs and the timers of a subscriber. */

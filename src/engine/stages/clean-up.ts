@@ -28,7 +28,7 @@ export async function runCleanUp(
   }
   const timer =
     timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs + options.graceMs, onLate, { unref: true })
-  const giveUp: GiveUp = new Listener(() => held.abortGivenUp())
+  const giveUp: GiveUp = new Listener((why) => why === 'overdue' || held.abortGivenUp())
   held.handlers.onGiveUp(giveUp)
   held.beginWork()
   try {

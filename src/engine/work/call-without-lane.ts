@@ -19,7 +19,7 @@ export class CallWithoutLane {
     this.#wasHeld = held.isHeld
     handlers.isInLoneCall = true
     held.beginWork()
-    handlers.onGiveUp(new Listener(() => this.#hasEnded || held.abortGivenUp()))
+    handlers.onGiveUp(new Listener((why) => this.#hasEnded || why === 'overdue' || held.abortGivenUp()))
     handlers.lazySignal.onAbort(() => {
       this.#stopWaiting?.()
       this.end()

@@ -33,7 +33,7 @@ export class GeneratorStage<V> implements Feeder {
   #waiting: V[] = []
   /** No more values come: the source has ended, the generator has returned, or the readers have left. */
   #end: { readonly error?: unknown } | undefined
-  /** How many yielded deliveries are not settled yet. */
+  /** How many yielded deliveries are not settled yet, or still have a running handler. */
   #inFlight = 0
 
   constructor(
@@ -135,7 +135,11 @@ export class GeneratorStage<V> implements Feeder {
 
   #put(deliveries: Deliveries, isBatch: boolean): void {
     this.#inFlight += deliveries.length
-    for (const { held } of deliveries) void held.whenOver().then(() => --this.#inFlight === 0 && this.#wake())
+    for (const { held } of deliveries)
+      void held
+        .whenOver()
+        .then(() => held.handlers.whenIdle())
+        .then(() => --this.#inFlight === 0 && this.#wake())
     if (deliveries[0]) void (isBatch ? this.handover.putBatch(deliveries) : this.handover.put(deliveries[0]))
   }
 

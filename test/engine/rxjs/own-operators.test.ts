@@ -242,3 +242,12 @@ describe('an independent pipeline outlives drain, and is not in its summary', ()
     }),
   )
 })
+
+it('pipe accepts publishReplay and refCount in one call', () =>
+  marbles(({ testQueue, expectObservable }) => {
+    const results = pipe(
+      testQueue('-a-b|').source(),
+      mergeMap(({ payload }) => payload, 1),
+    )
+    expectObservable(results.pipe(rx.publishReplay(1), rx.refCount())).toBe('-a-b|')
+  }))

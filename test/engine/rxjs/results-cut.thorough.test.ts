@@ -175,13 +175,13 @@ describe.each(PIPELINES)('behind %s', (_, build) => {
 
   it.each<[string, (signal: AbortSignal) => SinkOptions]>([
     ['a killSignal', (killSignal) => ({ killSignal })],
-    ['a killSignal during the drain', (killSignal) => ({ signal: stopAt(44), drainMs: 100, killSignal })],
+    ['a killSignal during the drain', (killSignal) => ({ signal: stopAt(46), drainMs: 100, killSignal })],
     ["a signal with whenStopped: 'cut'", (signal) => ({ signal, whenStopped: 'cut' })],
   ])('%s starts no next step', async (_, optionsOf) => {
     for (const [name, sink] of SINKS)
       await marbles(async (helpers) => {
         const { queue, published, thenSwap } = await importOf(helpers)
-        await sink(build(queue.source({ until: 'empty' }), thenSwap), optionsOf(stopAt(45)))
+        await sink(build(queue.source({ until: 'empty' }), thenSwap), optionsOf(stopAt(47)))
         await wait(100)
         expect([published, queue.inspect().stats.claimed], name).toEqual([[], 0])
       })

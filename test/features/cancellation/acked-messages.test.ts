@@ -1,0 +1,154 @@
+/** Messages that are acked before their work. `test/search/chains` draws many more such pipelines, but only small ones. */
+import { batch, circuitBreaker, handle, mapPayload, merge, mergeMap, pipe, rateLimit, run, runWorker } from 'millrace'
+import { type MarbleHelpers, marbles } from 'millrace/testing'
+import * as rx from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { stopAt, upTo, wait } from '../../support/pipelines.js'
+
+const HOUR_MS = 3_600_000
+const passOn = rx.tap<never>(rx.noop)
+const inVirtualTime = (test: (helpers: MarbleHelpers) => Promise<void>) => marbles(test, { maxFrames: 10 * HOUR_MS })
+
+async function backlogOf({ testQueue, scheduler }: MarbleHelpers, count: number, jobMs: number) {
+  const warnings: string[] = []
+  const queue = testQueue<number>('', undefined, { onWarning: ({ message }) => void warnings.push(message) })
+  await queue.enqueueAll(upTo(count).map((payload) => ({ payload })))
+
+  const seen = { began: 0, done: 0, abortedAt: [] as number[] }
+  const job = async (value): Promise<void> => {
+    const members = [value].flat()
+    const { signal } = members[0]
+    seen.began += members.length
+    await rx.firstValueFrom(rx.race(rx.timer(jobMs), rx.fromEvent(signal, 'abort')))
+    if (signal.aborted) seen.abortedAt.push(scheduler.now())
+    else seen.done += members.length
+  }
+  const ackFirst = (delivery) => delivery.ack().then(() => job(delivery))
+  return { queue, warnings, seen, job, ackFirst, now: () => scheduler.now() }
+}
+
+describe('no operator releases a message that autoAck has acked at an RxJS operator', () => {
+  it.each([
+    ['batch', () => batch({ size: 100, withinMs: 10 })],
+    ['merge', () => (source) => merge([source])],
+    ['rateLimit', () => rateLimit({ limit: 100, perMs: 10 })],
+  ])('in %s', (_, operatorOf) =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, job } = await backlogOf(helpers, 250, 3_000)
+      await run(
+        pipe(queue.source({ autoAck: true, until: 'empty', credit: 50 }), passOn, operatorOf(), mergeMap(job, 1)),
+      )
+      expect(seen.done).toBe(250)
+    }),
+  )
+
+  it('in a circuitBreaker that opens while such messages wait', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, job } = await backlogOf(helpers, 10, 100)
+      const failFirst = (delivery) => job(delivery).then(() => delivery.payload < 2 && Promise.reject(new Error('no')))
+      const breaker = circuitBreaker({ failures: 1, windowMs: 60_000, halfOpenAfterMs: 1_000 })
+      const source = queue.source({ autoAck: true, until: 'empty' })
+      await run(pipe(source, rx.delay(10), breaker, mergeMap(failFirst, 1)), { onFailure() {} })
+      expect(seen.done).toBe(10)
+    }))
+})
+
+it.each([
+  ['a rateLimit', () => rateLimit({ limit: 1_000, perMs: 100 })],
+  ['a lookup', () => mapPayload((payload) => wait(5).then(() => payload))],
+])('take(250) before %s and a slow batch handles 250 messages', (_, operatorOf) =>
+  inVirtualTime(async (helpers) => {
+    const { queue, seen, job } = await backlogOf(helpers, 400, 5_000)
+    await run(pipe(queue.source(), rx.take(250), operatorOf(), batch({ size: 100, withinMs: 10 }), mergeMap(job, 1)))
+    expect(seen.done).toBe(250)
+  }),
+)
+
+describe('a job of 90 minutes that acks first', () => {
+  const JOB_MS = 1.5 * HOUR_MS
+
+  it.each([
+    ['until', { until: 'empty' } as const, rx.identity],
+    ['take', {}, rx.take(2)],
+  ])('leaves its lane after an hour, and finishes although %s ends the flow', (_, options, operator) =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, warnings, ackFirst, now } = await backlogOf(helpers, 2, JOB_MS)
+      await run(pipe(queue.source(options), operator, mergeMap(ackFirst, 1)))
+      expect(now()).toBeLessThan(2.1 * HOUR_MS)
+
+      await wait(HOUR_MS)
+      expect(seen).toEqual({ began: 2, done: 2, abortedAt: [] })
+      expect(warnings[0]).toMatch(/no progress for an hour. It continues/)
+    }),
+  )
+
+  it.each([
+    ['a stop', (flow, signal) => run(flow, { signal })],
+    ['an unsubscribe', (flow, signal) => run(flow.pipe(rx.takeUntil(rx.fromEvent(signal, 'abort'))))],
+  ])('is aborted by %s after it has left its lane', (_, sink) =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, ackFirst } = await backlogOf(helpers, 1, JOB_MS)
+      await sink(pipe(queue.source({ graceMs: 2_000 }), mergeMap(ackFirst, 1)), stopAt(1.25 * HOUR_MS))
+      expect(seen.abortedAt).toEqual([1.25 * HOUR_MS + 2_000])
+    }),
+  )
+
+  it('is aborted by a maxLeaseMs that the user has given, with a warning that names it', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, warnings, ackFirst } = await backlogOf(helpers, 1, JOB_MS)
+      await run(pipe(queue.source({ until: 'empty', maxLeaseMs: HOUR_MS, graceMs: 0 }), mergeMap(ackFirst, 1)))
+      expect(seen.abortedAt).toEqual([HOUR_MS])
+      expect(warnings).toEqual([expect.stringContaining('maxLeaseMs has aborted')])
+    }))
+})
+
+describe.each([
+  ['delay', (job) => rx.pipe(rx.delay(10), mergeMap(job, 4))],
+  ['observeOn', (job) => rx.pipe(rx.observeOn(rx.asyncScheduler, 10), mergeMap(job, 4))],
+  ['the mergeMap of RxJS', (job) => rx.mergeMap(handle(job), 4)],
+])('when %s has let autoAck ack a backlog', (_, operatorOf) => {
+  const dropped = (warnings: string[]) => warnings.flatMap((text) => /up to (\d+) acked/.exec(text)?.[1] ?? [])
+
+  it('a stop works until its deadline, and then counts the rest', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, warnings, job, now } = await backlogOf(helpers, 2_000, 3_000)
+      const options = { signal: stopAt(1_000), handleSignals: false }
+      await runWorker(pipe(queue.source({ autoAck: true }), operatorOf(job)), options)
+
+      expect(now()).toBe(8_000)
+      expect(seen).toEqual({ began: 12, done: 8, abortedAt: [8_000, 8_000, 8_000, 8_000] })
+      expect(dropped(warnings)).toEqual(['1988'])
+      expect(warnings).toContainEqual(expect.stringMatching(/autoAck has acked \d+ messages ahead/))
+    }))
+
+  it('an unsubscribe counts the rest', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, warnings, job } = await backlogOf(helpers, 50, 3_000)
+      const subscription = pipe(queue.source({ autoAck: true }), operatorOf(job)).subscribe()
+      await wait(1_000)
+      subscription.unsubscribe()
+      await wait(20_000)
+      expect(dropped(warnings)).toEqual(['46'])
+      expect(warnings).toHaveLength(1)
+    }))
+})
+
+it('a stop neither waits for the messages that an RxJS filter has dropped, nor counts them', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings, job, now } = await backlogOf(helpers, 500, 1)
+    const isRare = rx.filter(({ payload }) => payload % 100 === 0)
+    await run(pipe(queue.source({ autoAck: true }), isRare, mergeMap(job, 1)), { signal: stopAt(1_000) })
+    expect({ endedAt: now(), warnings }).toEqual({ endedAt: 1_000, warnings: [] })
+  }))
+
+it('a second stop brings the deadline of acked work forward', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, seen, ackFirst } = await backlogOf(helpers, 1, HOUR_MS)
+    const source = queue.source({ drainMs: 5_000, graceMs: 2_000 })
+    pipe(source, mergeMap(ackFirst, 1)).subscribe()
+    await wait(1_000)
+    void source.stop()
+    await wait(1_000)
+    await source.stop({ drainMs: 0 })
+    expect(seen.abortedAt).toEqual([4_000])
+  }))

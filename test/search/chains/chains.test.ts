@@ -1,0 +1,37 @@
+/**
+ * A pipeline means what it means in RxJS, and no end or cancel loses a message in silence. A seed draws a chain of
+ * operators around a handler, with early acks, long jobs, two sources, resubscriptions, slow loops and cancels.
+ *
+ *   operators.ts, parts.ts   the pieces
+ *   plan.ts                  draws a chain
+ *   play.ts                  plays it over queues, and over an array
+ *   rules.ts                 judges the outcome
+ *
+ * The long search plays 20,000 chains:
+ *
+ *     MILLRACE_SCALE=50 npx vitest run test/search/chains/chains
+ */
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { upTo } from '../../support/pipelines.js'
+import { scaled } from '../../support/scale.js'
+import { faultsIn, pairsOf } from './check.js'
+import { OF_RXJS } from './operators.js'
+import { enders, planOf, upstreamNames } from './plan.js'
+
+const SLOW = { tags: 'slow', timeout: scaled(60_000) }
+
+it('a drawn chain keeps each rule', SLOW, async () => {
+  expect(await faultsIn(upTo(scaled(400)).map((index) => planOf(index + 1)))).toEqual([])
+})
+
+it('each operator keeps each rule after take, takeWhile or takeUntil', SLOW, async () => {
+  expect(await faultsIn(pairsOf(enders, upstreamNames, 2))).toEqual([])
+})
+
+it('the chains have each operator of RxJS that works according to the manual', () => {
+  const page = readFileSync(new URL('../../../docs/manual/rxjs.md', import.meta.url), 'utf8')
+  const cells = [...page.matchAll(/^\| (`.*?) \| works \|/gm)].map(([, cell]) => cell)
+  const drawn = new Set(Object.keys(OF_RXJS).map((name) => name.split(' ')[0]))
+  expect([...drawn]).toEqual(cells.join().match(/\w+/g))
+})

@@ -1,0 +1,142 @@
+/** The rules that each chain must keep. `docs/guarantees.md` states them, and `docs/manual/rxjs.md` their limits. */
+import { isDeepStrictEqual } from 'node:util'
+import { upTo } from '../../support/pipelines.js'
+import { DOWNSTREAM, UPSTREAM } from './operators.js'
+import { HANDLERS, SOURCES } from './parts.js'
+import type { Plan } from './plan.js'
+import { BOUNDS, type Outcome } from './play.js'
+
+const TOO_LATE = /had ended its source/
+const DROPPED = /up to (\d+) acked messages?/
+const ACKED_WORK_CUT = /is acked, but .* aborted/
+const NEVER = Number.POSITIVE_INFINITY
+const LEASE_MS = 30_000
+/** How long a stop may wait for the store. */
+const SETTLE_MS = 5_000
+
+/** Returns the names of the rules that this outcome breaks. */
+export function faultsOf(plan: Plan, outcome: Outcome): string[] {
+  const facts = factsOf(plan, outcome)
+  return Object.keys(RULES).filter((name) => !RULES[name](facts))
+}
+
+type Facts = ReturnType<typeof factsOf>
+
+function factsOf(plan: Plan, outcome: Outcome) {
+  const upstream = plan.upstream.map(([name]) => UPSTREAM[name])
+  const downstream = plan.downstream.map(([name]) => DOWNSTREAM[name])
+  const { calls, acked, cancelledAt, killedAt = NEVER } = outcome
+  const isCancelled = cancelledAt !== undefined
+  const stopMs = BOUNDS.drainMs + BOUNDS.graceMs
+  const names = [...plan.upstream, ...plan.downstream].map(([name]) => name)
+  const handler = HANDLERS[plan.handler]
+  const isShared = upstream.some(({ shares }) => shares)
+  const firstCutAt = Math.min(cancelledAt ?? NEVER, outcome.inputEndedAt ?? NEVER)
+  const isHandlerUnknown = handler?.isHidden && !calls.some(({ beganAt }) => beganAt < firstCutAt)
+  return {
+    ...outcome,
+    plan,
+    names,
+    upstream,
+    downstream,
+    handler,
+    isShared,
+    /** A `share` hides the sink from a source that subscribes later. */
+    isHidden: names.includes('share') && (plan.source !== 'one' || names.includes('subscribeOn')),
+    mayMiscount: isShared || (isHandlerUnknown && upstream.some(({ hides }) => hides)),
+    source: SOURCES[plan.source],
+    isCancelled,
+    endsEarly: isCancelled || upstream.some(({ endsEarly }) => endsEarly),
+    deadline: isCancelled ? Math.min(cancelledAt + stopMs, killedAt) : NEVER,
+    ackedCalls: calls.filter(({ isAcked }) => isAcked),
+    dropped: acked.filter((payload) => !calls.some((call) => call.payload === payload)),
+    isTooLate: outcome.warnings.some((warning) => TOO_LATE.test(warning)),
+  }
+}
+
+const RULES: Record<string, (facts: Facts) => boolean> = {
+  'the chain ends': ({ endedAt }) => endedAt !== undefined,
+
+  'only a cancel makes an error': ({ error, isCancelled }) =>
+    error === undefined || (isCancelled && /^(AbortError|ClosedError)/.test(error)),
+
+  'a message is acked, or waits in its queue without a lost attempt': ({ plan, acked, left }) =>
+    upTo(plan.messages).every((payload) => {
+      if (acked.includes(payload)) return !left[payload]
+      const mayHaveFailed = plan.failing === payload || (plan.failing !== undefined && plan.handler === 'batch')
+      return (mayHaveFailed ? ['ready 1', 'ready 2', 'delayed 2'] : ['ready 1']).includes(left[payload])
+    }),
+
+  'the last ack follows the work': ({ plan, acked, handled }) =>
+    plan.ack !== 'last' || acked.every((payload) => handled.includes(payload)),
+
+  'no message stays behind': ({ endsEarly, source, left }) =>
+    endsEarly || source.resubscribes || Object.keys(left).length === 0,
+
+  'an end aborts nothing': ({ calls, cancelledAt = NEVER }) =>
+    calls.every(({ abortedAt = cancelledAt }) => abortedAt >= cancelledAt),
+
+  'a cancel aborts acked work at its deadline': ({ ackedCalls, deadline, handler, isHidden }) =>
+    !handler || isHidden || ackedCalls.every(({ abortedAt, doneAt }) => (abortedAt ?? doneAt) <= deadline),
+
+  'a cancel aborts no acked work before its deadline': ({ ackedCalls, deadline, plan, isShared }) =>
+    plan.ack !== 'auto' || isShared || ackedCalls.every(({ abortedAt = deadline }) => abortedAt >= deadline),
+
+  'no work begins after the deadline': ({ calls, deadline, isHidden }) =>
+    isHidden || calls.every(({ beganAt }) => beganAt <= deadline),
+
+  "a sink's own stop ends in time": ({ plan, handler, endedAt, deadline }) =>
+    !handler ||
+    plan.readMs > 0 ||
+    !plan.cancel?.by.startsWith("the sink's") ||
+    endedAt <= Math.max(deadline, plan.cancel.at) + SETTLE_MS,
+
+  'one warning counts the dropped acked messages': ({ dropped, warnings, source, upstream, mayMiscount }) => {
+    if (mayMiscount) return true
+    const cancels = 1 + upstream.filter(({ endsEarly }) => endsEarly).length
+    const counts = warnings.flatMap((warning) => DROPPED.exec(warning)?.[1] ?? []).map(Number)
+    return (
+      counts.length <= cancels * (source.queues ?? 1) &&
+      counts.reduce((sum, count) => sum + count, 0) === dropped.length
+    )
+  },
+
+  'only a cancel or an operator that leaves drops an acked message': ({ dropped, endsEarly }) =>
+    endsEarly || dropped.length === 0,
+
+  'the handler runs no further ahead of a slow loop than its lanes': ({ plan, handler, downstream, mostUnread }) =>
+    plan.readMs === 0 ||
+    plan.handler === 'batch' ||
+    (plan.ack === 'auto' && handler.isHandle) ||
+    !downstream.every(({ isPrompt }) => isPrompt) ||
+    mostUnread <= (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
+
+  'the chain handles as many messages as in plain RxJS': ({ plain, handled, downstream, isTooLate }) =>
+    !plain || downstream.some(({ endsEarly }) => endsEarly) || isTooLate || handled.length === plain.handled.length,
+
+  'the chain has the results of plain RxJS': (facts) => {
+    const { plain, plan, handler, source, upstream, downstream, results, isTooLate } = facts
+    if (!plain || isTooLate || !handler || handler.regroups || source.queues || source.resubscribes) return true
+    if (plan.hasKeys || upstream.some(({ reorders }) => reorders) || downstream.some(({ isTimed }) => isTimed))
+      return true
+    return (plan.sink === 'run' && downstream.length === 0) || isDeepStrictEqual(results, plain.results)
+  },
+
+  'each warning has its reason': (facts) => {
+    const { plan, names, isCancelled, endsEarly, warnings } = facts
+    const expected = [
+      DROPPED,
+      plan.failing !== undefined && /^MILLRACE_FAILED/,
+      isCancelled && /^MILLRACE_(AFTER_ABORT|RESULTS_CUT)/,
+      isCancelled && plan.ack !== 'last' && ACKED_WORK_CUT,
+      endsEarly && /finished parts will run again/,
+      isCancelled && facts.handler?.isHandle && /has not ended within graceMs/,
+      TOO_LATE,
+      endsEarly && facts.handler?.isHidden && /may repeat for ever/,
+      plan.hasKeys && /^MILLRACE_BLOCKED/,
+      (plan.workMs >= LEASE_MS || names.includes('delay for longer than the grace')) && /nobody settles it/,
+      isCancelled && facts.isHidden && /share\(\) or a custom Observable hides/,
+    ].filter((pattern) => pattern instanceof RegExp)
+    return warnings.every((text) => expected.some((pattern) => pattern.test(text)))
+  },
+}

@@ -9,7 +9,7 @@ export interface Mark {
 
 export const MINUTE = 60_000
 export const HOUR = 60 * MINUTE
-export const DAY = 24 * HOUR
+const DAY = 24 * HOUR
 
 /** Each order of magnitude from a millisecond to a day is about as likely. */
 export const anyTime = fc

@@ -59,6 +59,23 @@ describe('a cancel', () => {
   )
 })
 
+it('a watcher sees the progress of a running job, and a cancel aborts its signal', () =>
+  withOrder(async (orders) => {
+    const seen: unknown[] = []
+    orders.watch('lava').subscribe(({ state, progress }) => seen.push({ state, progress }))
+    const report = (delivery) => {
+      delivery.progress('half')
+      return hang(delivery)
+    }
+    const working = runWorker(pipe(orders.source({ until: 'idle' }), mergeMap(report, 2)))
+    await wait(2_000)
+    await orders.cancel('lava')
+    await working
+    await wait(1_000)
+    expect(seen).toContainEqual({ state: 'claimed', progress: 'half' })
+    expect(seen.at(-1)).toMatchObject({ state: 'cancelled' })
+  }))
+
 describe('in a loop', () => {
   it.each([
     ['ack', { state: 'done' }],

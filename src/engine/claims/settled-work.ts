@@ -38,6 +38,8 @@ export interface AckedBuffer {
   leave(): void
   /** Counts the messages as dropped, if the operator still holds some. */
   drop(): void
+  /** Forgets the messages, which the operator has dropped by itself. */
+  clear(): void
 }
 
 export class SettledWork {
@@ -155,6 +157,8 @@ export class SettledWork {
       await this.#changed.promise
     }
     if (this.isOverdue) this.#onDeadline()
+    // Otherwise a `filter` would keep a listener for each round of a resubscription.
+    if (!this.isCancelled) for (const buffer of [...this.buffers]) buffer.clear()
     await this.#warning
   }
 

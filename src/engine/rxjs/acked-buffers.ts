@@ -70,7 +70,12 @@ class OperatorBuffer implements AckedBuffer {
   }
 
   leave(): void {
-    if (!this.isDropped && --this.#count === 0) this.#remove()
+    if (this.#count > 0 && --this.#count === 0) this.#remove()
+  }
+
+  clear(): void {
+    this.#count = 0
+    this.#remove()
   }
 
   /** `completing`: this subscriber completes, by the end of its input or by `takeUntil`. */
@@ -84,7 +89,7 @@ class OperatorBuffer implements AckedBuffer {
     if (!holdsMessages && !isPassing(input)) return
     this.isDropped = true
     this.owner.onDropped(holdsMessages ? this.#count : 1, () => !isOpen(this.chain.at(-1)))
-    this.#remove()
+    this.clear()
   }
 
   get #isFilled(): boolean {

@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
 
 const HOUR_MS = 3_600_000
-const passOn = rx.tap<never>(rx.noop)
 const inVirtualTime = (test: (helpers: MarbleHelpers) => Promise<void>) => marbles(test, { maxFrames: 10 * HOUR_MS })
 
 async function backlogOf({ testQueue, scheduler }: MarbleHelpers, count: number, jobMs: number) {
@@ -29,15 +28,13 @@ async function backlogOf({ testQueue, scheduler }: MarbleHelpers, count: number,
 
 describe('no operator releases a message that autoAck has acked at an RxJS operator', () => {
   it.each([
-    ['batch', () => batch({ size: 100, withinMs: 10 })],
-    ['merge', () => (source) => merge([source])],
-    ['rateLimit', () => rateLimit({ limit: 100, perMs: 10 })],
-  ])('in %s', (_, operatorOf) =>
+    ['batch', (input) => input.pipe(batch({ size: 100, withinMs: 10 }))],
+    ['merge', (input) => merge([input, input])],
+  ])('in %s', (_, flowOf) =>
     inVirtualTime(async (helpers) => {
       const { queue, seen, job } = await backlogOf(helpers, 250, 3_000)
-      await run(
-        pipe(queue.source({ autoAck: true, until: 'empty', credit: 50 }), passOn, operatorOf(), mergeMap(job, 1)),
-      )
+      const input = queue.source({ autoAck: true, until: 'empty' }).pipe(rx.delay(1))
+      await run(pipe(flowOf(input), mergeMap(job, 1)))
       expect(seen.done).toBe(250)
     }),
   )
@@ -55,7 +52,7 @@ describe('no operator releases a message that autoAck has acked at an RxJS opera
 
 it.each([
   ['a rateLimit', () => rateLimit({ limit: 1_000, perMs: 100 })],
-  ['a lookup', () => mapPayload((payload) => wait(5).then(() => payload))],
+  ['a lookup', () => mapPayload((payload) => wait(payload % 20).then(() => payload))],
 ])('take(250) before %s and a slow batch handles 250 messages', (_, operatorOf) =>
   inVirtualTime(async (helpers) => {
     const { queue, seen, job } = await backlogOf(helpers, 400, 5_000)

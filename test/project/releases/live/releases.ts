@@ -70,7 +70,8 @@ async function bundle(cwd: string): Promise<void> {
     platform: 'node',
     logOverride: { 'ignored-bare-import': 'silent' },
     alias: { rxjs: join(ROOT, 'node_modules/rxjs/dist/esm') },
-    external: ['better-sqlite3', 'ioredis', 'etcd3', 'pg'],
+    // The releases up to 0.14.0 load prom-client, but only for `/metrics`.
+    external: ['better-sqlite3', 'ioredis', 'etcd3', 'pg', 'prom-client'],
     banner: {
       js: "import { createRequire as requireAt } from 'node:module'; const require = requireAt(import.meta.url)",
     },

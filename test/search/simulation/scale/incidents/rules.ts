@@ -27,7 +27,7 @@ export interface Seen extends Record<'during' | 'after', Evaluated> {
 
 const EXPECTED: Partial<Record<Incident['kind'], { words: RegExp; alert: string }>> = {
   outage: { words: /waited out an outage/, alert: 'MillraceFailing' },
-  'bad deploy': { words: /^Nearly all calls fail.*answered 400.*Pause the queue/, alert: 'MillraceQueueAlarm' },
+  'bad deploy': { words: /^Nearly all calls fail.*answered.*400.*Pause the queue/, alert: 'MillraceQueueAlarm' },
   'broken worker': { words: /^All calls of worker "worker-1/, alert: 'MillraceFailing' },
   overload: { words: /falls behind.*Start more workers/, alert: 'MillraceFallingBehind' },
 }

@@ -22,7 +22,7 @@ export const HOST_RULES: Record<string, Rule> = {
     const done = doneAt.filter((atMs) => atMs <= endMs).length
     // Among a few jobs, a single retry would count as a loss of rate.
     if (alone && alone.jobs >= 100 && done < 0.9 * alone.jobs)
-      yield `${done} jobs are done when the healthy workers alone have done ${alone.jobs}`
+      yield `${(done / alone.jobs).toFixed(2)} of the jobs are done when the healthy workers alone have done all`
   },
 
   *'no finding pauses all workers for one broken host'(journal, scenario) {

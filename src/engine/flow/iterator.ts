@@ -33,9 +33,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
+
     this.#forgetSettled()
     this.scope.demand.loop?.onNext(this.#inFlight.size)
     this.#reader ??= this.read(this.scope)
+
     for (;;) {
       let result: Result<T>
       try {
@@ -43,6 +45,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       } catch (error) {
         return await this.#onError(error)
       }
+
       if (result.done) return this.#onDone()
       if (this.#isLeft) return this.#release(result.value)
       const delivered = tryDeliverAll(result.value)

@@ -59,9 +59,11 @@ export class ForeignSubscription<T = unknown> {
       return this.observable.subscribe(this.subscriber)
     } finally {
       current = outer
+
       // Without a teardown, the sink would wait for ever for a consumer that a `take` has left.
       const latest = this.#latest
       if (latest && !hasTeardown(latest.input, this.#linksFrom(latest.output))) this.subscriber.add(latest.input)
+
       // If the source of `pipe` feeds the operator, a candidate is a side stream, as in `withLatestFrom`.
       const hasInput = this.source !== undefined && this.#fed.size > 0
       // The last candidate without a handler is most likely the source.
@@ -70,6 +72,7 @@ export class ForeignSubscription<T = unknown> {
         const unfed = this.#linksFrom(candidate.output).filter((link) => !this.#fed.has(link))
         this.#start(candidate, !hasInput && unfed.length > 0 && hasTeardown(candidate.input, unfed))
       }
+
       this.#awaitLateInput()
     }
   }

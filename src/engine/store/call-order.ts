@@ -196,6 +196,7 @@ export class CallOrder {
     // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before
     // it.
     const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? fullMs - (clock.now() - madeAt) : turn.boundMs)
+
     const { promise, resolve, reject } = deferred<R>()
     const unblock = () => {
       call.isBlocked = false
@@ -205,6 +206,7 @@ export class CallOrder {
       if (kind === 'alone') this.#isOneAlone = false
       unblock()
     }
+
     const start = () => {
       try {
         const answer = run(boundMs)
@@ -216,6 +218,8 @@ export class CallOrder {
         reject(error)
       }
     }
+
+    // Join the line, and start once `need` is met.
     const call: WaitingCall = { kind, isBlocked: need !== undefined, start }
     this.#noteOvertaking(call, turn)
     if (this.#last) this.#last.behind = call

@@ -69,9 +69,11 @@ export abstract class Calls<R> {
   attempt(members: Deliveries, callNumber: CallNumber, repeat: Repeat = 'needed', isPaid = false): Called<R> {
     const prepared = this.#calls > 0 ? members.filter((member) => this.inputs.tryPrepare(member, repeat)) : members
     if (prepared.length < members.length) return this.#attemptRemaining(prepared, members, callNumber, repeat, isPaid)
+
     const guard = this.#guard && members.some(isTroubledMember) ? this.#guard : undefined
     const admitted = guard ? this.#guardLane(guard).admit(members) : members
     if (guard && admitted.length === 0) return undefined
+
     const pacing = guard?.waitFor(admitted, this.step)
     const cooling = pacing ?? this.step.cooldowns.waitFor(admitted)
     if (cooling !== undefined) {
@@ -79,8 +81,10 @@ export abstract class Calls<R> {
       const waiting = admitted.length < this.deliveries.length ? cooling : this.#lendLane(admitted, cooling)
       return this.#attemptAfter(waiting, admitted, callNumber, repeat)
     }
+
     const paying = isPaid ? undefined : this.pay(admitted, this.#calls > 0)
     if (paying !== undefined) return this.#attemptAfter(paying, admitted, callNumber, repeat, true)
+
     this.#beginCall(admitted)
     return this.callNow(admitted, callNumber)
   }

@@ -89,6 +89,7 @@ async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTake
     isAborted = true
     stopWaiting()
   })
+
   while (!isAborted) {
     const iteration = await new Promise<IteratorResult<R> | undefined>((resolve, reject) => {
       stopWaiting = () => resolve(undefined)
@@ -97,6 +98,7 @@ async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTake
     if (iteration?.done) return true
     if (iteration) emit(iteration.value)
   }
+
   await iterator.return?.()
   return false
 }

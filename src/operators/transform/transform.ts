@@ -49,6 +49,7 @@ export function changeDeliveries<T, R, A>(
       order && (isPayloadFinal || !order.keys.readsPayload) ? new InputOrder(order.keys, feedsStage) : undefined
     const watch = order?.keys.watch()
     const step = new LoneStep(name, scope, compute, apply, { buffersResults: turns !== undefined })
+
     let isAsync = false
     const change: Change<Delivery<T>, Delivery<R>> = (value, index) => {
       assertDelivery<T>(value, name)
@@ -58,6 +59,7 @@ export function changeDeliveries<T, R, A>(
       if (isAsync) watch?.(value, index)
       return turns ? turns.keep(value, changed) : changed
     }
+
     if (mayHaveOwnLanes(scope)) return new OwnLanes(step, flow, scope, change)
     return new TransformReader(flow.read(order ? scope.with({ order }) : scope), change)
   }
@@ -140,6 +142,7 @@ class TransformReader<T, R> implements Reader<R> {
         pass(result)
       })
     }
+
     await new Promise((resolve, reject) => {
       eachOf(this.source, (value) => {
         try {

@@ -55,9 +55,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Stores a message in each group, in one atomic operation. Without a group, the message is gone.
+   * Stores a message in each group, in one atomic operation. Without a group, the message is dropped.
    *
-   * Fulfils, rejects and aborts as `queue.enqueue()` does, but never rejects because a group is full. Such a group drops its
+   * Resolves, rejects and aborts as `queue.enqueue()` does, but never rejects because a group is full. Such a group drops its
    * oldest message or makes the new one a dead letter, as its `limits.whenFull` says. The status is `'duplicate'` if the
    * `id` is taken in all groups.
    *
@@ -79,9 +79,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Returns a source of the deliveries of a group, and makes the group if it is new.
+   * Returns a source of the deliveries of a group, and creates the group if it is new.
    *
-   * A new group gets all that this object publishes from now on. It gets the messages of other processes once the store has
+   * A new group gets everything that this object publishes from now on. It gets the messages of other processes once the store has
    * the group: await `group()` to know when.
    *
    * @example
@@ -97,9 +97,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Makes a group if it is new, and fulfils with its queue when the store has it. The queue closes with this topic.
+   * Creates a group if it is new, and resolves to its queue when the store has it. The queue closes with this topic.
    *
-   * `options` take the place of the topic's, also in later calls of `source()` and `group()` for this group. Pass them in every
+   * `options` override the topic's options, also in later calls of `source()` and `group()` for this group. Pass them in every
    * process that opens the group. Otherwise that process stores the topic's settings in the group.
    *
    * @example
@@ -117,7 +117,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     return queue
   }
 
-  /** Fulfils with the names of the groups of all processes, sorted. */
+  /** Resolves to the names of the groups of all processes, sorted. */
   async groups(): Promise<string[]> {
     await this.#waitForGroups()
     const queues = await this.#queue.call((driver) => driver.groups())
@@ -127,7 +127,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   /**
    * Closes the queues that this object has opened for a group. Then deletes the group with its messages and dead letters.
    *
-   * Fulfils with whether the group existed. Stop its consumers in other processes first. Otherwise they make the group again,
+   * Resolves to whether the group existed. Stop its consumers in other processes first. Otherwise they recreate the group,
    * and emit a `gap`.
    */
   async removeGroup(name: string): Promise<boolean> {

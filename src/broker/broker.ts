@@ -3,11 +3,11 @@
 /**
  * One delivery of a message.
  *
- * Pass on what the producer has sent, however odd. The source replaces an id or a key that is too long or ill-formed by its digest,
- * and drops an impossible `enqueuedAt`. Only a field of the wrong type ends the source, because that is a fault of the adapter.
+ * Pass on what the producer has sent, even if it is malformed. The source replaces an id or a key that is too long or ill-formed by its
+ * digest, and drops an impossible `enqueuedAt`. Only a field of the wrong type ends the source, because that is a bug in the adapter.
  */
 export interface BrokerMessage<Receipt = unknown> {
-  /** The same in each delivery. A forward to a queue takes a message with the same id and the same body for a repeat. */
+  /** The same in each delivery. A forward to a queue treats a message with the same id and the same body as a redelivery. */
   readonly id: string
   /** @deprecated Has no effect. */
   readonly isIdRandom?: boolean | undefined
@@ -20,7 +20,7 @@ export interface BrokerMessage<Receipt = unknown> {
   readonly enqueuedAt?: number | undefined
   readonly key?: string | undefined
   readonly headers?: Readonly<Record<string, string>> | undefined
-  /** The message as the broker's client has made it. A handler gets it as `delivery.raw`. */
+  /** The message as the broker's client delivered it. A handler gets it as `delivery.raw`. */
   readonly raw?: unknown
 }
 
@@ -35,13 +35,18 @@ export interface ReceiveTerms {
   readonly lanes?: number | undefined
   /** How many messages the flow wants to hold now: those in its lanes, stages, batches and cooldowns, and those that it asks for. */
   readonly demand?: number | undefined
-  /** Call it if the broker withholds messages, because too many are unsettled. The source warns, and does not take the queue for empty. */
+  /**
+   * Call this if the broker withholds messages, because too many are unsettled. The source warns, and does not treat the queue as empty.
+   */
   readonly onBlocked?: (reason: string) => void
-  /** Call it before an empty answer, if a long poll is still open. The source then does not take the queue for empty. */
+  /** Call this before you return an empty result, if a long poll is still open. The source then does not treat the queue as empty. */
   readonly onWaiting?: () => void
-  /** Call it if the broker has taken back its messages, because one was unsettled for too long. The source warns. */
+  /** Call this if the broker has taken back its messages, because one was unsettled for too long. The source warns. */
   readonly onTimeout?: (reason: string) => void
-  /** Ask it before you give back a message that no `receive` has passed on, except at a stop. True only at a concurrency of 0, far from a limit of deliveries. */
+  /**
+   * Call this before you release a message that no `receive` has passed on, except at a stop. Returns true only at a concurrency of 0, and
+   * if the message is far from its delivery limit.
+   */
   readonly canSpareDelivery?: ((deliveryCount: number) => boolean) | undefined
   /** With `redeliversInReleaseOrder`: await it at a stop, before you release the messages that no `receive` has passed on. */
   readonly whenReleased?: (() => Promise<void>) | undefined
@@ -56,10 +61,10 @@ export interface DeliveryLimit {
 }
 
 /**
- * One queue of a broker. Each function may be async. A function that takes a receipt answers `false` if the claim has ended.
+ * One queue of a broker. Each function may be async. A function that takes a receipt returns `false` if the claim has ended.
  *
- * Throw a `BackendError` to end the source, for a refused login, say. An error that is not one of Millrace counts as an outage,
- * and the source repeats the call.
+ * Throw a `BackendError` to end the source, for a refused login, say. An error that is not a Millrace error counts as an outage,
+ * and the source retries the call.
  */
 export interface Broker<Receipt = unknown> {
   /** Claims `max` messages at most. */
@@ -73,29 +78,29 @@ export interface Broker<Receipt = unknown> {
   release(receipt: Receipt, delayMs: number): unknown
   /**
    * As `release`, after a failed attempt. For a broker that counts only failures towards its limit. The source calls `release` instead
-   * if this function is absent, or throws an error that is not one of Millrace.
+   * if this function is absent, or throws an error that is not a Millrace error.
    */
   retry?(receipt: Receipt, delayMs: number): unknown
-  /** Lets the lease end in `leaseMs` from now. */
+  /** Extends the lease to `leaseMs` from now. */
   extend(receipt: Receipt, leaseMs: number): unknown
   /** Sets the message aside for good. Default: the source warns, and the message comes back after one lease. */
   deadLetter?(receipt: Receipt, reason: string): unknown
-  /** The delay that `release` would really cause, if the broker rounds or bounds delays. Not async. Default: `delayMs`. */
+  /** The delay that `release` would really cause, if the broker rounds or bounds delays. Must be synchronous. Default: `delayMs`. */
   trueDelayMs?(receipt: Receipt, delayMs: number): number
   /**
-   * The limit of the queue, as far as the adapter knows it. Not async: the source asks after each `receive`.
+   * The limit of the queue, as far as the adapter knows it. Must be synchronous: the source calls it after each `receive`.
    *
    * `deadLetter({ to })` then moves a failing message in time. The source warns if the broker may delete one.
    */
   deliveryLimit?(): DeliveryLimit | undefined
-  /** The last consumer has stopped. Frees what `receive` has opened. A later `receive` must work again. */
+  /** Called when the last consumer has stopped. Frees what `receive` has opened. A later `receive` must work again. */
   close?(): unknown
   /** How much longer than 5 s a stop awaits `close`, for example for the end of a long poll. Default 0. */
   readonly closeMs?: number
   /** `extend` cannot grant more than the `leaseMs` of the source. Default false. */
   readonly hasFixedLease?: boolean
   /**
-   * The broker chooses the ids, so no two messages have the same. A forward then recognises a repeat by the id alone, as 0.5.0 did,
+   * The broker chooses the ids, so no two messages have the same id. A forward then recognises a redelivery by the id alone, as 0.5.0 did,
    * and so also across an upgrade or a rollback. Default false.
    */
   readonly hasUniqueIds?: boolean

@@ -3,19 +3,19 @@
  */
 import { createHash } from 'node:crypto'
 
-/** Calls of this cost may begin up to the instant `until`. So they count until one window after it. */
+/** Permission to start calls of this cost until the time `until`. They count towards the limit until one window after that time. */
 export interface Permit {
   readonly id: string
   readonly cost: number
   readonly until: number
 }
 
-/** A `'turn'` is a place in the even pace of a limit. A `'permit'` is room in its window. */
+/** A request for capacity. A `'turn'` is a slot in the even pacing of a limit. A `'permit'` is capacity in its window. */
 export type Wish = {
   readonly limit: number
   readonly perMs: number
   readonly cost: number
-  /** The store refuses a wish that would have to wait longer. */
+  /** The store refuses a request that would have to wait longer. */
   readonly withinMs: number
 } & (
   | {
@@ -31,7 +31,7 @@ export type Wish = {
     }
 )
 
-/** The store applies the members in this order. A request without members only reads. */
+/** The store applies the fields in this order. A request without fields only reads. */
 export interface BookRequest {
   /** Earlier permits, as they were used. They can only lower a stored `cost` or `until`. */
   readonly spent?: readonly Permit[]
@@ -40,18 +40,18 @@ export interface BookRequest {
   readonly wish?: Wish
 }
 
-/** The answer to the wish, and the state of the limit afterwards. */
+/** The response to the `wish`, and the state of the limit afterwards. */
 export interface BookReply {
   readonly now: number
   /** Always false during a cooldown. */
   readonly isGranted: boolean
   /** When the turn or the permit begins, or would have begun. */
   readonly waitMs: number
-  /** The rest of the cooldown. */
+  /** The remaining time of the cooldown. */
   readonly cooldownMs: number
   /** The cost of all permits that still count. */
   readonly used: number
-  /** As in the last wish. Both are 0 if the limit has expired. */
+  /** As in the last `wish`. Both are 0 if the limit has expired. */
   readonly limit: number
   readonly perMs: number
 }

@@ -5,29 +5,29 @@ import type { NewMessage } from './driver.js'
 import { LimitError } from './errors.js'
 
 export const CEILINGS = {
-  /** The names and values of one message's headers. More cause a `LimitError`. @limit A message */
+  /** The total size of one message's header names and values. Larger headers cause a `LimitError`. @limit A message */
   maxHeaderBytes: 64 * 1024,
   /**
-   * A progress value, which each renewal of the claim carries. For a larger one, `progress()` throws a `LimitError`.
+   * The size of a progress value, which is sent with each lease renewal. For a larger one, `progress()` throws a `LimitError`.
    * @limit A message
    */
   maxProgressBytes: 64 * 1024,
-  /** A cursor. For a larger one, `advance()` throws a `LimitError`. @limit A message */
+  /** The size of a cursor. For a larger one, `advance()` throws a `LimitError`. @limit A message */
   maxCursorBytes: 64 * 1024,
   /**
-   * A result. For a larger one, `ack()` rejects with a `LimitError`. If a handler returns it, the message is done, and its
+   * The size of a result. For a larger one, `ack()` rejects with a `LimitError`. If a handler returns it, the message is done, and its
    * outcome has a `resultError`. On etcd, the result must also fit one transaction.
    * @limit A message
    */
   maxResultBytes: 16 * 1024 * 1024,
   /**
-   * The groups of one topic. A publish stores a copy in each, in one atomic operation. One more causes a `LimitError`.
+   * The number of groups of one topic. A publish stores a copy in each, in one atomic operation. One more causes a `LimitError`.
    * @limit A queue
    */
   maxGroups: 10_000,
 } as const
 
-/** The lines of a log. One more drops the oldest. @limit A message */
+/** The number of lines in a message's log. A further line drops the oldest. @limit A message */
 export const LOG_LINES_KEPT = 100
 
 export function checkCeiling(limit: keyof typeof CEILINGS, value: number): void {

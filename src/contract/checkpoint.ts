@@ -31,10 +31,11 @@ export function isCheckpoint(item: unknown): item is Checkpoint {
 
 /**
  * Lets a resumable split seek, instead of reading its finished items again. Yield the checkpoint between two items. When all items before
- * the checkpoint are done, the split of the next delivery gets `cursor`, and must go on with the item that followed the checkpoint.
+ * the checkpoint are done, the split of the next delivery gets `cursor`, and must continue with the item that followed the checkpoint.
  * If another item comes, the process warns. A requeued dead letter then starts from the beginning, because its file may have been edited.
  *
- * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` mark nothing. A split without `resumable` ignores its checkpoints.
+ * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint. A split without `resumable` ignores its
+ * checkpoints.
  *
  * @example
  * ```ts

@@ -5,9 +5,9 @@ import type { EnqueueStatus } from './driver.js'
 
 export interface EnqueueOptions {
   /**
-   * Stores a message once, however often you enqueue it. Default: a new unique id.
+   * Deduplicates the message: it is stored once, however often you enqueue it. Default: a new unique id.
    *
-   * The queue answers `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
+   * The enqueue reports `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
    * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (10,000)
    * messages have ended since. A message that was cancelled or purged, or has expired, frees its id at once.
    *
@@ -15,7 +15,7 @@ export interface EnqueueOptions {
    */
   readonly id?: string
   /**
-   * Decides between this message and one that has its id. Default `'keep'`.
+   * What to do if a message with this id already exists. Default `'keep'`.
    *
    * | the old message is | `'keep'` | `'replace'` | `'again'` |
    * |---|---|---|---|
@@ -38,22 +38,24 @@ export interface EnqueueOptions {
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
   readonly delayMs?: number
   /**
-   * Bounds the delay of messages that replace each other by `ifExists`. It counts from the first of them, whose `enqueuedAt` the
-   * last one keeps. With `delayMs: 5_000, maxDelayMs: 60_000`, a page that changes each second is ready after a minute. It counts
-   * anew after a claim, and when a follow-up takes its place. Default: no bound.
+   * Bounds the delay of messages that replace each other by `ifExists`. The bound counts from the first of them, whose `enqueuedAt` the
+   * last one keeps. With `delayMs: 5_000, maxDelayMs: 60_000`, a page that changes each second is ready after a minute. The bound restarts
+   * after a claim, and when a follow-up takes its place. Default: no bound.
    */
   readonly maxDelayMs?: number
-  /** A text such as a customer's number. Deliveries and listings carry it. `QueueOptions.perKey` gives each key its turn. */
+  /**
+   * A string that groups messages, such as a customer id. Deliveries and listings carry it. `QueueOptions.perKey` gives each key its turn.
+   */
   readonly key?: string
   /**
-   * Texts for your own use, such as a trace id. Deliveries and listings carry them. Give a plain object: convert a `Map` or a
+   * Strings for your own use, such as a trace id. Deliveries and listings carry them. Give a plain object: convert a `Map` or a
    * `Headers` with `Object.fromEntries`.
    */
   readonly headers?: Readonly<Record<string, string>>
   /** As `QueueOptions.ttlMs`, for this message. Default: the queue's. */
   readonly ttlMs?: number
   /**
-   * Ends the call: `enqueue` rejects with an `AbortError`, and sends nothing more. A message that was already on its
+   * Aborts the call: `enqueue` rejects with an `AbortError`, and sends nothing more. A message that was already on its
    * way may still be stored.
    */
   readonly signal?: AbortSignal

@@ -2,7 +2,7 @@
  * The views of a queue's messages: counters, listings, ends, and why a message is where it is.
  */
 
-/** The stored errors. One more drops the oldest. @limit A message */
+/** The number of stored errors of a message. A further error drops the oldest. @limit A message */
 export const ERRORS_KEPT = 10
 
 /** One call of `delivery.log()`. */
@@ -76,7 +76,7 @@ export interface Page {
 
 /** A *head* is a message whose id is its key, as the record of a run is. `limit` counts the messages to search. */
 export interface HeadSearch extends Page {
-  /** The search leaves a head out if `read` finds a message under this text followed by the head's id. */
+  /** The search leaves a head out if `read` finds a message under this prefix followed by the head's id. */
   readonly without: string
 }
 
@@ -116,7 +116,7 @@ export interface StoredMessage {
   readonly progress?: Uint8Array
   /** The last stored value of `delivery.advance()`, as JSON. */
   readonly cursor?: Uint8Array
-  /** The message is claimed, and `cancel` has answered `'cancelling'` for it. Absent otherwise. */
+  /** The message is claimed, and `cancel` has returned `'cancelling'` for it. Absent otherwise. */
   readonly cancelRequested?: true
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
   readonly log?: readonly LogLine[]
@@ -144,10 +144,10 @@ export interface StoredDeadLetter {
   readonly log?: readonly LogLine[]
 }
 
-/** A message in the history of its queue. Instants are epoch milliseconds by the store's clock. */
+/** A message in the history of its queue. Times are epoch milliseconds by the store's clock. */
 export interface StoredFinished {
   readonly id: string
-  /** The message's number in the history, which tells apart messages that had the same id. An empty history begins with 1. */
+  /** The message's number in the history, which distinguishes messages that had the same id. An empty history begins with 1. */
   readonly number: number
   /** `'dead-elsewhere'`: it has failed, and another queue has its dead letter, or a workflow has its error. */
   readonly state: 'done' | 'dead-elsewhere' | 'cancelled' | 'expired'
@@ -169,7 +169,7 @@ export interface StoredFinished {
   readonly log?: readonly LogLine[]
 }
 
-/** Which finished messages to read. The cursor `after` is the `number` of the page's first message, as text. */
+/** Which finished messages to read. The cursor `after` is the `number` of the page's first message, as a string. */
 export interface HistoryPage extends Pick<Page, 'after' | 'limit'> {
   /** Only the messages with this id. The store then ignores `key`. */
   readonly id?: string | undefined
@@ -186,7 +186,7 @@ export type InspectedMessage =
   | (StoredMessage & {
       /** Why its attempts failed, oldest first. */
       readonly errors: readonly string[]
-      /** The id of a message of its key that holds this one back: that one is claimed, or waits for its retry. */
+      /** The id of a message of its key that blocks this one, because it is claimed, or waits for its retry. */
       readonly blockedBy?: string
     })
   | (StoredDeadLetter & {
@@ -206,12 +206,12 @@ export type StoredOutcome =
 
 /**
  * Where a message is, and why. `lastError` says why its last attempt failed. `attempt` is the attempt that is under way
- * or comes next, and `cursor` is the last stored value of `delivery.advance()`. Instants are epoch milliseconds.
+ * or comes next, and `cursor` is the last stored value of `delivery.advance()`. Times are epoch milliseconds.
  *
  * - `'ready'`: it waits for a consumer, after `ahead` other messages. In a queue with `perKey`, these are of the same key.
  *   PostgreSQL counts up to 10,000, and sets `hasMoreAhead` if there are more.
  * - `'paused'`: the same, but its queue or its key is paused.
- * - `'limited'`: the same, but `limit` holds it back: until the instant `until`, or until a claimed message is settled.
+ * - `'limited'`: the same, but `limit` holds it back: until the time `until`, or until a claimed message is settled.
  * - `'delayed'`: it becomes ready at `dueAt`.
  * - `'claimed'`: `consumer` has worked on it since `claimedAt`. Its lease ends at `leaseExpiresAt` unless it is renewed.
  * - `'dead'`: it is a dead letter because of `reason`. `'dead-elsewhere'`: `deadLetter({ to })` has moved it to another queue.
@@ -250,7 +250,7 @@ export type Explanation<Progress = unknown> =
   | (Resumed<Progress> & {
       readonly state: 'dead' | 'dead-elsewhere'
       readonly reason: string
-      /** The name of the queue that has got the dead letter. Absent if the store has not recorded it. */
+      /** The name of the queue that has received the dead letter. Absent if the store has not recorded it. */
       readonly movedTo?: string
       readonly endedAt: number
     })
@@ -264,7 +264,7 @@ interface Resumed<Cursor> {
   /** The last stored value of `delivery.advance()`. Absent if there is none. */
   readonly cursor?: Cursor
   /**
-   * How far a resumable split has come, over all attempts. Only the last split that the message has entered counts. While the
+   * The progress of a resumable split, over all attempts. Only the last split that the message has entered counts. While the
    * message is claimed, the counts may be a second old. Absent until such a split has stored its progress. A driver leaves it out.
    */
   readonly parts?: PartCounts
@@ -289,7 +289,7 @@ interface Tried<Cursor> extends Resumed<Cursor> {
   readonly lastError?: string
 }
 
-/** The pauses that hold at one instant. A cooldown counts as a pause. */
+/** The pauses that are in effect at one instant. A cooldown counts as a pause. */
 export interface Pauses {
   readonly isQueuePaused: boolean
   /** For each of the requested keys, whether it has a pause of its own. */

@@ -23,6 +23,6 @@ export interface MessagePage<T, S extends PageState = PageState> {
    * A finished message that is past `history.keepMs` counts until the store has deleted it.
    */
   readonly total: number
-  /** Pass this text as `after` to read the next page, in any process. It fits into a URL. Absent on the last page. */
+  /** Pass this string as `after` to read the next page, in any process. It is URL-safe. Absent on the last page. */
   readonly next?: string
 }

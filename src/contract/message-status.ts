@@ -1,5 +1,5 @@
 /**
- * A message as `queue.get` shows it. A field is absent if the queue does not keep it. Instants are epoch milliseconds
+ * A message as `queue.get` shows it. A field is absent if the queue does not keep it. Times are epoch milliseconds
  * by the store's clock.
  */
 export interface MessageStatus<T, R = unknown> {
@@ -20,10 +20,10 @@ export interface MessageStatus<T, R = unknown> {
   readonly reason?: string
   /**
    * The name of the queue to which `deadLetter({ to })` has moved a dead message. The queue keeps the name as long as
-   * the outcome. On one backend, workers before 0.12.0 do not record the name.
+   * the outcome. Workers before 0.12.0 do not record the name if both queues are on one backend.
    */
   readonly movedTo?: string
-  /** When the message was enqueued. The queue keeps this instant as long as the payload. */
+  /** When the message was enqueued. The queue keeps this timestamp as long as the payload. */
   readonly enqueuedAt?: number
   /** When a delayed message becomes ready. */
   readonly dueAt?: number
@@ -32,7 +32,7 @@ export interface MessageStatus<T, R = unknown> {
    * In a queue with more claims, a message without `progress` may lack this field, but `queue.explain` gives it.
    */
   readonly claimedAt?: number
-  /** When the message was done, died, was cancelled or expired. */
+  /** When the message was completed, dead-lettered or cancelled, or when it expired. */
   readonly endedAt?: number
   /** `queue.cancel()` was called, and the claim has not ended yet. */
   readonly cancelRequested?: true

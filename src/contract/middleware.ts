@@ -18,7 +18,7 @@ export interface EnqueueCall {
   readonly cause?: Delivery<unknown> | undefined
 }
 
-/** One run of a handler. */
+/** One call of a handler. */
 export interface HandlerRun {
   /** The store's name of the queue, such as `orders`, `@topic/news/mail` or `@workflow/order`. */
   readonly queue: string
@@ -49,24 +49,24 @@ export interface HandlerRun {
  */
 export interface Middleware {
   /**
-   * Runs around each call that stores messages. It may change the headers of the entries, refuse by throwing, or only watch.
+   * Runs around each call that stores messages. It may change the headers of the entries, refuse by throwing, or only observe.
    * Pass all entries to `next`, in their order. Any other change, or a return without `next`, is a `MiddlewareError`. A retry
-   * and a requeued dead letter are no enqueue.
+   * and a requeued dead letter do not count as an enqueue.
    *
-   * `next` fulfils when the store has the messages. The caller gets the store's answer or the store's error, unless you throw.
+   * `next` resolves when the store has the messages. The caller gets the store's response or the store's error, unless you throw.
    *
    * | the message comes from | the middleware of | if the middleware throws |
    * |---|---|---|
-   * | `enqueue`, `publish`, `request`, `start`, `runNow` and their kin | the object that you call | The call rejects |
+   * | `enqueue`, `publish`, `request`, `start`, `runNow` and their variants | the object that you call | The call rejects |
    * | `forward`, `toQueue`, `deadLetter({ to })` | the target queue | The message stays in its queue, as if the target were full |
    * | a push over HTTP | the object that the server has | A `PayloadError` gives status 400, and any other error 500 |
    * | a step or a child run | the target queue or workflow | The step fails |
-   * | the slot of a schedule | the `Schedules`, and not the target | `onFailure` gets the error, and the worker tries again |
+   * | the slot of a schedule | the `Schedules`, and not the target | `onFailure` gets the error, and the worker retries |
    *
    * **Order.** While you await something before `next`, later writes through the same object wait, for 10 s at most. So if you
    * write through that object yourself, call `next` first. Only `workflow.start` lets later calls overtake it at once.
    *
-   * **Transactions.** In `enqueueIn` and `enqueueWithin`, `next` fulfils before the commit. `enqueueIn` is synchronous, so call
+   * **Transactions.** In `enqueueIn` and `enqueueWithin`, `next` resolves before the commit. `enqueueIn` is synchronous, so call
    * `next` before your first `await`. Otherwise `enqueueIn` stores nothing, and throws a `MiddlewareError`.
    *
    * **Acks.** A forward, a step and a slot are stored with an ack. There and in `enqueueWithin`, the status is always
@@ -75,7 +75,7 @@ export interface Middleware {
    */
   enqueue?(call: EnqueueCall, next: (entries: readonly Entry<unknown>[]) => Promise<Enqueued[]>): Promise<Enqueued[]>
   /**
-   * Runs around each run of a handler, and so not in a `for await` loop or after `receive`. The handler runs in the async
+   * Runs around each call of a handler, and so not in a `for await` loop or after `receive`. The handler runs in the async
    * context in which you call `next`, and `onFailure` runs outside that context.
    *
    * `next` settles when the handler has ended, also one that returns a stream. If the delivery's signal has aborted, `next`
@@ -91,15 +91,15 @@ export interface Middleware {
    * | hangs | `timeoutMs`, `maxLeaseMs` and `graceMs` apply, as for a handler |
    *
    * In a `Workflow` it runs around each attempt of a closure, with `step`. It also runs around the function, each time that a
-   * worker takes the run up. If it throws there or skips `next`, the worker tries the run again later. The one delivery has the
+   * worker picks up the run. If it throws there or skips `next`, the worker retries the run later. The one delivery has the
    * headers of the run, and no payload. Do not settle that delivery.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
   /**
    * Runs around each call of a stage: a `mapPayload` with `concurrency`, a `mapBatch`, or a split until its last item. `work` does not
-   * run there, because it may take the end of `next` for the end of the message. One function can serve as both.
+   * run there, because a `work` function may mistake the end of `next` for the end of the message. One function can serve as both.
    *
-   * It can set an async context, watch, or fail the attempt by throwing. It cannot replace the result or the error of the stage. A
+   * It can set an async context, observe, or fail the attempt by throwing. It cannot replace the result or the error of the stage. A
    * return without `next` is a `MiddlewareError`.
    */
   stageWork?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>

@@ -5,7 +5,7 @@
 
 type Headers = Readonly<Record<string, string>>
 
-/** Where a message says that it has failed. Any producer can write these headers, so they prove nothing. */
+/** Where a message has failed, according to its headers. Any producer can write these headers, so they prove nothing. */
 export interface Origin {
   readonly queue: string
   readonly id: string

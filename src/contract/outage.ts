@@ -9,12 +9,12 @@ export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
 export interface OutlastOutagesOptions {
   /**
    * Returns true for further errors that may mean an outage, such as a full disk. Millrace treats them like a timeout, so a message that keeps failing
-   * while others succeed still uses up its attempts. If you are sure that the service is down, throw an `Outage`. Not async.
+   * while others succeed still uses up its attempts. If you are sure that the service is down, throw an `Outage`. Must be synchronous.
    */
   readonly when?: (error: unknown) => boolean
   /**
    * Names the service that a message needs, such as its host. If all keys use one database, return a constant. The function gets the
-   * payload as it was stored, also for a part. Not async. Default: the key of the message.
+   * payload as it was stored, also for a part. Must be synchronous. Default: the key of the message.
    *
    * Declare the type of the payload: `({ payload }: Delivery<Job>) => payload.kind`.
    *
@@ -22,7 +22,7 @@ export interface OutlastOutagesOptions {
    */
   by?(message: Pick<Delivery<unknown>, 'key' | 'headers' | 'payload'>): string | undefined
   /**
-   * After a message has waited so long for a service, its failures count as attempts again. A message that polls with `RetryAfter`
+   * After a message has waited this long for a service, its failures count as attempts again. A message that polls with `RetryAfter`
    * counts this time from its first outage, so allow for the whole job. Default: a day.
    */
   readonly maxMs?: number
@@ -32,7 +32,7 @@ export interface OutlastOutagesOptions {
  * Throw this when you know that a service is down, and that no payload is at fault. Under `outlastOutages`, the message then waits and
  * loses no attempt. Without that policy, it is an ordinary error. It also counts as the `cause` of another error.
  *
- * A response of `fetch` needs none: pass it as the `cause` of any error, and Millrace reads its status.
+ * You need no `Outage` for a `fetch` response: pass the response as the `cause` of any error, and Millrace reads its status.
  *
  * @example
  * ```ts

@@ -8,7 +8,7 @@ import type { Flow } from './flow.js'
 
 /** How long each phase of a stop may take, in milliseconds. */
 export interface StopBounds {
-  /** How long handlers go on undisturbed. Default: the source's. */
+  /** How long handlers continue undisturbed. Default: the source's. */
   readonly drainMs?: number
   /** How long handlers may still settle after their signals have aborted. Default: the source's. */
   readonly graceMs?: number
@@ -24,8 +24,8 @@ export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
   /**
    * Stops every consumer of this source for good. Subscriptions complete, and loops end.
    *
-   * Fulfils when every message that they claimed is settled or back in the queue, also for consumers that have ended
-   * before. Never rejects: `abandoned` counts the messages of which the backend did not confirm it. Takes `drainMs`, then
+   * Resolves when every message that they claimed is settled or back in the queue, also for consumers that have ended
+   * before. Never rejects: `abandoned` counts the messages whose settlement the backend did not confirm. Takes `drainMs`, then
    * `graceMs`, then 5 s at most.
    *
    * @example

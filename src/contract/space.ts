@@ -1,6 +1,6 @@
 /** How near a store is to the limit at which it refuses new messages. */
 export interface StoreSpace {
-  /** The limit, as a sentence names it: `'maxmemory'`, `'its disk'`. */
+  /** The name of the limit, for use in a sentence: `'maxmemory'`, `'its disk'`. */
   readonly limit: string
   /** How to get more space, as the end of a sentence: `'raise maxmemory'`. */
   readonly remedy: string

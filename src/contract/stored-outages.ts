@@ -16,7 +16,10 @@ export interface MessageOutage {
 export interface KeyFailure {
   /** The store keeps the first 200 characters. */
   readonly error: string
-  /** Whether the failure adds to `failures`. Only then does a new record begin `MessageOutage.ms` ago, and otherwise now. */
+  /**
+   * Whether the failure adds to `failures`. If it does, a new record starts `MessageOutage.ms` in the past. Otherwise a new record starts
+   * now.
+   */
   readonly isNew: boolean
   /** The key closes for this long: now, and again at each claim of one of its messages. With 0 the key stays open. */
   readonly probeMs: number
@@ -39,7 +42,7 @@ export interface FailingKey {
   readonly error: string
   readonly failures: number
   readonly ready: number
-  /** The delayed messages that a consumer has had. */
+  /** The delayed messages that were delivered before. */
   readonly waiting: number
   /** When the key opens for its next probe. Absent if the outage does not close the key now. */
   readonly probeAt?: number

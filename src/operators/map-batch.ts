@@ -16,7 +16,7 @@ import { allOf, hasPromises } from '../engine/work/results.js'
 import { isError, warnIfError } from '../engine/work/returned-errors.js'
 import { type MapPayloadOptions, type ResultCleanUpOption, stageRules } from './map-payload.js'
 
-/** The options of `mapPayload`. `concurrency` and `prefetch` count batches, and `timeoutMs` holds for one call. */
+/** The options of `mapPayload`. `concurrency` and `prefetch` count batches, and `timeoutMs` applies to one call. */
 export interface MapBatchOptions extends MapPayloadOptions {}
 
 /** The option of a `mapBatch` whose function reports the failures of single members. */

@@ -9,7 +9,7 @@ import { handlerOperator } from '../engine/lanes/handler-operator.js'
 export interface Settled<T, R> {
   readonly outcome: SettledAs
   readonly delivery: Delivery<T>
-  /** The handler's last value. Of a `resumable` generator, the value that it returns. */
+  /** The handler's last value. For a `resumable` generator, the value that it returns. */
   readonly value?: R
   /** Why the attempt failed. */
   readonly error?: unknown

@@ -20,13 +20,13 @@ const ONE_RULES = { from, payload: () => {}, repair: callable }
 const ALL_RULES = { from, filter: callable, signal: abortSignal, onProgress: callable }
 
 /**
- * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page. Dead letters do not
+ * The messages that could not be handled, oldest first. Each `for await` reads them again, page by page. Dead letters do not
  * count towards the queue's `limits`. `queue.peekPage({ state: 'dead' })` reads the newest first.
  *
- * A dead letter keeps each error as a text of up to 2,000 characters, and the store keeps the top five frames of the last
- * stack. No field of an error is stored but those below, because other fields may hold credentials.
+ * A dead letter keeps each error as a string of up to 2,000 characters, and the store keeps the top five frames of the last
+ * stack. Only the error fields below are stored, because other fields may hold credentials.
  *
- * | the handler throws | the stored text |
+ * | the handler throws | the stored string |
  * |---|---|
  * | an error with a `code`, an HTTP status or a `signal` | `Error: declined (code card_declined, status 402)` |
  * | an error with a `cause` | `TypeError: fetch failed, because of Error: socket hang up (code ECONNRESET)` |
@@ -54,19 +54,18 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   }
 
   /**
-   * Takes back a letter that `deadLetter({ to })` has moved to the queue `from`, as `requeueAll({ from })` does.
+   * Takes back a dead letter that `deadLetter({ to })` has moved to the queue `from`, as `requeueAll({ from })` does.
    *
-   * `id` is the message's id in this queue, and the call searches `from` for it. The letter's id in `from` saves that
-   * search. Without such a letter, the report is empty. With `repair` or `payload`, the letter returns with a
-   * new payload.
+   * `id` is the message's id in this queue, and the call searches `from` for it. To skip that search, pass the id that the dead letter has
+   * in `from`. Without such a dead letter, the report is empty. With `repair` or `payload`, the dead letter returns with a new payload.
    */
   requeue(id: string, options: { readonly from: OtherQueue } & RepairOptions): Promise<RequeueReport>
   /**
    * Gives a dead letter a new payload and makes it ready, in one atomic operation. The message keeps its id, key,
    * priority and headers, and loses its cursor and its log. No middleware runs.
    *
-   * Fulfils with false when no dead letter has this id. Refuses a payload as `enqueue` does, and rejects with
-   * `QueueFullError` also under `dropOldest`. The letter then stays as it was.
+   * Resolves to false when no dead letter has this id. Refuses a payload as `enqueue` does, and rejects with
+   * `QueueFullError` also under `dropOldest`. The dead letter then stays as it was.
    *
    * @example
    * ```ts
@@ -76,7 +75,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   requeue(id: string, options: RepairOptions): Promise<boolean>
   /** Both forms with options in one, so that an error names a misspelt option of either. */
   requeue(id: string, options: { readonly from?: OtherQueue } & RepairOptions): Promise<boolean | RequeueReport>
-  /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
+  /** Makes a dead letter ready again, as a new arrival with attempt 1. Resolves to false when none has this id. */
   requeue(id: string): Promise<boolean>
   async requeue(id: string, given?: { from?: OtherQueue } & RepairOptions): Promise<boolean | RequeueReport> {
     name(id, 'id')
@@ -91,14 +90,14 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     return (await changeLetters(this.#queue, 'requeueDead', [id])) === 1
   }
 
-  /** Deletes a dead letter and frees its id. Fulfils with false when none has this id. */
+  /** Deletes a dead letter and frees its id. Resolves to false when none has this id. */
   async purge(id: string): Promise<boolean> {
     name(id, 'id')
     return (await changeLetters(this.#queue, 'purgeDead', [id])) === 1
   }
 
   /**
-   * Requeues the present dead letters for which `filter` returns true, as the last form does, and fulfils with their
+   * Requeues the existing dead letters for which `filter` returns true, as the last form does, and resolves to their
    * number. TypeScript can call this form on a union of queues too.
    */
   requeueAll<Letters extends AsyncIterable<unknown>>(
@@ -106,14 +105,14 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     filter?: DeadLetterFilter<Letters extends AsyncIterable<DeadLetter<infer Payload>> ? Payload : never>,
   ): Promise<number>
   /**
-   * Takes back the letters that `deadLetter({ to })` has moved from this queue to the queue `from`. Other messages of
-   * `from` stay. Each letter returns with its id, key, priority and own headers, and begins with attempt 1.
+   * Takes back the dead letters that `deadLetter({ to })` has moved from this queue to the queue `from`. Other messages of
+   * `from` stay. Each dead letter returns with its id, key, priority and own headers, and begins with attempt 1.
    *
-   * Fulfils with a report, which says why letters have stayed. A letter never replaces or pushes out another message.
+   * Resolves to a report, which says why any dead letters were left. A dead letter never replaces or evicts another message.
    * After an abort, an error or a crash, call this method again. Several callers may run at once.
    *
-   * On one backend, each move is atomic. Between two backends, or two slots of a Redis Cluster, no letter is lost, and
-   * this queue recognises a repeated letter for as long as its `retention` keeps an outcome.
+   * On one backend, each move is atomic. Between two backends, or two slots of a Redis Cluster, no dead letter is lost, and
+   * this queue recognises a repeated dead letter for as long as its `retention` keeps an outcome.
    *
    * @example
    * ```ts
@@ -122,17 +121,17 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
    */
   requeueAll(options: RequeueAllOptions<T>): Promise<RequeueReport>
   /**
-   * Requeues the present dead letters for which `filter` returns true. Default: all. Fulfils with their number.
+   * Requeues the existing dead letters for which `filter` returns true. Default: all. Resolves to their number.
    *
-   * Works in pages of up to a hundred, and each arrives as an `enqueueAll` would. Rejects with `QueueFullError` at the first page
-   * that has no room; the earlier ones stay ready. With `whenFull: 'dropOldest'`, a page pushes out ready messages.
+   * Works in pages of up to a hundred, and each page is stored like an `enqueueAll`. Rejects with `QueueFullError` at the first page
+   * that has no room; the earlier ones stay ready. With `whenFull: 'dropOldest'`, a page evicts ready messages.
    */
   requeueAll(filter?: DeadLetterFilter<T>): Promise<number>
   requeueAll(given?: DeadLetterFilter<T> | RequeueAllOptions<T>): Promise<number | RequeueReport> {
     return given && typeof given === 'object' ? this.#takeAll(given) : this.#applyToAll('requeueDead', given)
   }
 
-  /** Deletes the present dead letters for which `filter` returns true. Default: all. Fulfils with their number. */
+  /** Deletes the existing dead letters for which `filter` returns true. Default: all. Resolves to their number. */
   purgeAll(filter?: DeadLetterFilter<T>): Promise<number> {
     return this.#applyToAll('purgeDead', filter)
   }

@@ -5,10 +5,10 @@ import { emitWarning } from '../engine/events/events.js'
 
 /**
  * Says that the warnings with these codes are intended. Returns an `onWarning` that drops them, and passes all others to `onOthers`,
- * by default `process.emitWarning`. The events of a source still come.
+ * by default `process.emitWarning`. The events of a source are still emitted.
  *
  * A code can have several causes, which the page "Warnings" of the reference lists. To drop only one cause, name the `kind` of its
- * warning, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` names all causes of that code except `unsettled`.
+ * warning, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` selects all causes of that code except `unsettled`.
  *
  * A warning about the whole store goes to the oldest open queue of the backend, so give all its queues the same function.
  *

@@ -8,12 +8,12 @@ import { ProcessSignals } from './shutdown/process-signals.js'
  * Returns the options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.
  *
  * At the first signal the worker stops claiming, and the messages in flight get `drainMs` to finish, by default 10 s. With the default
- * grace, the whole stop then takes 25 s at most. A second signal releases those messages at once, and a third ends the process.
- * If you give no `drainMs` here, a source with a longer one keeps its own.
- * Signals within half a second of the first count as one. So does the signal that a framework such as Nest sends again after its clean-up.
+ * grace period, the whole stop then takes 25 s at most. A second signal releases those messages at once, and a third ends the process. If
+ * you give no `drainMs` here, a source with a longer one keeps its own. Signals within half a second of the first count as one. So does the
+ * signal that a framework such as Nest sends again after its clean-up.
  *
- * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's own
- * exit at a signal for the rest of the process, so close your servers when the workers have ended.
+ * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's default
+ * exit on a signal for the rest of the process, so close your servers when the workers have ended.
  *
  * For a loop or a subscriber, pass the result to the source, which then ends without an error. In a `merge`, pass it to each source.
  *

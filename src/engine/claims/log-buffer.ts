@@ -4,7 +4,7 @@
 import { LOG_LINES_KEPT } from '../../contract/ceilings.js'
 import type { LogLine, NewLines } from '../../contract/driver.js'
 
-/** The characters of one line of a log. A longer line is truncated. @limit A message */
+/** The number of characters in one log line. A longer line is truncated. @limit A message */
 const MAX_LINE_LENGTH = 1_000
 
 export class LogBuffer {

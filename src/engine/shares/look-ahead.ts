@@ -11,7 +11,10 @@ import type { SplitTurns } from '../consumer/split-turns.js'
 
 export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
 
-/** The parts that wait for their keys in one step. With more, it requests nothing until some have passed. @limit A worker */
+/**
+ * The number of parts that wait for their keys in one step. Above that number, the step requests nothing until some have passed. @limit A
+ * worker
+ */
 export const MAX_WAITING_PARTS = 10_000
 /** Enough to keep a key's lanes busy until the next parts of its split arrive. */
 const WINDOW_PARTS = 64

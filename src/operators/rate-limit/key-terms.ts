@@ -15,7 +15,7 @@ const FRESH_MS = 5_000
 /** How long a new key waits for its answer. */
 const PATIENCE_MS = 1_000
 
-/** Knows the limits of single keys. A `Queue` is such an object. */
+/** Provides the limits of individual keys. A `Queue` is such an object. */
 export interface KeyLimitSource {
   keyLimits(key: string): KeyLimits | null | undefined | PromiseLike<KeyLimits | null | undefined>
 }

@@ -15,10 +15,7 @@ import { InputOrder } from '../keys/input-order.js'
 import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
 import { type Apply, type Compute, LoneStep } from './lone-call.js'
 
-/**
- * The values that failure policies accept. The results of a handler are none of these, and the compiler says so by this
- * name.
- */
+/** The values that failure policies accept. The results of a handler are none of these, and the compiler shows this name in its error. */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]
 
 /** Changes a value, or drops it by returning `undefined`. If it throws, the flow fails. It must not reject. */

@@ -53,7 +53,7 @@ export const PIPELINES = {
       `message ${describeName(id)} goes back to its queue, because an operator such as take had ended its source while another ` +
       'RxJS operator held the message. Do async work upstream of the handler in mapPayload.',
   },
-  /** A `killSignal` or the end of the grace has ended the operators. */
+  /** A `killSignal` or the end of the grace period has ended the operators. */
   grace: {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>
@@ -66,7 +66,7 @@ export const PIPELINES = {
       'the signal of the source has ended the operators downstream of the handler. To let them complete, give it only to the sink, ' +
       `such as run(), or give the sink whenStopped: 'flush'. If they must not complete, give the sink whenStopped: 'cut'. ${RESULTS_LOST}`,
   },
-  /** The reader has left the flow. */
+  /** The reader has unsubscribed from the flow. */
   unsubscribed: {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>

@@ -5,7 +5,7 @@ import type { Causes, OfMessage } from './cause.js'
 const WAIT_IN_PLACE = 'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).'
 
 export const REPEATS = {
-  /** A stop or a release has thrown the finished parts of a message away. */
+  /** A stop or a release has discarded the finished parts of a message. */
   'lost-parts': {
     code: 'MILLRACE_STALLED',
     text: ({ id, count, hasCursors }: OfMessage & { count: number; hasCursors: boolean }) =>
@@ -21,7 +21,7 @@ export const REPEATS = {
       `${released(id)} A stop has aborted its delivery number ${count} after ${Math.round(ms / 1_000)} s, and its work will begin anew. ` +
       'If the job lasts longer than the time between two deploys, store its progress with delivery.advance(), or raise drainMs.',
   },
-  /** A subscriber has left with a delivery, as `firstValueFrom` does, and has not settled it within the grace. */
+  /** A subscriber has unsubscribed while holding a delivery, as `firstValueFrom` does, and has not settled it within the grace period. */
   'left-unsettled': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
@@ -61,7 +61,7 @@ export const REPEATS = {
       `${released(id)} Its split has not advanced in this delivery. ` +
       'Look for a part that always meets a RetryAfter or a release, and let that part fail instead.',
   },
-  /** An outage has sent a half-done message back to its queue, where its `ttlMs` may end it. */
+  /** An outage has sent a half-done message back to its queue, where its `ttlMs` may expire it. */
   'expiring-work': {
     code: 'MILLRACE_OUTAGE',
     text: ({ id, leftMs }: OfMessage & { leftMs: number }) =>

@@ -11,7 +11,7 @@ export const SPLITS = {
         'If no edit of the file is the cause, give the items a fixed order. If they hold a time or a random value, pass resumable: { by }.',
     ),
   },
-  /** A resumable split has not gone on with the item that followed its checkpoint, so all its parts run again. */
+  /** A resumable split has not continued with the item that followed its checkpoint, so all its parts run again. */
   'changed-checkpoint': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
@@ -19,7 +19,7 @@ export const SPLITS = {
         'If no edit of the file is the cause, seek to delivery.cursor. If the items change, pass resumable: { by }.',
     ),
   },
-  /** Another item than before follows the checkpoint of a resumable split. The split goes on from there. */
+  /** A different item now follows the checkpoint of a resumable split. The split continues from there. */
   'trusted-checkpoint': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
@@ -34,14 +34,14 @@ export const SPLITS = {
       'has items that look equal, because their fields are private. So it could skip the wrong ones. Pass resumable: { by }.',
     ),
   },
-  /** A resumable split goes on from a checkpoint at which it cannot notice an edit of its file. */
+  /** A resumable split resumes from a checkpoint at which it cannot notice an edit of its file. */
   'unchecked-seek': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
       'goes on from a checkpoint whose next item it has never read, so it cannot notice an edit. If the file was edited, enqueue it anew.',
     ),
   },
-  /** A stop has thrown away many finished parts of an inner split. */
+  /** A stop has discarded many finished parts of an inner split. */
   'lost-inner-parts': {
     code: 'MILLRACE_STALLED',
     text: ofSplit(
@@ -82,7 +82,7 @@ export const SPLITS = {
       `part ${index} of message ${describeName(id)} is not set aside: no later part has succeeded, so its failure ` +
       'may be an outage. To say which errors mean a bad part, pass setAside.when.',
   },
-  /** The `cleanUp` of a split has outlasted `timeoutMs` and `graceMs`. */
+  /** The `cleanUp` of a split has exceeded `timeoutMs` and `graceMs`. */
   'slow-clean-up': {
     code: 'MILLRACE_STUCK',
     text: ({ id }: OfMessage) =>

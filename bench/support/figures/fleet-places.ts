@@ -63,7 +63,7 @@ function fleet({ fleet: results, setting: { version, date, host, programs } }: R
 function fleetSummary({ fleet: results }: Run): string {
   const share = (store: StoreName, load: LoadName): string =>
     cellOf(results, titleOf(store, load, LARGEST), 'Millrace', COLUMNS.share)
-  return `- **${LARGEST} workers** reach ${share('redis', 'plain')} of [their ideal rate](#many-workers) on Redis, ${share('postgres', 'plain')} on PostgreSQL, and ${share('etcd', 'prefetch')} on etcd with \`prefetch\`.`
+  return `- **${LARGEST} workers** reach ${share('redis', 'plain')} of [their ideal rate](#many-workers) on Redis, ${share('postgres', 'plain')} on PostgreSQL, and ${share('etcd', 'plain')} on etcd (${share('etcd', 'prefetch')} with \`prefetch\`).`
 }
 
 export const FLEET_PLACES = { fleetSummary, fleet }

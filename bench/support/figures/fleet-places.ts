@@ -53,7 +53,7 @@ function fleet({ fleet: results, setting: { version, date, host, programs } }: R
   const peers = ['bullmq', 'pg-boss', 'graphile-worker'].map((name) => `${name} ${versionOf(name)}`)
   return [
     `${text}\n`,
-    `The last three columns are for one job of ${LARGEST} workers.${text.includes(MARK) ? ` ${MARK} marks a figure that the machine's cores have limited.` : ''}`,
+    `The last three columns are for one job of ${LARGEST} workers.${text.includes(MARK) ? ` ${MARK} marks a result that the machine's cores have limited.` : ''}`,
     `To spare the cores, the load ran ${USUAL_SLOW.redis} times as slowly on Redis, ${USUAL_SLOW.postgres} on PostgreSQL and ${USUAL_SLOW.etcd} on etcd. Enqueues are scaled back, so the server seems quicker.`,
     `One round of Millrace ${version} on ${date}: ${host}, ${[...programs, ...peers].join(', ')}.`,
     '`npm run bench -- figures --only fleet` writes this table.',

@@ -86,7 +86,7 @@ function summary(run: Run): string {
 
 function setting({ setting: { version, date, host, programs } }: Run): string {
   return [
-    `Unless a table names its run, the figures come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
+    `Unless a table names its run, the results come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
     `The same machine ran the workers and the servers: ${programs.join(', ')}.`,
     `The other libraries were ${PEERS.map((name) => `${name} ${versionOf(name)}`).join(', ')}.`,
   ].join('\n')
@@ -112,7 +112,7 @@ function headline({ headline: results }: Run): string {
     .contenders('')
     .map((contender) => [labelOf(contender), ...quantities.map((each) => figure(results.median('', contender, each)))])
   const head = ['library', 'jobs a second', 'µs of the workers', 'µs of the server']
-  return withCaption(table(head, rows), 'The times are processor time for one job', results)
+  return withCaption(table(head, rows), 'The times are CPU time per job', results)
 }
 
 function waking({ waking: results }: Run): string {
@@ -144,7 +144,7 @@ function payloads({ payloads: results }: Run): string {
   const withLz4 = ['', `${labelOf('recommended')}, and lz4`, ...cellsOf('postgres with lz4:', 'recommended')]
   const rows = [...rowsOn('redis', 'postgres'), withLz4, ...rowsOn('sqlite', 'etcd')]
   const head = ['store', 'library', 'messages a second', 'ms to work', 'ms to enqueue']
-  return withCaption(table(head, rows), 'The times are processor time for one message, as process + server', results)
+  return withCaption(table(head, rows), 'The times are CPU time per message, as process + server', results)
 }
 
 function backlog({ redisDepth, postgresDepth, sqliteDepth }: Run): string {
@@ -201,7 +201,7 @@ function coldStart({ coldStart: results }: Run): string {
     String(results.median('', contender, 'files')),
     figure(results.median('', contender, 'CPU ms')),
   ])
-  return table(['library', 'files of code', 'ms of processor time'], rows)
+  return table(['library', 'files of code', 'ms of CPU time'], rows)
 }
 
 const SHAPES = {

@@ -23,12 +23,12 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, ['and the outcome names that queue']])),
     reason: 'The test expects that outcome() calls a failed message done.',
-    line: 'After a move to another backend, `outcome` answers',
+    line: 'After a move to another backend, `outcome` returns',
   },
   {
     tests: { a66dfeb3: ['a routed letter can be forwarded back'] },
     reason: 'The test expects the order of letters that have lost their priority.',
-    line: 'A letter that a worker forwards back',
+    line: 'A dead letter that a worker forwards back',
   },
   {
     tests: {
@@ -41,7 +41,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests compare the whole answer of get or explain, which have new fields.',
-    line: 'Answers gain fields',
+    line: 'Results gain fields',
   },
   {
     tests: { '9bc5c828': ['`perKey` and `ageing` exclude each other'] },
@@ -200,7 +200,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect the warning to advise a bulkhead.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: { b358e522: ['a key is named > if it fills a bulkhead'] },
@@ -226,7 +226,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect the words of a warning or an error. Codes and fields are unchanged.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: { d6b27d38: ['the rows of a file as they were, also late in the file'] },
@@ -294,7 +294,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { d4b738d4: ['names the expected and the actual marbles'] },
     reason: 'The test expects the whole text of an error, which now also has two diagrams.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: { d4b738d4: ['etcd refuses a resumable split', 'on etcd > finds the pause of a key'] },
@@ -315,7 +315,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ],
     },
     reason: 'The tests expect the whole text of an error or a warning.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: { '9bc5c828': ['still finishes its older calls, a 502 counts'] },
@@ -325,7 +325,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { '9bc5c828': ['messages of a paused key from the'] },
     reason: 'The test expects the whole sentence of a finding, which now names the other paused keys too.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: { '9bc5c828': ['the command turns the history on'] },
@@ -345,17 +345,17 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: { a66dfeb3: ['still misses a worker that has acked a letter'] },
     reason: 'The test expects that one ack shows a worker, but the take() of a person is an ack too.',
-    line: 'A queue of routed letters needs ten acks',
+    line: 'A queue of routed dead letters needs ten acks',
   },
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, REWORDED])),
     reason: 'The tests expect the old words of a warning or an error. Codes and fields are unchanged.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, CURES_OF_A_STALL])),
     reason: 'The tests expect a warning to list each cure. It now names the likeliest, and the page for the others.',
-    line: 'Some texts of warnings and errors have changed',
+    line: 'Some warning and error messages have changed',
   },
   {
     tests: {
@@ -372,6 +372,6 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, DELAYS_THAT_ARE_NO_NUMBERS])),
     reason: 'The tests expect that such a delay means at once, which used up all attempts in no time.',
-    line: 'A retry delay that is no number',
+    line: 'A retry delay that is not a finite number',
   },
 ]

@@ -22,11 +22,11 @@ export interface Outlet {
   readonly demand: number
   /** Values wait for a reader. */
   readonly hasValues: boolean
-  /** Values wait for a reader, so a handler upstream must not begin its next message. */
-  readonly isBehind: boolean
   readonly hasLanes: boolean
-  /** Calls `emit`, by which a handler upstream emits one result. */
-  passResult(emit: () => void): void
+  /** Whether a handler upstream with so many lanes must wait, because the reader has not taken its results. */
+  isBehind(lanes: number): boolean
+  /** Such a handler is about to emit a result. */
+  onResult(): void
   /** Calls `onChange` when a reader requests a value or leaves, until the returned function is called. */
   watch(onChange: () => void): () => void
 }

@@ -10,7 +10,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import type { AckedBuffer, SettledWork } from '../claims/settled-work.js'
 import { type Link, ScopedSubscriber } from './subscribers.js'
 import { waitAt } from './waits.js'
-import { beforeCut, hasBuffered, isOpen, isPassing } from './wiring.js'
+import { beforeCut, hasBuffered, isOpen, isWithholding } from './wiring.js'
 
 /** The buffers of one subscription to a flow. */
 export class AckedBuffers {
@@ -51,7 +51,7 @@ class OperatorBuffer implements AckedBuffer {
 
   get isWaiting(): boolean {
     if (this.#until && !this.#until.closed) return true
-    this.#until = this.#findWait()
+    this.#until = this.hasHandler() ? waitAt(this.chain)?.until : undefined
     this.#until?.add(() => this.owner.onChange())
     return this.#until !== undefined
   }
@@ -86,7 +86,7 @@ class OperatorBuffer implements AckedBuffer {
     const isWaiting = until !== undefined && until !== completing
     const holdsMessages = input instanceof ScopedSubscriber || isWaiting || (this.hasHandler() && this.#isFilled)
     // An operator such as `takeWhile` leaves at a message that it does not pass on.
-    if (!holdsMessages && !isPassing(input)) return
+    if (!holdsMessages && !isWithholding(this.chain)) return
     this.isDropped = true
     this.owner.onDropped(holdsMessages ? this.#count : 1, () => !isOpen(this.chain.at(-1)))
     this.clear()

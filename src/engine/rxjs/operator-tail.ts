@@ -60,6 +60,11 @@ export class OperatorTail extends Tail {
     this.onHandler(origin, false)
   }
 
+  /** The chain leads to a step, a loop or a sink of Millrace, and no `share` breaks it. */
+  get reachesReader(): boolean {
+    return this.chain.at(-1) instanceof ScopedSubscriber
+  }
+
   /** The subscription has ended. `isCut`: by an unsubscribe, or by an error behind it. */
   onClosed(isCut: boolean): void {
     // If `take` ends only the input of `handle`, the operators downstream go on with their work.
@@ -77,7 +82,7 @@ export class OperatorTail extends Tail {
   beforeEnd(isAborted: boolean): void {
     const { isCut, border } = this.scope
     // A `share` hides the operators behind it from this chain, but not from the reader at their end.
-    const seesAll = this.origin && this.chain.at(-1) instanceof ScopedSubscriber
+    const seesAll = this.origin && this.reachesReader
     if (isCut || isAborted)
       warnOfCut([...this.#feeds, seesAll ? undefined : border.tail], isCut ? 'grace' : 'source-signal')
   }

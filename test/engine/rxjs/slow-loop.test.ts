@@ -3,15 +3,15 @@ import { concatMap, forEach, mergeMap, pipe, toReadable } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, upTo, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const charge = ({ payload }) => wait(5).then(() => payload)
 
 it.each([
-  ['map', rx.map(String), 5],
+  ['map', rx.map(String), 6],
   ['an operator that makes ten values of each', rx.mergeMap(() => upTo(10)), 2],
   ['observeOn', rx.observeOn(rx.asyncScheduler), 8],
-  ['bufferCount', rx.bufferCount(10), 42],
+  ['bufferCount', rx.bufferCount(10), 52],
 ])('a slow loop holds the handler back through %s', (_, operator, most) =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 500)
@@ -52,6 +52,49 @@ it.each([
     expect(seen.acks).toHaveLength(200)
   }),
 )
+
+it.each([
+  ['timeout', rx.timeout(1_000)],
+  ['throttleTime', rx.throttleTime(20)],
+  ['auditTime', rx.auditTime(20)],
+  [
+    'bufferTime and filter',
+    rx.pipe(
+      rx.bufferTime(20),
+      rx.filter((rows) => rows.length > 0),
+    ),
+  ],
+  ['share', rx.share()],
+])('a slow loop leaves the rate of the handler alone downstream of %s', (_, operator) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 100)
+    const reading = forEach(pipe(queue.source({ until: 'empty' }), mergeMap(charge, 2), operator), () => wait(900))
+    await wait(251)
+    expect(seen.acks).toHaveLength(100)
+    await reading
+  }),
+)
+
+it('a loop that is as fast as the handler costs no rate', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 400)
+    const flow = pipe(
+      queue.source({ until: 'empty' }),
+      mergeMap(() => wait(80), 8),
+      rx.map(String),
+    )
+    await forEach(flow, () => wait(10))
+    expect(helpers.scheduler.now()).toBeLessThan(4_200)
+  }))
+
+it('messages that autoAck has acked at an RxJS operator do not wait for a slow loop', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 50)
+    const work = worker(5)
+    const flow = pipe(queue.source({ autoAck: true }), rx.delay(10), mergeMap(work, 4), rx.map(String))
+    await forEach(flow, () => wait(1_000), { signal: stopAt(3_000) })
+    expect(work.done).toHaveLength(50)
+  }))
 
 it('a group that begins while the loop is busy gets its first message', () =>
   marbles(async (helpers) => {

@@ -138,6 +138,26 @@ it('a stop neither waits for the messages that an RxJS filter has dropped, nor c
     expect({ endedAt: now(), warnings }).toEqual({ endedAt: 1_000, warnings: [] })
   }))
 
+it('take does not warn of the message that a map upstream has passed on', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings } = await backlogOf(helpers, 10, 0)
+    const payloads = queue.source({ autoAck: true }).pipe(
+      rx.map(({ payload }) => payload),
+      rx.take(3),
+      rx.toArray(),
+    )
+    expect(await rx.lastValueFrom(payloads)).toEqual([0, 1, 2])
+    await wait(1_000)
+    expect(warnings).toEqual([])
+  }))
+
+it('a stop does not wait for the timers of a pipeline that has no handler', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, now } = await backlogOf(helpers, 1, 0)
+    await run(queue.source({ autoAck: true }).pipe(rx.switchMap(() => rx.interval(30))), { signal: stopAt(1_000) })
+    expect(now()).toBe(1_000)
+  }))
+
 it('a second stop brings the deadline of acked work forward', () =>
   inVirtualTime(async (helpers) => {
     const { queue, seen, ackFirst } = await backlogOf(helpers, 1, HOUR_MS)

@@ -145,7 +145,7 @@ export const DOWNSTREAM: Record<string, Entry> = {
   bufferCount: { of: (n) => rx.bufferCount(n) },
   toArray: { of: () => rx.toArray() },
   takeLast: { of: (n) => rx.takeLast(n) },
-  share: { of: () => rx.share(), isPrompt: true },
+  share: { of: () => rx.share() },
   retry: { of: () => rx.retry(2), isPrompt: true },
   catchError: { of: () => rx.catchError(() => rx.EMPTY), isPrompt: true },
   timeout: { of: () => rx.timeout(3_000_000) },

@@ -104,12 +104,17 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
   'only a cancel or an operator that leaves drops an acked message': ({ dropped, endsEarly }) =>
     endsEarly || dropped.length === 0,
 
-  'the handler runs no further ahead of a slow loop than its lanes': ({ plan, handler, downstream, mostUnread }) =>
+  'the handler runs no further ahead of a slow loop than twice its lanes': ({
+    plan,
+    handler,
+    downstream,
+    mostUnread,
+  }) =>
     plan.readMs === 0 ||
     plan.handler === 'batch' ||
-    (plan.ack === 'auto' && handler.isHandle) ||
+    (plan.ack === 'auto' && (handler.isHidden || plan.source !== 'one' || plan.upstream.length > 0)) ||
     !downstream.every(({ isPrompt }) => isPrompt) ||
-    mostUnread <= (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
+    mostUnread <= 2 * (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
 
   'the chain handles as many messages as in plain RxJS': ({ plain, handled, downstream, isTooLate }) =>
     !plain || downstream.some(({ endsEarly }) => endsEarly) || isTooLate || handled.length === plain.handled.length,

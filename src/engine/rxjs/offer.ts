@@ -22,9 +22,11 @@ export interface Offer {
   }
 }
 
-/** An entry outlasts its settlement, because under `autoAck` a call of `handle` may begin after that. */
-export const offerOf = new WeakMap<HeldClaim, Offer>()
+/** An offer outlasts its settlement, because under `autoAck` a call of `handle` may begin after that. */
+export function offerOf(held: HeldClaim): Offer | undefined {
+  return held.offer as Offer | undefined
+}
 
 export function offersIn(deliveries: Deliveries): Offer[] {
-  return deliveries.map(({ held }) => offerOf.get(held)).filter((offer) => offer !== undefined)
+  return deliveries.map(({ held }) => offerOf(held)).filter((offer) => offer !== undefined)
 }

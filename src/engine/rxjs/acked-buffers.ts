@@ -10,7 +10,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import type { AckedBuffer, SettledWork } from '../claims/settled-work.js'
 import { type Link, ScopedSubscriber } from './subscribers.js'
 import { waitAt } from './waits.js'
-import { beforeCut, hasBuffered, isOpen, isWithholding } from './wiring.js'
+import { beforeCut, hasBuffered, isOpen, surplusOf } from './wiring.js'
 
 /** The buffers of one subscription to a flow. */
 export class AckedBuffers {
@@ -38,6 +38,7 @@ export class AckedBuffers {
 class OperatorBuffer implements AckedBuffer {
   isDropped = false
   #count = 0
+  #hasPassedOn = false
   /** The end of the operator's present wait. Finding it costs as much as the operator holds. */
   #until: Subscription | undefined
   #isWatchingOutput = false
@@ -50,6 +51,7 @@ class OperatorBuffer implements AckedBuffer {
   ) {}
 
   get isWaiting(): boolean {
+    if (this.#size === 0) return false
     if (this.#until && !this.#until.closed) return true
     this.#until = this.hasHandler() ? waitAt(this.chain)?.until : undefined
     this.#until?.add(() => this.owner.onChange())
@@ -70,6 +72,7 @@ class OperatorBuffer implements AckedBuffer {
   }
 
   leave(): void {
+    this.#hasPassedOn = true
     if (this.#count > 0 && --this.#count === 0) this.#remove()
   }
 
@@ -85,11 +88,15 @@ class OperatorBuffer implements AckedBuffer {
     // An operator that completes by itself waits for nothing else.
     const isWaiting = until !== undefined && until !== completing
     const holdsMessages = input instanceof ScopedSubscriber || isWaiting || (this.hasHandler() && this.#isFilled)
-    // An operator such as `takeWhile` leaves at a message that it does not pass on.
-    if (!holdsMessages && !isWithholding(this.chain)) return
+    if (!holdsMessages || this.#size === 0) return
     this.isDropped = true
-    this.owner.onDropped(holdsMessages ? this.#count : 1, () => !isOpen(this.chain.at(-1)))
+    this.owner.onDropped(this.#size, () => !isOpen(this.chain.at(-1)))
     this.clear()
+  }
+
+  /** An operator that passes no delivery on, such as `mergeMap(work)`, is done with one for each value that it has emitted. */
+  get #size(): number {
+    return this.#hasPassedOn ? this.#count : Math.max(0, Math.min(this.#count, surplusOf(this.chain)))
   }
 
   get #isFilled(): boolean {

@@ -158,6 +158,27 @@ it('a stop does not wait for the timers of a pipeline that has no handler', () =
     expect(now()).toBe(1_000)
   }))
 
+it.each([
+  [
+    'switchMap',
+    (input) =>
+      pipe(
+        input,
+        rx.switchMap(() => rx.interval(30)),
+        mergeMap(rx.noop, 1),
+      ),
+  ],
+  ['takeUntil', (input) => rx.NEVER.pipe(rx.takeUntil(input))],
+])('a stop neither waits for a message that %s has used up, nor counts it', (_, flowOf) =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings, now } = await backlogOf(helpers, 1, 0)
+    await run(flowOf(queue.source({ autoAck: true })), { signal: stopAt(1_000) })
+    expect(now()).toBeLessThanOrEqual(1_000)
+    await wait(1_000)
+    expect(warnings).toEqual([])
+  }),
+)
+
 it('a second stop brings the deadline of acked work forward', () =>
   inVirtualTime(async (helpers) => {
     const { queue, seen, ackFirst } = await backlogOf(helpers, 1, HOUR_MS)

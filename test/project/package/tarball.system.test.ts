@@ -51,7 +51,9 @@ it('holds the whole manual, with links that work there', () => {
 
 it('brings only the packages that we have chosen', () => {
   const { packages } = JSON.parse(readFileSync(join(bare.folder, 'package-lock.json'), 'utf8'))
-  const names = Object.keys(packages).filter(Boolean).map((path) => path.replace('node_modules/', ''))
+  const names = Object.keys(packages)
+    .filter(Boolean)
+    .map((path) => path.replace('node_modules/', ''))
   const ours = ['@hono/node-server', '@standard-schema/spec', 'abort-controller-x', 'commander', 'croner', 'hono']
   expect(names).toEqual([...ours, 'millrace', 'rxjs', 'tslib'])
 })

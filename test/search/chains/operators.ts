@@ -56,7 +56,7 @@ export const OF_RXJS: Record<string, Entry> = {
 }
 
 /** These pass each delivery on, so they work too. The table warns of them, because most functions return another value. */
-export const ASYNC: Record<string, Entry> = {
+const ASYNC: Record<string, Entry> = {
   'async concatMap': { of: () => rx.concatMap(later), hides: true },
   'async mergeMap': { of: (n) => rx.mergeMap(later, n), hides: true },
   'groups with lookups': {

@@ -108,7 +108,7 @@ export type SinkName = keyof typeof SINKS
 /** The sinks that wait for their function before they read the next value. */
 export const LOOPS: readonly SinkName[] = ['loop', 'forEach']
 /** The sinks that resolve only when the messages are back in their queue. */
-export const WITH_SIGNALS: readonly SinkName[] = ['runWorker', 'run', 'forEach']
+const WITH_SIGNALS: readonly SinkName[] = ['runWorker', 'run', 'forEach']
 
 /** Each cancel, with the sinks that have it. `play.ts` carries them out. */
 export const CANCELS = {

@@ -91,14 +91,13 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
     !plan.cancel?.by.startsWith("the sink's") ||
     endedAt <= Math.max(deadline, plan.cancel.at) + SETTLE_MS,
 
-  'one warning counts the dropped acked messages': ({ dropped, warnings, source, upstream, mayMiscount }) => {
-    if (mayMiscount) return true
+  'one warning counts the dropped acked messages': ({ dropped, warnings, source, upstream, names, mayMiscount }) => {
     const cancels = 1 + upstream.filter(({ endsEarly }) => endsEarly).length
     const counts = warnings.flatMap((warning) => DROPPED.exec(warning)?.[1] ?? []).map(Number)
-    return (
-      counts.length <= cancels * (source.queues ?? 1) &&
-      counts.reduce((sum, count) => sum + count, 0) === dropped.length
-    )
+    const uncounted = dropped.length - counts.reduce((sum, count) => sum + count, 0)
+    // As a filter does, `takeWhile` drops the message that fails its test on purpose.
+    const rejected = names.filter((name) => name === 'takeWhile').length
+    return mayMiscount || (counts.length <= cancels * (source.queues ?? 1) && uncounted >= 0 && uncounted <= rejected)
   },
 
   'only a cancel or an operator that leaves drops an acked message': ({ dropped, endsEarly }) =>
@@ -116,8 +115,12 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
     !downstream.every(({ isPrompt }) => isPrompt) ||
     mostUnread <= 2 * (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
 
-  'the chain handles as many messages as in plain RxJS': ({ plain, handled, downstream, isTooLate }) =>
-    !plain || downstream.some(({ endsEarly }) => endsEarly) || isTooLate || handled.length === plain.handled.length,
+  'the chain handles as many messages as in plain RxJS': (facts) => {
+    const { plain, plan, handled, downstream, endsEarly, isTooLate } = facts
+    if (!plain || isTooLate || downstream.some((entry) => entry.endsEarly)) return true
+    // Fewer lanes release their surplus, which `take` has counted.
+    return (endsEarly && plan.handler === 'mergeMap with changing lanes') || handled.length === plain.handled.length
+  },
 
   'the chain has the results of plain RxJS': (facts) => {
     const { plain, plan, handler, source, upstream, downstream, results, isTooLate } = facts

@@ -43,13 +43,13 @@ const NAMES: Readonly<Record<string, string>> = {
 
 const DESCRIPTION = `The routes of \`millrace serve\` and of \`dashboard()\`. \`serve()\` has only those with the tag \`messages\`.
 
-An \`operationId\` is the \`action\` that \`authorize\` gets, but a batch has the action of its single route: \`push\` for \`batch-push\`. Instants are epoch milliseconds. Later releases may add fields to answers.
+An \`operationId\` is the \`action\` that \`authorize\` gets, but a batch has the action of its single route: \`push\` for \`batch-push\`. Times are epoch milliseconds. Later releases may add fields to responses.
 
-A POST takes its arguments as a JSON body, whatever its \`Content-Type\`, and the body may be compressed. A GET takes them in the query, where a plus is \`%2B\`. The server refuses an unknown argument, a property that comes twice, and an argument that JavaScript would round. An optional argument that is \`null\` counts as left out, except \`payload\` and \`result\`.
+A POST takes its arguments as a JSON body, whatever its \`Content-Type\`, and the body may be compressed. A GET takes them in the query, where a plus is \`%2B\`. The server refuses an unknown argument, a duplicate property, and an argument that JavaScript would round. An optional argument that is \`null\` counts as omitted, except \`payload\` and \`result\`.
 
 In the dashboard, only \`push\`, \`receive\` and \`stream\` create a missing queue. Only \`receive\` and \`stream\` create a missing group, and \`push\` takes no group. Percent-encode a name in a path. Write a queue that is named \`.\` or \`..\` with a comma before it: \`/queues/,../stats\`.
 
-Searches, groupings and listings read a bounded number of messages, and say how many in \`searched\`. Identical requests share one answer for 1 to 20 s, unless a route changes the queue or the run.`
+Searches, groupings and listings read a bounded number of messages, and say how many in \`searched\`. Identical requests share one response for 1 to 20 s, unless a route changes the queue or the run.`
 
 const MEANINGS: Readonly<Record<keyof typeof STATUSES | 'INTERNAL', string>> = {
   INVALID_OPTION: 'An argument is invalid.',
@@ -68,7 +68,7 @@ const MEANINGS: Readonly<Record<keyof typeof STATUSES | 'INTERNAL', string>> = {
   BUSY: 'The server has reached `maxBufferedBytes`, or runs too many searches.',
   INTERNAL: 'The server has failed. Its warning `MILLRACE_HTTP` has the cause.',
   UNSUPPORTED: 'The backend or the server lacks the feature.',
-  BACKEND_UNAVAILABLE: 'The store has not answered.',
+  BACKEND_UNAVAILABLE: 'The store has not responded.',
   SETTLEMENT_UNKNOWN: 'The store has not confirmed a settlement.',
   CLOSED: 'The server or the queue is closing.',
 }
@@ -159,14 +159,14 @@ function describe(operation: Operation, types: Schema = {}, schemas: Schemas): o
 /** An action has no summary in its table, so its comment begins with one. */
 function textsOf({ summary, needs = [] }: Operation, comment = ''): object {
   const paragraphs = comment.split('\n\n').filter(Boolean)
-  if (needs.length > 1) paragraphs.push(`Give exactly one of ${needs.map(quoted).join(', ')}.`)
+  if (needs.length > 1) paragraphs.push(`Pass exactly one of ${needs.map(quoted).join(', ')}.`)
   return { summary: summary ?? paragraphs.shift(), description: paragraphs.join('\n\n') || undefined }
 }
 
 function responsesOf(action: string, answer: Schema | undefined): object {
   const text = TEXT_ANSWERS[action]
   return {
-    200: { description: 'The answer.', content: text ? { [text]: { schema: { type: 'string' } } } : jsonOf(answer) },
+    200: { description: 'The response.', content: text ? { [text]: { schema: { type: 'string' } } } : jsonOf(answer) },
     ...(action === 'receive' && { 204: { description: 'No message came in time.' } }),
     ...(action === 'run-events' && {
       204: { description: 'The run has ended, and no event follows `Last-Event-ID`.' },

@@ -1,6 +1,6 @@
-/** The messages that a broker source keeps in memory while they wait. With more, it receives no others. @limit Brokers */
+/** The number of messages that a broker source keeps in memory while they wait. At the limit, it stops receiving. @limit Brokers */
 export const MAX_WAITING = 10_000
-/** The bodies of the messages that a broker source keeps in memory while they wait. @limit Brokers */
+/** The total body size of the messages that a broker source keeps in memory while they wait. @limit Brokers */
 const MAX_WAITING_BYTES = 128 * 1_024 * 1_024
 
 /** Counts waiting messages. Without a bound, a handler that always fails would load the whole queue into memory. */

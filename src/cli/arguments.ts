@@ -10,7 +10,7 @@ import { MEMORY, URLS } from './store.js'
 import { readVariable } from './variables.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
-export const YES = ['-y, --yes', 'do not ask; required without a terminal'] as const
+export const YES = ['-y, --yes', 'skip the confirmation; required without a terminal'] as const
 
 const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']
 

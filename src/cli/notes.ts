@@ -16,25 +16,27 @@ came too late, and if you answer no. Findings do not change the exit code.`
 
 const OF_VERB: Readonly<Record<string, string>> = {
   status: `If a message is ready or claimed, status watches the queue for 2 s. --watch also
-outlasts an outage. The table ends at the first blank line, and no later line
+survives an outage. The table ends at the first blank line, and no later line
 begins with the name of a queue.`,
-  serve: `Programs send the key as Authorization: Bearer KEY. Each start makes a new key,
-unless MILLRACE_KEY has one of at least 8 characters. The server has no TLS.
-While the store is down, the server answers 503, and says so on stderr.
+  serve: `Programs send the key as Authorization: Bearer KEY. Each start generates a new
+key, unless MILLRACE_KEY has one of at least 8 characters. The server has no
+TLS. While the store is down, the server responds with 503, and says so on
+stderr.
 
-The URL ${MEMORY} makes a broker to try things with. A SQLite file must exist.`,
-  dead: `--requeue and --purge count, ask, and then change exactly the counted messages.
---requeue stops and fails when the queue is full.`,
-  retry: `A delayed, claimed or dead message becomes ready now. A failed run goes on at
+The URL ${MEMORY} starts an in-memory store for experiments. A SQLite file must
+exist.`,
+  dead: `--requeue and --purge count the dead letters, ask for confirmation, and then
+change exactly those. --requeue stops and fails when the queue is full.`,
+  retry: `A delayed, claimed or dead message becomes ready now. A failed run resumes at
 its failed step, or repeats its failed undos. A blocked run is replayed. In an
 open run, the messages of run.step and run.map become ready now, even if a
 handler works on them. The delay of a run.do stays.
 
 --from names the queue to which deadLetter({ to }) has moved the message. The
-exit code is 1 if a letter stays there. --payload needs the codec json.`,
-  enqueue: `The codec of the queue must be json. Lines keep their order, and numbers their
-digits. An import stops at a bad line or a full queue, and prints the
---from-line to go on with. After an outage it also prints the --id that keeps
+exit code is 1 if a dead letter stays there. --payload needs the codec json.`,
+  enqueue: `The codec of the queue must be json. Lines keep their order, and numbers keep
+their digits. An import stops at a bad line or a full queue, and prints the
+--from-line to continue with. After an outage it also prints the --id that keeps
 lines from being stored twice.`,
   copy: `Stop all processes of the service first. The copy never changes the source, and
 compares both stores at its end. After a kill or an error, run the same command
@@ -45,20 +47,21 @@ letters applies again after the comparison. The message of a killed worker
 loses an attempt, as it would on the source. With ageing, Redis may swap two
 messages of different priorities that have the same position.
 
-To tell whether two URLs name one store, the copy may make an empty queue in
+To tell whether two URLs name one store, the copy may create an empty queue in
 the target, look for it in the source, and remove it.`,
-  purge: 'Messages that arrive while you read the question are deleted too.',
+  purge: 'Messages that arrive while the confirmation prompt is open are deleted too.',
   configure: `The value none removes a limit. If your code passes the same setting to
 new Queue(), the next process that starts overwrites your change. A workflow
 takes --per-key, --rate and --max-running, which then count its runs.`,
   'key-limits': `Limits that you leave out stay as they are. The value none gives the key the
-same limit as other keys again. A change holds for all workers and for the
-backlog. --rate-limit takes five seconds, and needs limitsFrom in your code.`,
+same limit as other keys again. A change applies to all workers and to the
+backlog. --rate-limit takes effect within five seconds, and needs limitsFrom in
+your code.`,
   timeline: `Without --from, the page shows the open step, the failed step, or the last one.
 The table shortens long values, and --json does not.`,
-  failed: `--error needs the whole text of a group. --retry also takes the runs that fail
-while you read the question. It skips child runs and undone runs. A retried run
-shows as failed until a worker takes it.`,
+  failed: `--error needs the whole text of a group. --retry also includes the runs that
+fail while the confirmation prompt is open. It skips child runs and undone runs.
+A retried run shows as failed until a worker picks it up.`,
   'run-now': 'The slots of the schedule stay as they are.',
 }
 

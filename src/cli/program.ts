@@ -59,7 +59,7 @@ export async function runCommand(words: readonly string[]): Promise<void> {
 /** The parser, with all subcommands. It needs the words to keep their secrets out of its errors. */
 export function programFor(words: readonly string[]): Command {
   const program = new Command('millrace')
-    .description('Shows the queues of a store, and acts on them.')
+    .description('Inspects and manages the queues of a store.')
     .configureOutput({ outputError: (text, write) => write(safeError(text, words)) })
     .hook('preAction', (_, chosen) => refuseEmpty(chosen))
     .option('-V, --version', 'print the version')

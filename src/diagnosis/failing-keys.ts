@@ -7,10 +7,10 @@ import type { WholeDriver } from '../contract/whole-driver.js'
 import { headlineOf } from './errors.js'
 import type { OutageWait } from './outage.js'
 
-/** The failing keys that `status` and the dashboard list. @limit A queue */
+/** The number of failing keys that `status` and the dashboard list. @limit A queue */
 const MAX_FAILING_KEYS = 20
 
-/** The keys whose last call has met an outage. */
+/** The keys whose last call has failed because of an outage. */
 export interface FailingKeyList {
   readonly count: number
   /** The ready and the delayed messages of all these keys. */

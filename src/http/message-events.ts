@@ -22,12 +22,12 @@ const END = 'end'
 
 /**
  * Responds to a request with the statuses of `queue.watch(id)`, as server-sent events. Each event has a `MessageStatus` without its
- * `payload` as JSON `data`. The stream ends with the message, when the client leaves, and when the queue closes. An `EventSource`
- * that connects again gets the present status, and stops after the end of the message.
+ * `payload` as JSON `data`. The stream ends when the message has ended, when the client leaves, and when the queue closes. An `EventSource`
+ * that reconnects gets the current status, and stops after the end of the message.
  *
- * Resolves to status 204 if the client has the end already, to 404 if the queue does not know the id, and to 400 for a bad `id`.
+ * Resolves to status 204 if the client already has the final status, to 404 if the queue does not know the id, and to 400 for a bad `id`.
  * Rejects with an `InvalidOptionError` if another argument is bad.
- * This function checks no rights, so first check that the user may see the message, with its `result` and its `reason`.
+ * This function does no authorization, so first check that the user may see the message, with its `result` and its `reason`.
  *
  * @example
  * ```ts

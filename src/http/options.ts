@@ -7,7 +7,7 @@ import type { Topic } from '../topic.js'
 /** A `Queue` or a `Topic`, whatever the type of its payloads. */
 export type Served = Pick<Queue, 'name' | 'stats'> | Pick<Topic, 'name' | 'groups'>
 
-/** The last part of a path: `/queues/orders/push`, or `/queues/orders/batch/push`. The last five only read. */
+/** The last part of a path: `/queues/orders/push`, or `/queues/orders/batch/push`. The last five are read-only. */
 export type HttpAction =
   | 'push'
   | 'receive'
@@ -32,7 +32,7 @@ export interface HttpAccess {
   /** The decoded name from the path. There may be no such queue or topic. */
   readonly queue: string
   readonly action: HttpAction
-  /** The group of a topic, from the query. `receive` and `stream` make it if it is new. */
+  /** The group of a topic, from the query. `receive` and `stream` create it if it is new. */
   readonly group: string | undefined
 }
 
@@ -43,7 +43,7 @@ export interface HttpOptions {
    * that Millrace reserves, such as `@topic/news/mail`.
    */
   readonly queues: readonly Served[] | ((name: string) => Served | undefined | PromiseLike<Served | undefined>)
-  /** Runs first for each request. Any answer but `true` refuses it with status 403. If it throws, the status is 500. */
+  /** Runs first for each request. Any result other than `true` refuses the request with status 403. If it throws, the status is 500. */
   readonly authorize: (access: HttpAccess) => boolean | PromiseLike<boolean>
   /**
    * Limits batches. It runs when `authorize` has allowed a batch route and the server has read the body, and it refuses as
@@ -54,7 +54,7 @@ export interface HttpOptions {
   readonly host?: string
   /** Default 0: the system chooses a free port, and `url` names it. */
   readonly port?: number
-  /** A larger body gets status 413. It also bounds the answer of `batch/receive`. Default 1,048,576, which is 1 MiB. */
+  /** A larger body gets status 413. It also bounds the response of `batch/receive`. Default 1,048,576, which is 1 MiB. */
   readonly maxBodyBytes?: number
   /** How many `receive`, `stream` and `outcome` requests may be open at once. One more gets status 429. Default 1,000. */
   readonly maxWaiters?: number
@@ -63,11 +63,14 @@ export interface HttpOptions {
    * gets status 429, and a response waits. Bodies of up to 16 KiB always pass. Default: 64 MiB, or 64 times a larger `maxBodyBytes`.
    */
   readonly maxBufferedBytes?: number
-  /** The server cuts off a client that sends no byte of its body for so long, or reads none of a large response. Default 30,000. */
+  /** The server disconnects a client that sends no byte of its body for this long, or reads none of a large response. Default 30,000. */
   readonly bodyTimeoutMs?: number
   /** How many open queues and topics the function `queues` may have returned. Another name gets status 429. Default 10,000. */
   readonly maxQueues?: number
-  /** How long an idle connection stays open. It must be longer than in your proxy. Default 620,000, a little over ten minutes. */
+  /**
+   * How long an idle connection stays open. It must be longer than the idle timeout of your proxy. Default 620,000, a little over ten
+   * minutes.
+   */
   readonly keepAliveMs?: number
   /**
    * The origins whose pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'` for all. The
@@ -85,9 +88,9 @@ export interface HttpServer extends AsyncDisposable {
   /** Where the server listens, such as `http://127.0.0.1:8080`. */
   readonly url: string
   /**
-   * Stops listening, and ends all waiters and streams. Pushes and settlements that have reached their queue get an answer.
+   * Stops listening, and ends all waiters and streams. Pushes and settlements that have reached their queue get a response.
    *
-   * Fulfils when the server has released each message that it had not yet written to a client. Never rejects. Your queues
+   * Resolves when the server has released each message that it had not yet written to a client. Never rejects. Your queues
    * stay open, and clients keep the messages that they have. A second call is harmless.
    */
   close(): Promise<void>

@@ -28,8 +28,8 @@ const RULES = {
 /**
  * Serves queues over HTTP, so that programs in any language can push, receive and settle messages.
  *
- * Fulfils when the server listens. Rejects with `InvalidOptionError` for a bad option, and with Node's error when another
- * server has the port.
+ * Resolves when the server listens. Rejects with `InvalidOptionError` for a bad option, and with Node's error when another
+ * server is using the port.
  *
  * A client that aborts before the server has written its message consumes nothing: the message is released. After the write,
  * the client has the queue's `leaseMs` to settle or extend it.

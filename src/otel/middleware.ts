@@ -18,16 +18,16 @@ export interface OpenTelemetryOptions {
 const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
 
 /**
- * Makes a middleware that records spans and metrics, and carries the context of a trace in the headers of messages.
+ * Creates a middleware that records spans and metrics, and carries the context of a trace in the headers of messages.
  *
  * It uses the global providers and the global propagator, also if you register them later. Without an SDK it records nothing.
  *
- * **Traces.** A `traceparent` that is in the headers of a message already stays. If the context would make the headers too
+ * **Traces.** A `traceparent` that is already in the headers of a message is kept. If the context would make the headers too
  * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
  * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts
- * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and makes no span for a client
- * that consumes. Each call of a stage has a span beside the `process` span, such as `stage embed`, or `stage mapPayload` without a `name`. Each run of a handler on
- * a part has a `process` span, and the message that was split has one more, which lasts until its settlement.
+ * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and creates no span for a client
+ * that consumes. Each call of a stage has a span beside the `process` span, such as `stage embed`, or `stage mapPayload` without a `name`.
+ * Each call of a handler on a part has a `process` span, and the message that was split has one more, which lasts until its settlement.
  *
  * | attribute of a span | value |
  * |---|---|
@@ -38,7 +38,7 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * | `messaging.millrace.step` | The name of the step, with its number if the name repeats: `charge#2` |
  * | `messaging.millrace.stage` | The `name` of the stage or the handler. On the span of a failed message, the stage that has failed |
  * | `messaging.millrace.part` | The index of the part in each split, such as `[7]` |
- * | `error.type` | The name of the error's class, or `_OTHER`. A release is no error |
+ * | `error.type` | The name of the error's class, or `_OTHER`. A release is not an error |
  * | `server.address`, `server.port` | The server of the backend, or the first of several nodes |
  *
  * **Metrics.** Ids, keys and payloads never become labels, and all ephemeral queues share the name `(ephemeral)`. The label

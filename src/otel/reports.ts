@@ -12,7 +12,7 @@ const BOTTLENECK = 'messaging.millrace.bottleneck'
 const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limited: 'limited' } as const
 
 /**
- * Makes an `onReport` that records each report as metrics. It needs no middleware.
+ * Creates an `onReport` that records each report as metrics. It needs no middleware.
  *
  * `millrace.step.time` adds up the seconds of all lanes of a step, by the label `messaging.millrace.state`: `working`, `waiting`,
  * `held_up` or `limited`. `millrace.bottleneck.time` has the `kind` of the bottleneck in `messaging.millrace.bottleneck`.

@@ -10,7 +10,7 @@ import { indexedRuns } from '../workflow/listing/run-index.js'
 
 const RETRIES_AT_ONCE = 25
 
-/** How many runs got each answer of `workflow.retry`. `child` counts the child runs: only their parents can be retried. */
+/** How many runs got each result of `workflow.retry`. `child` counts the child runs: only their parents can be retried. */
 export type RetryCounts = Record<'retrying' | 'undone' | 'finished' | 'unknown' | 'child', number>
 
 /**
@@ -44,7 +44,7 @@ export async function retryFailedRuns(
 }
 
 export interface RunRetry {
-  /** The answer of `workflow.retry`, or `'child'` for a child run. */
+  /** The result of `workflow.retry`, or `'child'` for a child run. */
   readonly state: keyof RetryCounts
   /** Says what the call did. It quotes the id, so escape it for a terminal or a page. */
   readonly sentence: string

@@ -18,7 +18,7 @@ import { hasMessages, isOver, type Step } from '../workflow/stored/step.js'
 import { wakeMessages } from '../workflow/stored/wake.js'
 
 /**
- * The messages and child runs that one retry of a step makes ready, also in the command. The oldest come first.
+ * The number of messages and child runs that one retry of a step makes ready, also in the CLI. The oldest come first.
  * @limit The dashboard
  */
 const MAX_RETRIED = 1_000

@@ -8,15 +8,15 @@ import type { Verb } from './faulty-backend.js'
 /**
  * How long a call takes: a number of frames to the store and back, or a marble string that begins with the call.
  *
- * `s`: the store runs the call. `r`: the answer arrives. `#`: the call fails with `BackendUnavailableError`. Without an `s`, the
+ * `s`: the store runs the call. `r`: the response arrives. `#`: the call fails with `BackendUnavailableError`. Without an `s`, the
  * store runs a call with an `r` at once, and does not run the others.
  *
- * - `'--r'`: the store runs the call at once, and the answer comes two frames later
- * - `'-s-r'`: the store runs the call after a frame, and the answer comes after two more
- * - `'s-#'`: the store runs the call, but the answer is lost, and the call fails
+ * - `'--r'`: the store runs the call at once, and the response comes two frames later
+ * - `'-s-r'`: the store runs the call after a frame, and the response comes after two more
+ * - `'s-#'`: the store runs the call, but the response is lost, and the call fails
  * - `'--#'`: the call does not reach the store, and fails
- * - `'s'`: the store runs the call, but never answers
- * - `'-'`: the call does not reach the store, and is never answered
+ * - `'s'`: the store runs the call, but never responds
+ * - `'-'`: the call does not reach the store, and never gets a response
  */
 export type Latency = string | { readonly request?: number; readonly reply?: number }
 

@@ -14,7 +14,7 @@ type RunHelpers = Parameters<Parameters<TestScheduler['run']>[0]>[0]
 export interface MarbleHelpers extends Omit<RunHelpers, 'flush'> {
   readonly scheduler: TestScheduler
   /**
-   * Makes a queue on a memory backend in virtual time. Each marble enqueues a message in its frame. The character is the id
+   * Creates a queue on a memory backend in virtual time. Each marble enqueues a message in its frame. The character is the id
    * and, unless `values` has another one, the payload. So a repeated letter is a duplicate, and the queue warns. `|` means that no
    * more messages arrive: the queue's sources complete when all have ended.
    */
@@ -30,14 +30,14 @@ export interface MarbleHelpers extends Omit<RunHelpers, 'flush'> {
 export interface MarbleOptions {
   /**
    * The last frame. A test needs it to await something that takes longer than 100 seconds, or to end while work is still due.
-   * With `Infinity`, the clock runs until only upkeep is left, such as polls and the renewals of a handler that hangs.
+   * With `Infinity`, the clock runs until only housekeeping is left, such as polls and the renewals of a handler that hangs.
    *
    * Default 100,000, or that many after the last marble, if a diagram goes beyond that frame. After the test function has returned, the
    * clock also continues while work is due that could change an expectation, such as a retry. It gives up with a warning after 1,000
    * more timers.
    */
   readonly maxFrames?: number
-  /** The instant of frame 0, in epoch milliseconds, for `scheduler.now()` and for stores. `Date` stays real. Default 0. */
+  /** The time of frame 0, in epoch milliseconds, for `scheduler.now()` and for stores. `Date` stays real. Default 0. */
   readonly startAt?: number
 }
 
@@ -52,7 +52,7 @@ export interface MarbleOptions {
  * `TimeoutError`, if the expected error has none.
  *
  * The test and its handlers may be async functions. The next frame begins only when all promises of this one have settled.
- * RxJS operators such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is made within the test.
+ * RxJS operators such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is created within the test.
  * `setTimeout` and the `delay` of abort-controller-x stay real, so let a fake wait with `await firstValueFrom(timer(ms))` instead.
  * Tests that are started together run one after the other.
  *

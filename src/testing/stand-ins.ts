@@ -9,7 +9,8 @@ import type { RunStatus } from '../workflow/reading/status.js'
 import type { Closure, Run } from '../workflow/run.js'
 
 /**
- * The first delivery of a message. Its first settlement answers `'settled'`, and `advance` sets its `cursor`. Nothing is stored.
+ * A fake of the first delivery of a message. Its first settlement resolves to `'settled'`, and `advance` sets its `cursor`. Nothing is
+ * stored.
  *
  * @example
  * ```ts
@@ -60,9 +61,9 @@ export function testDelivery<T>(payload: T, members: Partial<Omit<Delivery<T>, '
 }
 
 /**
- * A run that calls each closure once, sleeps for no time, runs no undo, and takes each change.
+ * A fake run that calls each closure once, skips sleeps, runs no undo, and returns true from each `changed`.
  *
- * A call that needs an answer from outside rejects with `UnsupportedError`, unless `members` has that call: `step`, `map`,
+ * A call that needs a result from outside rejects with `UnsupportedError`, unless `members` has that call: `step`, `map`,
  * `mapSettled`, `waitFor`, `receive` and `restart`. To test retries, undos or replays, run the workflow on `memoryBackend()`.
  *
  * @example

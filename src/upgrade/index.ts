@@ -26,7 +26,7 @@ export interface OldQueue {
 
 /** The formats and the queues of an upgrade. */
 export interface UpgradePlan {
-  /** The number of the old format, and that of today's. */
+  /** The number of the old format, and that of the current format. */
   readonly from: number
   readonly to: number
   readonly queues: readonly OldQueue[]
@@ -47,16 +47,16 @@ export interface UpgradeProgress {
 
 /** Options of {@link upgrade}. */
 export interface UpgradeOptions {
-  /** Stops the upgrade after the present batch. */
+  /** Stops the upgrade after the current batch. */
   readonly signal?: AbortSignal | undefined
   /** Called after each batch that the store has confirmed. */
   readonly onProgress?: ((progress: UpgradeProgress) => void) | undefined
 }
 
 /**
- * Says what {@link upgrade} would convert. Changes nothing.
+ * Reports what {@link upgrade} would convert. Changes nothing.
  *
- * Fulfils with `undefined` if the store needs no upgrade. Rejects as `upgrade` does.
+ * Resolves to `undefined` if the store needs no upgrade. Rejects as `upgrade` does.
  */
 export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> {
   return withOldStore(backend, planOf)
@@ -66,11 +66,11 @@ export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> 
  * Converts all queues of a backend that an older release has stored. Stop the old processes first: from now on the store
  * refuses them, so the messages that they work on are delivered again.
  *
- * Fulfils with what it has converted, or with `undefined` if the store needs no upgrade. So you can call it at each start.
+ * Resolves to what it has converted, or to `undefined` if the store needs no upgrade. So you can call it at each start.
  *
- * Rejects with `BackendError`, before it changes anything, if a queue or a message has a name that is reserved today. Rejects
- * with `BackendUnavailableError` if the store stays out of reach, and with the signal's reason when that aborts.
- * An upgrade that ends early, also by a kill, loses nothing. Its queue is refused until another upgrade has finished it.
+ * Rejects with `BackendError`, before it changes anything, if a queue or a message has a name that is reserved in this release. Rejects
+ * with `BackendUnavailableError` if the store stays unreachable, and with the signal's reason when that aborts.
+ * An upgrade that ends early, even because it is killed, loses nothing. Its queue is refused until another upgrade has finished it.
  *
  * @remarks
  * A claimed message that was cancelled ends as cancelled, and one that `take()` had claimed counts as dropped. The outcomes of

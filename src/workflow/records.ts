@@ -30,7 +30,7 @@ export const BATCH_SIZE = 1_000
 export const RECORD_PRIORITY = REPORT_PRIORITY
 
 /**
- * One record, such as the definition of a schedule. That leaves about 3 MB for the payload of the schedule, and on etcd about
+ * The size of one record, such as the definition of a schedule. That leaves about 3 MB for the payload of the schedule, and on etcd about
  * 500 kB. A larger payload causes a `LimitError`.
  * @limit A schedule
  */

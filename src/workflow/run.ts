@@ -8,7 +8,7 @@ import type { End } from '../engine/claims/report.js'
 
 /** The fields of a step take precedence over those of its worker. */
 export interface StepOutageOptions extends Pick<OutlastOutagesOptions, 'when'> {
-  /** After a step has waited so long for its service, its failures count as attempts again. Default: a day. */
+  /** After a step has waited this long for its service, its failures count as attempts again. Default: a day. */
   readonly maxMs?: number
 }
 
@@ -17,7 +17,7 @@ interface AfterRetryOption {
    * Says how `workflow.retry` treats this step if the step began after the failure, as in a `finally`. `'repeat'` runs the step
    * again, with a new id. `'keep'` gives the function the earlier result. Default: `'keep'`, with the warning `MILLRACE_STEP_KEPT`.
    *
-   * A failed job goes on at its cursor. With `'repeat'` it begins anew, with the same id. Choose that if the run deletes the output
+   * A failed job resumes at its cursor. With `'repeat'` it starts over, with the same id. Choose that if the run deletes the output
    * of a failed job. Without the option, the worker gives the same warning if another step ran after the failure.
    *
    * A kept step has `isKept` in the status. A step that runs again may have the same name in each round of a loop.
@@ -52,11 +52,11 @@ export interface WaitOptions {
 export interface WaitForOptions extends WaitOptions {
   /**
    * Says where a value goes that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
-   * next wait of this name. With `'refuse'` no other wait gets the value, and `workflow.send` answers `'finished'`. If no worker
-   * has seen the timeout yet, the answer is `'sent'`, and the run reports the value as unused.
+   * next wait of this name. With `'refuse'` no other wait gets the value, and `workflow.send` resolves to `'finished'`. If no worker
+   * has seen the timeout yet, the result is `'sent'`, and the run reports the value as unused.
    *
    * Default: `'keep'`, with the warning `MILLRACE_VALUE_LATE` when a later wait takes the value. The later wait can also choose.
-   * If the timeout has failed the run, a retry asks the same question again, so that wait may take the value.
+   * If the timeout has failed the run, a retry repeats the same wait, so that wait may take the value.
    */
   readonly whenLate?: 'keep' | 'refuse'
 }
@@ -69,7 +69,7 @@ export interface NamedValue<V = unknown> {
 /** The argument of a closure. */
 export interface DoContext {
   /**
-   * The same in each attempt, also after `workflow.retry`, and in no other step. Make effects idempotent by it. The id contains
+   * The same in each attempt, also after `workflow.retry`, and in no other step. Use it as an idempotency key. The id contains
    * the names of the workflow, the run and the step, so hash it if a service needs a short key.
    */
   readonly id: string
@@ -85,7 +85,7 @@ export interface DoContext {
 export type Closure<O = unknown> = (context: DoContext) => O | PromiseLike<O>
 
 export interface DoOptions extends AfterAbortOption, AfterRetryOption {
-  /** The most attempts, with those that lose their worker. Default: five failed attempts, and any number of lost ones. */
+  /** The maximum number of attempts, including those whose worker is lost. Default: five failed attempts, and any number of lost ones. */
   readonly maxDeliveries?: number
   /** When a failed closure runs again, as for `consume`. Default: after 1 s, 2 s, … up to 5 min. */
   readonly retry?: Backoff | RetryDelay
@@ -100,7 +100,7 @@ export interface DoOptions extends AfterAbortOption, AfterRetryOption {
 
 /**
  * One run of a workflow. A name that repeats gets a number: `model`, `model#2`. A bad name, target or option is refused with an
- * `InvalidOptionError`, and step 10,001 with a `LimitError`. After 1,000 refusals the run fails, and a refused step never
+ * `InvalidOptionError`, and step 10,001 with a `LimitError`. After 1,000 refused calls the run fails, and a refused step never
  * settles.
  *
  * Millrace detects these mistakes of a function:
@@ -118,7 +118,7 @@ export interface Run {
    * Runs a closure in the worker of the workflow, at least once, and stores its result once. The result must be `undefined`, or
    * a JSON value of 1 MiB at most.
    *
-   * Fulfils with a copy of the result. Rejects with a `StepError` when the last attempt has failed, when the closure has thrown
+   * Resolves to a copy of the result. Rejects with a `StepError` when the last attempt has failed, when the closure has thrown
    * a `NonRetryableError`, when the result cannot be stored, and when the run stops the step. A closure that throws a
    * `RetryAfter` runs again after that time, and uses up no attempt.
    *
@@ -129,7 +129,7 @@ export interface Run {
    */
   do<O>(name: string, closure: Closure<O>, options?: DoOptions): Promise<O>
   /**
-   * Sends one message, or starts a child run. Fulfils with its result. Rejects with a `StepError` if it fails. If the queue is
+   * Sends one message, or starts a child run. Resolves to its result. Rejects with a `StepError` if it fails. If the queue is
    * full, the step waits for room, unless the queue has `whenFull: 'dropOldest'`.
    *
    * The message has the header `millrace-run`, with the id of the run. With the JSON codec, an input of `undefined` arrives as
@@ -139,35 +139,35 @@ export interface Run {
    */
   step<I, O>(name: string, to: StepTarget<I, O>, input: NoInfer<I>, options?: StepOptions): Promise<O>
   /**
-   * Sends one message for each input, all at once. Fulfils with the results in the order of the inputs.
+   * Sends one message for each input, all at once. Resolves to the results in the order of the inputs.
    *
    * The first failure cancels the others. When they have ended, it rejects with the `StepError` of that failure, whose
    * `ends` say how each input has ended.
    */
   map<I, O>(name: string, to: StepTarget<I, O>, inputs: readonly NoInfer<I>[], options?: StepOptions): Promise<O[]>
-  /** As `map`, but a failure lets the others go on. Fulfils with how each has ended. */
+  /** As `map`, but a failure lets the others continue. Resolves to how each has ended. */
   mapSettled<I, O>(
     name: string,
     to: StepTarget<I, O>,
     inputs: readonly NoInfer<I>[],
     options?: StepOptions,
   ): Promise<End<O>[]>
-  /** Fulfils after so many milliseconds. No process needs to live meanwhile. */
+  /** Resolves after this many milliseconds. No process needs to stay alive during the sleep. */
   sleep(name: string, ms: number): Promise<void>
-  /** Fulfils at a date, or at an instant in epoch milliseconds. Refuses an instant in seconds. */
+  /** Resolves at a date, or at a timestamp in epoch milliseconds. Refuses a timestamp in seconds. */
   sleepUntil(name: string, date: Date | number): Promise<void>
   /**
-   * Fulfils with the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError` of
+   * Resolves to the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError` of
    * the state `'failed'` when no value has come within `timeoutMs`, and of the state `'cancelled'` when the run is cancelled.
    *
    * Millrace does not check the type `V`. A sender can address a later wait by its numbered name, such as `vote#2`.
    */
   waitFor<V = unknown>(name: string, options?: WaitForOptions): Promise<V>
-  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
+  /** Resolves to the next value of `workflow.post(run.id, name, value)`, or to `undefined` if none comes within `timeoutMs`. */
   receive<V = unknown>(name: string): Promise<V>
   receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
   /**
-   * Fulfils with the next posted value that has any of these names.
+   * Resolves to the next posted value that has any of these names.
    *
    * @example
    * ```ts
@@ -177,28 +177,31 @@ export interface Run {
   receive<V = unknown>(names: readonly string[]): Promise<NamedValue<V>>
   receive<V = unknown>(names: readonly string[], options: WaitOptions | undefined): Promise<NamedValue<V> | undefined>
   /**
-   * Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first.
+   * Registers a compensation: a step that runs if the run fails or is cancelled from here on. The undos run one by one, in reverse order.
    *
-   * A blocked run that may need undos waits beyond its `timeoutMs`. If you cancel such a run, only the undos that the current
-   * code names can run. The status lists the others in `undoFailed`, and `retry` runs them when the right code is back. If the
-   * code lacks one of the run's changes, the cancel waits for another worker, and a second cancel ends the run without any
-   * undo. A cancel also skips the undos while a run pauses after crashes in its function.
+   * A blocked run that may need undos waits beyond its `timeoutMs`. If you cancel such a run, only the undos that the current code
+   * registers can run. The status lists the others in `undoFailed`, and `retry` runs them when the right code is back. If the code lacks
+   * one of the run's changes, the cancel waits for another worker, and a second cancel ends the run without any undo. A cancel also skips
+   * the undos while a run pauses after crashes in its function.
    */
   undo(name: string, closure: Closure, options?: DoOptions): void
   undo<I>(name: string, to: StepTarget<I, unknown>, input: NoInfer<I>, options?: StepOptions): void
-  /** The end of the last step, or else the start of the run, in epoch milliseconds. Each replay gets the same instant. */
+  /** The end of the last step, or else the start of the run, in epoch milliseconds. Each replay gets the same time. */
   now(): number
   /** A new UUID at each call. Each replay gets the same ones. */
   uuid(): string
   /**
-   * False in a run that has passed this point with code that lacked the call. Otherwise true. The first answer for a name holds
-   * until the run ends or restarts, also in a loop. After a true answer, code that lacks the call leaves the run to other workers.
+   * Lets new code branch around old runs. Returns false in a run that has already passed this point with code that lacked the call, and
+   * otherwise true. The first result for a name holds until the run ends or restarts, also in a loop. After it has returned true, code that
+   * lacks the call leaves the run to other workers.
    */
   changed(name: string): boolean
-  /** Takes the place of the first `changed(name)` when you delete the old code. Delete this call when the runs from before have ended. */
+  /**
+   * Replaces the first `changed(name)` when you delete the old code. Delete this call when all runs that started before that have ended.
+   */
   retire(name: string): void
   /**
-   * Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history.
+   * Write `return run.restart(input)`. It stops the open steps, drops the undos, and starts the run over with an empty history.
    *
    * The run keeps its id, its parent, the deadline of its `timeoutMs`, and the values that no step has taken. Calls of
    * `outcome` and `watch` follow the restarted run. The id of a posted value that the run has taken counts as new again.
@@ -207,7 +210,7 @@ export interface Run {
 }
 
 /**
- * A `Run` for which the compiler objects where you use a closure's result that JSON cannot hold. In a workflow with a codec,
+ * A `Run` for which the compiler reports an error where you use a closure's result that JSON cannot hold. In a workflow with a codec,
  * declare the parameter as a plain `Run`.
  */
 export type JsonRun = {

@@ -11,7 +11,7 @@ import { Queue } from '../queue.js'
 import { type ConsumeOptions, consumeOptions } from '../sinks/consume.js'
 import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.js'
 
-/** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and it is missing. */
+/** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and `result` is absent. */
 export type TaskOutcome<O> =
   | { readonly state: 'done'; readonly result: O; readonly resultError?: string }
   | Exclude<Outcome, { readonly state: 'done' }>

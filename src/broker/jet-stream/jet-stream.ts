@@ -19,11 +19,14 @@ export interface JetStreamOptions {
   readonly stream: string
   /** A durable pull consumer with explicit acks. Its `ack_wait` must be at least the `leaseMs` of the source. */
   readonly consumer: string
-  /** `'terminate'` ends the deliveries of a dead letter, and a work queue then deletes the message. Default: the message comes back. */
+  /**
+   * `'terminate'` stops the redelivery of a dead letter, and a work-queue stream then deletes the message. Default: the message is
+   * delivered again.
+   */
   readonly deadLetters?: 'terminate'
   /** For a domain, or an imported account. Default `'$JS.API'`. */
   readonly apiPrefix?: string
-  /** As the option of your connection. Default `'_INBOX'`. */
+  /** The same value as in the options of your connection. Default `'_INBOX'`. */
   readonly inboxPrefix?: string
 }
 
@@ -40,8 +43,8 @@ const RULES = {
 } satisfies Rules<JetStreamOptions>
 
 /**
- * Reads a consumer of JetStream. The sequence number of a message is its `id`, and the header `nats-subject` has its subject.
- * `delivery.raw` is the `Msg` of the client. Never answer that message, because JetStream takes an answer for an ack.
+ * Reads from a JetStream consumer. The sequence number of a message is its `id`, and the header `nats-subject` has its subject.
+ * `delivery.raw` is the `Msg` of the client. Never respond to that message, because JetStream treats a response as an ack.
  *
  * @example
  * ```ts

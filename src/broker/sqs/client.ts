@@ -4,7 +4,7 @@ import { InvalidOptionError } from '../../contract/errors.js'
 import { has } from '../../contract/options.js'
 import { refusal } from '../answers.js'
 
-/** The fields of an answer of the AWS SDK, which may all be missing. */
+/** The fields of a response of the AWS SDK, which may all be missing. */
 type Answer<Fields> = { readonly [K in keyof Fields]?: Fields[K] | undefined }
 
 export type SqsMessage = Answer<{

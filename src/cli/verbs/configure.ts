@@ -37,22 +37,20 @@ export function addConfigure(program: Command): void {
   verb(program, 'configure', 'show the settings of a queue, or change them')
     .argument('<queue>', 'a queue or a workflow')
     .argument('[json]', `any changes that queue.configure() takes: '{"retention":{"outcomesMs":60000}}'`)
-    .option('--max-deliveries <number>', 'the attempts before a message is dead', wholeNumber(1))
-    .option('--max-length <number|none>', 'the most messages that it holds', limit)
-    .option('--max-bytes <number|none>', 'the most bytes that it holds', limit)
+    .option('--max-deliveries <number>', 'the attempts before a message becomes a dead letter', wholeNumber(1))
+    .option('--max-length <number|none>', 'the maximum number of messages in the queue', limit)
+    .option('--max-bytes <number|none>', 'the maximum size of the queue in bytes', limit)
     .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
     .option('--max-claimed <number|none>', 'the most claimed messages, in all processes', limit)
     .option('--max-running <number|none>', 'the most runs of a workflow that run at once', limit)
     .option('--per-key <number|none>', 'the most claimed messages of one key', limit)
-    .option('--max-key-length <number|none>', 'the most messages of one key that it holds', limit)
+    .option('--max-key-length <number|none>', 'the maximum number of messages of one key', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
-    .option('--history <time|none>', 'how long it keeps finished messages; none deletes them', time)
-    .option('--max-history <number>', 'the most finished messages that it keeps', wholeNumber(1))
-    .option('--max-history-bytes <number|none>', 'the most bytes of finished messages that it keeps', limit)
-    .option('--keep-dead <time|none>', 'how long it keeps dead letters; none keeps them for ever', time)
-    .option('--max-dead <number|none>', 'the most dead letters that it keeps', (text) =>
-      text === '0' ? 0 : limit(text),
-    )
+    .option('--history <time|none>', 'how long to keep finished messages; none deletes them', time)
+    .option('--max-history <number>', 'the most finished messages to keep', wholeNumber(1))
+    .option('--max-history-bytes <number|none>', 'the most bytes of finished messages to keep', limit)
+    .option('--keep-dead <time|none>', 'how long to keep dead letters; none keeps them for ever', time)
+    .option('--max-dead <number|none>', 'the most dead letters to keep', (text) => (text === '0' ? 0 : limit(text)))
     .action((url, name, json, options) =>
       onMessageOrRun(
         url,

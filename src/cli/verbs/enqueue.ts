@@ -46,7 +46,7 @@ export function addEnqueue(program: Command): void {
     .option('--delay <time>', 'such as 30s, 5min or 2h', milliseconds)
     .option('-H, --header <name=value>', 'repeat it for more headers', moreHeaders)
     .option('--from-line <number>', 'skip the lines before it', wholeNumber(1))
-    .option('--create', 'make the queue, and the SQLite file, if it is missing')
+    .option('--create', 'create the queue, and the SQLite file, if it is missing')
     .action((url, name, json, options) =>
       onBackend(url, (backend, signal) => enqueue(backend, name, json, options, signal), {
         mayCreate: options.create,

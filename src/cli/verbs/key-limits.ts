@@ -28,7 +28,7 @@ interface KeyLimitsOptions extends OutputOptions {
 }
 
 export function addKeyLimits(program: Command): void {
-  verb(program, 'key-limits', 'show the limits of single keys, or change them')
+  verb(program, 'key-limits', 'show or change the limits of individual keys')
     .argument('<queue>', 'a queue or a workflow')
     .option('--key <key>', 'the key to show or to change')
     .option('--concurrency <number|none>', 'replaces perKey.concurrency for this key', limit)

@@ -19,7 +19,7 @@ export function addLimit(program: Command): void {
   verb(program, 'limit', 'show a shared rateLimit, or end its cooldown')
     .argument('<name>', 'the name that the rateLimit has in your code')
     .option('--key <key>', 'a key that its by() returns; write an array as JSON without spaces')
-    .option('--resume', 'end the cooldown of a RetryAfter. Workers go on within 2 s')
+    .option('--resume', 'end the cooldown of a RetryAfter. Workers resume within 2 s')
     .action((url, name, options) => onBackend(url, (backend) => showLimit(backend, name, options)))
 }
 

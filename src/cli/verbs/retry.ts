@@ -45,7 +45,7 @@ export function addRetry(program: Command): void {
     .addOption(new Option('--payload <json>', 'give the dead letter this payload').conflicts([...FOR_RUNS, 'all']))
     .addOption(new Option('--from <queue>', 'take the dead letter back from this queue').conflicts(FOR_RUNS))
     .option('--from-url <url>', 'the store of that queue, if it is another store')
-    .option('--all', 'with --from: take back all letters of the queue')
+    .option('--all', 'with --from: take back all dead letters of the queue')
     .option('--error <text>', 'with --all: only this group, or those whose error contains this text')
     .option('--key <key>', 'with --all: only those with this key')
     .option(...YES)
@@ -53,7 +53,7 @@ export function addRetry(program: Command): void {
     .addOption(
       new Option(
         '--repeat <name>',
-        'run this step of a failed run anew: a job with a cursor, or a step from after the failure (repeatable)',
+        'run this step of a failed run again from its start: a job with a cursor, or a step from after the failure (repeatable)',
       )
         .argParser((name, names: readonly string[] = []) => [...names, name])
         .conflicts('step'),

@@ -19,7 +19,7 @@ type Change = (schedules: Schedules, name: string, options: OutputOptions) => Pr
 const CHANGES: readonly (readonly [verb: string, summary: string, change: Change])[] = [
   ['run-now', 'send the message of a schedule now', runNow],
   ['pause-schedule', 'stop the slots of a schedule, also across deploys', pause],
-  ['resume-schedule', 'let a paused schedule go on with its next slot', resume],
+  ['resume-schedule', 'resume a paused schedule from its next slot', resume],
 ]
 
 export function addSchedules(program: Command): void {

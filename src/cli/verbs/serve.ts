@@ -9,7 +9,7 @@ const PORT = 6455
 export function addServe(program: Command): void {
   verb(program, 'serve', 'serve the dashboard, /metrics and the HTTP API for all queues')
     .option('--host <address>', 'the address to listen on', '127.0.0.1')
-    .option('--port <number>', 'the port to listen on; 0 takes a free one', wholeNumber(0, 65_535), PORT)
+    .option('--port <number>', 'the port to listen on; 0 picks a free one', wholeNumber(0, 65_535), PORT)
     .option('--read-only', 'refuse all changes')
     .option(
       '--hide-payloads',

@@ -35,15 +35,15 @@ const RULES = {
 } satisfies Rules<DashboardOptions>
 
 /**
- * Makes the handlers that show and steer all queues of a store: the dashboard, `/metrics`, and the HTTP API. It does no I/O before
- * the first request that `authorize` allows.
+ * Creates the request handlers that show and manage all queues of a store: the dashboard, `/metrics`, and the HTTP API. It does no I/O
+ * before the first request that `authorize` allows.
  *
  * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not have.
  * No other route does. The queues that hold workflows and schedules get status 403.
  *
- * The dashboard reads the store only while a browser tab or a scrape asks, and all of them share the reads: the counters of each queue
- * every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour. So a chart has a
- * gap for each time in which nobody has asked.
+ * The dashboard reads the store only while a browser tab or a scrape requests data, and all of them share the reads: the counters of each
+ * queue every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour. So a chart has a
+ * gap for each period without such requests.
  *
  * The dashboard has a strict Content-Security-Policy, so no other page can show it in a frame.
  *

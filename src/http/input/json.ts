@@ -12,7 +12,7 @@ const BODY_MISTAKES: readonly Mistake[] = [
   [/}\s*{/, 'Send one object with each request'],
 ]
 
-/** The messages of one HTTP request to a `batch/` route. @limit HTTP */
+/** The number of messages in one HTTP request to a `batch/` route. @limit HTTP */
 export const MAX_BATCH_MESSAGES = 100
 
 /** The value of each member of an object, without white space. */

@@ -11,7 +11,7 @@ import { clientFactory, type EtcdTarget, firstAddressOf } from './target.js'
 export type { EtcdOptions, EtcdTarget } from './target.js'
 
 /**
- * A backend that keeps its queues on etcd 3.4 or later, by etcd3. Needs the package `etcd3`.
+ * A backend that keeps its queues on etcd 3.4 or later. Needs the package `etcd3`.
  *
  * `target` is one of these:
  * - a URL: `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`, or `etcds://` for TLS; or only hosts, with commas between them.
@@ -23,18 +23,18 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * users change. It sets its own deadlines and retries, runs no gRPC interceptors, and obeys only the `grpcOptions` for host names,
  * TLS, proxies and tracing.
  *
- * The backend follows each jump of the wall clock, as after a sleep of the host or a correction, and no live claim ends by a jump.
- * What a process has stored with a wrong clock keeps that time. So after a clock was an hour ahead, the delays, the cooldowns and the
- * starts of a `rate` for each key from that time last an hour longer. If the process has stored a ready message then, no new message
- * expires within that hour.
+ * The backend follows each jump of the wall clock, as after a sleep of the host or a correction, and a jump ends no live claim.
+ * Timestamps that a process has stored while its clock was wrong are not corrected. So after a clock was an hour ahead, the delays, the
+ * cooldowns and the starts of a `rate` for each key from that time last an hour longer. If the process has stored a ready message then, no
+ * new message expires within that hour.
  *
  * `stats().oldestReadyAgeMs` and `whenFull: 'dropOldest'` consider at most 64 priorities, and with `ageing` the next 512 messages.
  *
  * Throws `InvalidOptionError` for a bad target, and `BackendError` if etcd3 is not installed. No error shows a
  * password.
  *
- * The server is first used by the first request. Requests reject with:
- * - `BackendUnavailableError` while the server cannot be reached, or has an error that may pass, such as the alarm `CORRUPT`
+ * The backend does not contact the server until the first request. Requests reject with:
+ * - `BackendUnavailableError` while the server cannot be reached, or has an error that may be temporary, such as the alarm `CORRUPT`
  * - `BackendError` if the server refuses, for example a wrong password, or a new message when its space is used up
  * - `StoreVersionError` if the queue has a later format, or an older one that `millrace/upgrade` has to convert
  *

@@ -9,7 +9,7 @@ import type { Plan } from './plan.js'
 import { Keys } from './records.js'
 
 // etcd takes requests of 1.5 MiB. The rest is for keys and framing.
-/** One transaction. A larger one causes a `LimitError`. @limit etcd */
+/** The size of one transaction. A larger one causes a `LimitError`. @limit etcd */
 export const MAX_TXN_BYTES = 1_450_000
 
 export interface PendingOperation {

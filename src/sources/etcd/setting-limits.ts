@@ -8,12 +8,15 @@ import type { Rate, SharedSettings } from '../../contract/settings.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 
 /**
- * The messages or keys that one change of the settings rewrites. With more, turning `ageing` or keys on or off causes
+ * The number of messages or keys that one change of the settings rewrites. With more, turning `ageing` or keys on or off causes
  * an `UnsupportedError`. Any other change then applies to each key at its next use, and to new messages.
  * @limit etcd
  */
 export const MAX_MOVED = 500
-/** The `limit` of the `rate` of a queue or key. Each claim writes all starts of the window. A higher one causes an `UnsupportedError`. @limit etcd */
+/**
+ * The largest `limit` of the `rate` of a queue or key. Each claim writes all starts of the window. A higher one causes an
+ * `UnsupportedError`. @limit etcd
+ */
 const MAX_RATE_LIMIT = 1_000
 
 /** `keys` is the number of key queues. */

@@ -31,7 +31,7 @@ export type EtcdTarget = Etcd3 | Namespace | EtcdOptions | string | URL
 
 /** Options of etcd3, with a prefix for all keys. */
 export interface EtcdOptions extends IOptions {
-  /** Comes before all keys. Default: nothing. */
+  /** A prefix for all etcd keys. Default: none. */
   readonly prefix?: string
 }
 

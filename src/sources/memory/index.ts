@@ -9,14 +9,14 @@ import { MemoryBackend } from './backend.js'
 
 /** Options of {@link memoryBackend}. */
 export interface MemoryBackendOptions {
-  /** Runs the clock and all timers of this backend. Default: real time, or virtual time if it is made within `marbles`. */
+  /** Runs the clock and all timers of this backend. Default: real time, or virtual time if it is created within `marbles`. */
   readonly scheduler?: SchedulerLike
 }
 
 /**
  * A backend that keeps its queues in memory. Two queues opened here under one name are one queue.
  *
- * Messages live as long as the backend object, also while no queue is open. To close the backend drops them. The
+ * Messages live as long as the backend object, also while no queue is open. Closing the backend drops them. The
  * backend does not keep the process alive. If the wall clock jumps forward, as after a sleep of the host, delays count the jump as
  * time that has passed, but leases do not. The backend ignores a jump back.
  *

@@ -21,7 +21,10 @@ export { fromDrizzle, fromKnex, fromKysely, fromPrisma } from './transactions/or
 export interface PostgresBackendOptions {
   /** The schema that has Millrace's tables, and no others. Default: the URL's `millraceSchema`, or `'millrace'`. */
   readonly schema?: string
-  /** The URL for the connection that waits for hints. Needed if the target is a pooler in transaction mode. Default: the target. */
+  /**
+   * The URL for the connection that listens for notifications (`LISTEN`). Needed if the target is a pooler in transaction mode. Default:
+   * the target.
+   */
   readonly listenUrl?: string
 }
 
@@ -41,30 +44,30 @@ const schemaName: Rule = (value, field) => {
 }
 
 /**
- * A backend that keeps its queues in PostgreSQL. `target` is a URL, or a pool of `pg` that stays yours to end.
+ * A backend that keeps its queues in PostgreSQL. `target` is a URL, or a `pg` pool, which you must end yourself.
  *
- * The backend connects at its first use, and makes its tables if they are missing. A call fulfils when its change is committed.
+ * The backend connects at its first use, and creates its tables if they are missing. A call resolves when its change is committed.
  * Delays and leases follow the server's clock. Throws `InvalidOptionError` for a bad target or option.
  *
- * Calls and workers reject with a `BackendError` for a wrong set-up: a missing right or table, a pooler in statement mode, or a pool
- * that has ended. So they do if the first connection meets a replica, a wrong password, a missing database or a bad certificate.
- * Once the backend has worked, those four count as an outage, like any other error. So a worker outlasts a failover.
+ * Calls and workers reject with a `BackendError` for a wrong set-up: a missing privilege or table, a pooler in statement mode, or a pool
+ * that has ended. They also do if the first connection finds a replica, a wrong password, a missing database or a bad certificate.
+ * Once the backend has connected successfully, those four count as an outage, like any other error. So a worker survives a failover.
  *
  * Warns with `MILLRACE_POSTGRES_NO_HINTS` if `LISTEN` does not work. If your code gives a connection back to the pool inside a
  * transaction, the backend closes that connection, and warns with `MILLRACE_POSTGRES_LEAKED_TRANSACTION`.
  *
  * @remarks
  * A URL begins with `postgres://` or `postgresql://`, and names one host. `pg` reads its own parameters, such as `sslmode` and
- * `options`, and takes missing parts from variables such as `PGPASSWORD`. `sslrootcert=system` checks the server against Node's
- * authorities. `millraceSchema=NAME` chooses the schema. Millrace ignores `schema`, so it can share a URL with Prisma. PgBouncer
- * refuses a URL with a setting such as `statement_timeout`, so use `ALTER ROLE … SET` there.
+ * `options`, and takes missing parts from variables such as `PGPASSWORD`. `sslrootcert=system` checks the server against Node's certificate
+ * authorities. `millraceSchema=NAME` chooses the schema. Millrace ignores `schema`, so it can share a URL with Prisma. PgBouncer refuses a
+ * URL with a setting such as `statement_timeout`, so use `ALTER ROLE … SET` there.
  *
  * The backend's own connections have the `application_name` `millrace`. If your pool has no listener for `'error'`, the backend adds
  * one, because Node would otherwise end the process when the server restarts.
  *
  * Enqueues that a process sends together wait for the lock of their queue if they have more than 20 messages or 64 KiB, or if the
- * inbox has 50 entries. `stats()` and `outcome()` wait for it only if they must store the end of a delay or a lease, or a commit of
- * yours. Both first wait for the earlier acks of their own process.
+ * inbox has 50 entries. `stats()` and `outcome()` wait for it only if they must store the end of a delay or a lease, or a commit of your
+ * own transaction. Both first wait for the earlier acks of their own process.
  *
  * These take several round trips: an enqueue into a full queue, the end of a lease or a `ttlMs`, a pause, a purge, and a requeue of
  * dead letters. A long transaction slows `stats()` and listings in a queue with priorities, `ageing` or `perKey`. It slows claims
@@ -97,9 +100,10 @@ function chooseSchema(option: string | undefined, url = ''): string {
 }
 
 /**
- * Returns one SQL statement that makes Millrace's schema, or brings it up to date. Put it into your own migrations if your
+ * Returns one SQL statement that creates Millrace's schema, or brings it up to date. Put it into your own migrations if your
  * service's role cannot create tables. The statement may run in a transaction, any number of times, and beside running workers.
- * While a dump holds a table, the statement waits in short tries, so that the queues go on. Your `lock_timeout` bounds that wait.
+ * While a dump holds a table, the statement retries with short lock waits, so that the queues keep working. Your `lock_timeout` bounds that
+ * wait.
  *
  * If you give the backend another `schema`, pass that name here too, and use it in your grants.
  */

@@ -36,9 +36,9 @@ export interface SqliteBackendOptions {
    */
   readonly durability?: Durability
   /**
-   * How long one try waits, in milliseconds, while another connection holds the lock of the file. Default 5,000. Then a
-   * source emits `reconnecting`, and the request is tried again: for up to 10 s, or for a worker's lease. A request that has
-   * rejected may still take effect, because its last try goes on waiting.
+   * How long one attempt waits, in milliseconds, while another connection holds the lock of the file. Default 5,000. Then a
+   * source emits `reconnecting`, and the request is retried: for up to 10 s, or for a worker's lease. A request that has
+   * rejected may still take effect, because its last attempt keeps waiting.
    */
   readonly busyTimeoutMs?: number
 }
@@ -58,14 +58,14 @@ export interface SqliteBackendOptions {
  *
  * Throws `InvalidOptionError` for bad options, and `BackendError` if neither package is installed.
  *
- * The file is first opened by the first request. Requests reject with:
+ * The file is not opened until the first request. Requests reject with:
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
  * - `BackendError` if the file or its log was deleted or replaced. The next request opens the file that is now at the path, or
  *   creates an empty one. Reopen your own connections too, because requests reject while one holds the old `-shm` file.
  * - `BackendUnavailableError` if the file stays locked
  * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
  *
- * A worker ends for a lasting fault, such as a corrupt or read-only file. It outlasts a locked file, a full disk and an I/O error.
+ * A worker ends on a permanent error, such as a corrupt or read-only file. It survives a locked file, a full disk and an I/O error.
  *
  * Warns with `MILLRACE_SQLITE_VERSION` if this SQLite can lose a commit, with `MILLRACE_SQLITE_FILE_LOST`, and with
  * `MILLRACE_SQLITE_LONG_READER` when a long read lets the log grow past 40 MB.

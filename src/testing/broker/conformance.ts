@@ -26,15 +26,18 @@ import { Link } from './link.js'
 export interface BrokerConformanceOptions extends TestRunner {
   /** The adapter's name in the test titles. */
   readonly name: string
-  /** Set the queue up for the lease that you get. With the option `server`, connect to `port` on 127.0.0.1 whenever you get one. */
+  /**
+   * Creates the fixture. Set up its queue for the lease that is passed in. With the option `server`, connect to `port` on 127.0.0.1
+   * whenever a port is passed in.
+   */
   readonly open: (leaseMs: number, port?: number) => BrokerFixture | Promise<BrokerFixture>
-  /** The lease of the tests that wait for one. They take about two leases. Default 2,000. Raise it on a slow machine. */
+  /** The lease of the tests that wait for a lease to expire. They take about two leases. Default 2,000. Raise it on a slow machine. */
   readonly leaseMs?: number
   /** Where the broker listens. Adds tests through a proxy, with a slow link and a hung request. Each takes about 5 s. */
   readonly server?: BrokerAddress
-  /** Adds a test of bodies that are no JSON, and of odd ids, keys and headers. The fixture needs `sendOdd`. Default false. */
+  /** Adds a test of bodies that are not JSON, and of odd ids, keys and headers. The fixture needs `sendOdd`. Default false. */
   readonly oddMessages?: boolean
-  /** Adds a test that blocks the event loop for so long, such as 3,000. It has a `describe` of its own, and must run alone. */
+  /** Adds a test that blocks the event loop for this long, such as 3,000. It has a `describe` of its own, and must run alone. */
   readonly blockMs?: number
 }
 
@@ -118,7 +121,7 @@ const LEASE_SCENARIOS: Readonly<Record<string, Scenario>> = {
 }
 
 /**
- * Registers the tests of an adapter with your test runner. They wait for leases in real time, and may run side by side.
+ * Registers the tests of an adapter with your test runner. They wait for leases in real time, and may run concurrently.
  *
  * @example
  * ```ts

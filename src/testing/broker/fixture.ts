@@ -25,7 +25,7 @@ export interface BrokerFixture {
   /** Puts a message with this body into the queue. The body is JSON. May be async. */
   send(body: string): unknown
   /**
-   * For the option `oddMessages`. Puts a message into the queue, with those of its fields that the broker has. Answers `false` if the
+   * For the option `oddMessages`. Puts a message into the queue, with those of its fields that the broker has. Returns `false` if the
    * broker or its client refuses the message. May be async.
    */
   sendOdd?(message: OddMessage): unknown

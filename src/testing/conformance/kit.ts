@@ -18,13 +18,13 @@ export interface TestRunner {
 export interface ConformanceOptions extends TestRunner {
   /** The backend's name in the test titles. */
   readonly name: string
-  /** Makes a new backend on a store of its own. The suite closes it after the test. */
+  /** Creates a new backend on a store of its own. The suite closes it after the test. */
   readonly backend: () => Backend | Promise<Backend>
-  /** Makes another client of the same store, as another process would. Absent if a store can have only one. */
+  /** Creates another client of the same store, as another process would. Absent if a store can have only one. */
   readonly another?: (backend: Backend) => Backend | Promise<Backend>
   /**
-   * The names of all keys or rows that the store keeps for messages of a queue, in whatever state they are; those of
-   * the queue itself (settings, totals) left out. Absent where nobody can look into the store.
+   * Returns the names of all keys or rows that the store keeps for the messages of a queue, in any state. Leave out those of the queue
+   * itself, such as its settings and totals. Omit this option if the store cannot be inspected.
    */
   readonly leftovers?: (backend: Backend, queue: string) => Promise<readonly string[]>
   /**
@@ -37,7 +37,7 @@ export interface ConformanceOptions extends TestRunner {
    * each other, but not beside the others. Default: `it`.
    */
   readonly itConcurrent?: TestRunner['it']
-  /** Chooses the scenarios to register, such as only those that wait for no time. Default: all. */
+  /** Chooses the scenarios to register, such as only those that do not wait for time to pass. Default: all. */
   readonly filter?: (scenario: ScenarioInfo) => boolean
   /**
    * Runs a test on a fake clock, for a backend without I/O. It must replace the global timers, `Date` and `performance.now`,

@@ -24,10 +24,10 @@ export interface CrashSweepReport {
 
 /**
  * Plays a run of your workflow hundreds of times in virtual time. Each case stops or crashes the worker at another point, and
- * lets a new worker go on. The points lie before and after each store call, each step and each effect. Further cases fail each
- * step, or cancel the run there, and then end the worker too. A step also fails after each of its effects, as if the answer was lost.
+ * lets a new worker continue. The points lie before and after each store call, each step and each effect. Further cases fail each
+ * step, or cancel the run there, and then end the worker too. A step also fails after each of its effects, as if the response was lost.
  *
- * Fulfils with the number of cases. Rejects with an `AssertionError` whose `findings` are of the type `CrashFinding`, and with an
+ * Resolves to the number of cases. Rejects with an `AssertionError` whose `findings` are of the type `CrashFinding`, and with an
  * `InvalidOptionError` for a bad option. A forgotten `await` fails the test as it does with `marbles`.
  *
  * While a case plays, the sweep controls `Date` and `Math.random` for your function, its steps and your fakes. A crash does not

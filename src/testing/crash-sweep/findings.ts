@@ -10,7 +10,7 @@ export interface CrashFinding {
    * - `'twice'`: a step has run again, and was not idempotent. Or an effect with `undoneBy` has taken the place of one that
    *   happened although its step failed, or shares its key with another.
    * - `'undo'`: the run has failed or was cancelled, and an effect has stayed or an undo has failed.
-   * - `'stuck'`: the sweep cannot go on. The run does not end, it differs from case to case, or a step waits for real time.
+   * - `'stuck'`: the sweep cannot continue. The run does not end, it differs from case to case, or a step waits for real time.
    * - `'check'`: your `check` or your `outside` has thrown, the undisturbed run has failed, or a result could not be stored.
    */
   readonly kind: 'replay' | 'twice' | 'undo' | 'stuck' | 'check'

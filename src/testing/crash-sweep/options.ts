@@ -21,13 +21,13 @@ export interface SweptOptions<Options = WorkflowOptions, WorkOptions = WorkflowW
 
 /** A sweep of a workflow with the fakes `F`, the input `I` and the result `O`. */
 export interface CrashSweep<F, I, O> extends SweptOptions {
-  /** Makes the fakes of your services, anew for each case. The fakes outlive a worker, as real services do. */
+  /** Creates new fakes of your services for each case. The fakes outlive a worker, as real services do. */
   readonly fakes?: (helpers: FakeHelpers) => F
   /** Returns the function of the workflow. Each worker calls this once, so variables that you declare here die with the worker. */
   readonly workflow: (fakes: F, helpers: WorkerHelpers) => SweptFunction<I, O>
   /** The input of the run. */
   readonly input?: NoInfer<I>
-  /** Plays the rest of your application, from the start of the run. This code never crashes. */
+  /** Simulates the rest of your application, from the start of the run. This code never crashes. */
   readonly outside?: (helpers: OutsideHelpers, fakes: F) => unknown
   /**
    * Called after each case, in real time. Throw if the result is wrong. Look at `status.state` first, because the sweep also
@@ -36,28 +36,30 @@ export interface CrashSweep<F, I, O> extends SweptOptions {
   readonly check?: (result: CaseResult<F, O>) => unknown
   /** Plays only the case with this name. Each finding names its case. */
   readonly only?: string
-  /** The instant at which the run starts, in epoch milliseconds. Default: 1 January 2030. */
+  /** The time at which the run starts, in epoch milliseconds. Default: 1 January 2030. */
   readonly startAt?: number
 }
 
 export interface EffectOptions {
-  /** The idempotency key that the service has got. A second call with this name and this key only returns the first result. */
+  /** The idempotency key that the service has received. A second call with this name and this key only returns the first result. */
   readonly key?: string | undefined
   /**
    * The name of the effect that must follow if the run fails or is cancelled. The sweep also checks that no second effect with an
    * undo takes the place of this one, or shares its key. Default: the effect may stay.
    */
   readonly undoneBy?: string | undefined
-  /** True if the workflow uses this key again on purpose, for example to repeat a charge whose answer it has not got. Default false. */
+  /**
+   * True if the workflow uses this key again on purpose, for example to repeat a charge whose response it has not received. Default false.
+   */
   readonly mayShareKey?: boolean | undefined
 }
 
 export interface FakeHelpers {
   /**
-   * Call this where the real service would change the world. Put the arguments that matter into `name`. `apply` changes the
+   * Call this where the real service would have a side effect. Put the arguments that matter into `name`. `apply` changes the
    * state of your fake, if the fake has any.
    *
-   * Fulfils with the result of `apply`. Rejects, and counts no effect, if `apply` throws. Also rejects if the sweep fails the
+   * Resolves to the result of `apply`. Rejects, and counts no effect, if `apply` throws. Also rejects if the sweep fails the
    * step here, before the effect or after it. Never settles in a worker that has crashed.
    *
    * @example
@@ -66,11 +68,11 @@ export interface FakeHelpers {
    * ```
    */
   readonly effect: <R = void>(name: string, options?: EffectOptions, apply?: () => R | PromiseLike<R>) => Promise<R>
-  /** Fulfils after so many milliseconds of virtual time. */
+  /** Resolves after this many milliseconds of virtual time. */
   readonly sleep: (ms: number) => Promise<void>
 }
 
-/** Make the targets of `run.step`, `run.map` and `run.undo`. Their handlers run in the worker that the sweep ends. */
+/** Helpers that create the targets of `run.step`, `run.map` and `run.undo`. Their handlers run in the worker that the sweep ends. */
 export interface WorkerHelpers {
   readonly task: <I, O>(
     name: string,

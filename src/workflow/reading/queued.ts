@@ -5,7 +5,7 @@ import type { Explanation } from '../../contract/driver.js'
 import type { Host } from '../stored/host.js'
 import { hasBegun, isQueued, type RunRecord } from '../stored/record.js'
 
-/** Why a run waits for its begin, or for a place in which it can go on. */
+/** Why a run is waiting to start, or is waiting for a place in order to continue. */
 export interface Queued {
   /**
    * - `'delay'`: its `delayMs` is not over.

@@ -22,7 +22,7 @@ import { endlessSlotsOf, NEVER, type Timing } from './timing.js'
 
 export interface SlotPolicy {
   /**
-   * The slots to send when they are overdue, after a time without workers, say. `'once'`: the last. `'all'`: each of them.
+   * The slots to send when they are overdue, for example after a period without workers. `'once'`: the last. `'all'`: each of them.
    * `'skip'`: the last, if it is at most `lateMs` late. Default `'once'`.
    */
   readonly missed?: 'once' | 'skip' | 'all'
@@ -36,18 +36,20 @@ export interface SlotPolicy {
   readonly overlap?: 'allow' | 'skip'
 }
 
-/** Give either `cron` or `everyMs`. A schedule of a workflow takes `key` and `priority`, but no `headers` and no `ttlMs`. */
+/** Pass either `cron` or `everyMs`. A schedule of a workflow takes `key` and `priority`, but no `headers` and no `ttlMs`. */
 export type ScheduleOptions = Timing & SlotPolicy & Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'ttlMs'>
 
 // Two names and an instant make the id of a slot, which may have 512 bytes.
 /**
- * The name of a `Schedules` object or of one schedule, in which each `/`, `%` and `@` counts as three bytes. A longer one
+ * The length of the name of a `Schedules` object or of one schedule, in which each `/`, `%` and `@` counts as three bytes. A longer one
  * causes an `InvalidOptionError`.
  * @limit A schedule
  */
 const MAX_NAME_BYTES = 200
 // The id of a run may have 200 bytes. The rest is for the instant, and for the suffix of `runNow`.
-/** Both names together, if the schedule starts a workflow. @limit A schedule */
+/**
+ * The combined length of the name of a `Schedules` object and the name of a schedule, if the schedule starts a workflow. @limit A schedule
+ */
 const MAX_BYTES_IN_RUN = 140
 
 /** A name as a part of an id. Otherwise `a/b` and `c` would meet `a` and `b/c`, and `@request` would make a request. */

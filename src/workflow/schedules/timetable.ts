@@ -13,7 +13,7 @@ export interface Period {
 }
 
 /**
- * The timings whose overdue slots a schedule remembers, if you keep changing it while no worker runs. Older slots are never
+ * The number of timings whose overdue slots a schedule remembers, if you keep changing it while no worker runs. Older slots are never
  * sent.
  * @limit A schedule
  */

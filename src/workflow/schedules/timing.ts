@@ -7,13 +7,13 @@ import { mistakeIn } from './dialects.js'
 
 export type Timing = Recurrence & {
   /**
-   * No slot comes before this instant, in epoch milliseconds. With `everyMs` it is the first slot. Give a fixed instant,
+   * No slot comes before this time, in epoch milliseconds. With `everyMs` it is the first slot. Pass a fixed timestamp,
    * because `Date.now()` would move the slots at each `set`. Slots from before the call of `set` are not sent.
    */
   readonly startAt?: number
   /**
-   * No slot comes after this instant, in epoch milliseconds. A schedule that has ended stays in the store, and a later `endAt`
-   * lets it go on. `set` rejects if no slot lies between `startAt` and `endAt`, and warns with `MILLRACE_SCHEDULE_ENDED` if the
+   * No slot comes after this time, in epoch milliseconds. A schedule that has ended stays in the store, and a later `endAt`
+   * lets it continue. `set` rejects if no slot lies between `startAt` and `endAt`, and warns with `MILLRACE_SCHEDULE_ENDED` if the
    * last slot has passed.
    */
   readonly endAt?: number
@@ -31,7 +31,7 @@ type Recurrence =
        */
       readonly cron: string
       /**
-       * An IANA name such as `'Europe/Berlin'`, and no abbreviation such as `PST`. Default `'UTC'`.
+       * An IANA name such as `'Europe/Berlin'`, not an abbreviation such as `PST`. Default `'UTC'`.
        *
        * A fixed time that the clocks skip has its slot at the jump, unless they jump to midnight, as in America/Nuuk. A fixed
        * time that occurs twice has its slot the first time. A pattern with `*` or `/` in its second, minute or hour follows the
@@ -41,7 +41,10 @@ type Recurrence =
       readonly everyMs?: never
     }
   | {
-      /** The milliseconds between two slots, counted from `startAt`. Without that from 1970, so 3,600,000 means each full hour. */
+      /**
+       * The milliseconds between two slots, counted from `startAt`. Without `startAt`, they count from the Unix epoch, so 3,600,000 means
+       * each full hour.
+       */
       readonly everyMs: number
       readonly cron?: never
       readonly timeZone?: never

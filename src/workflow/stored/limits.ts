@@ -10,60 +10,61 @@ import { enqueueOptions } from '../../contract/rules.js'
 /** How long a run is kept after its end. */
 export const DEFAULT_KEEP_MS = 7 * 86_400_000
 /**
- * The steps of a run. A `map` is one step. Beyond the limit, your function gets a `LimitError`, so go on with `run.restart`.
+ * The number of steps of a run. A `map` is one step. Beyond the limit, your function gets a `LimitError`, so continue with `run.restart`.
  * @limit A workflow
  */
 export const MAX_STEPS = 10_000
 // Each activation moves all open steps.
 /**
- * The open closures, messages and maps of a run. Further ones begin when others have ended. As many waits with a timeout, and as
+ * The number of open closures, messages and maps of a run. Further ones begin when others have ended. As many waits with a timeout, and as
  * many without, may be open beside them. A further wait begins when its value comes, or when another has ended. Its timeout counts
  * from then.
  * @limit A workflow
  */
 export const MAX_OPEN_STEPS = 1_000
-/** The names of all open sleeps of a run. Further sleeps begin when others have ended. @limit A workflow */
+/** The total length of the names of all open sleeps of a run. Further sleeps begin when others have ended. @limit A workflow */
 export const MAX_SLEEP_NAME_BYTES = 500_000
-/** The failed inputs of a `mapSettled` whose reasons the status shows. The function gets all. @limit A workflow */
+/** The number of failed inputs of a `mapSettled` whose reasons the status shows. The function gets all. @limit A workflow */
 export const MAX_SHOWN_FAILURES = 10
-/** The undos of a run. Beyond the limit, your function gets a `LimitError`. @limit A workflow */
+/** The number of undos of a run. Beyond the limit, your function gets a `LimitError`. @limit A workflow */
 export const MAX_UNDOS = 1_000
 /**
- * The values that no step of a run has taken. `send` and `post` reject one more with a `LimitError`. A value counts only once a
+ * The number of values that no step of a run has taken. `send` and `post` reject one more with a `LimitError`. A value counts only once a
  * worker has seen it.
  * @limit A workflow
  */
 export const MAX_VALUES = 1_000
 /**
- * The history of a run with all results, which a replay holds in memory. Beyond the limit, the next step fails with a
+ * The size of the history of a run with all results, which a replay holds in memory. Beyond the limit, the next step fails with a
  * `RunError`. Undos still run.
  * @limit A workflow
  */
 export const MAX_HISTORY_BYTES = 256 * 1024 * 1024
 /**
- * All values that the closures of a run emit, since its start, retry or restart. Beyond the limit, `emit` throws a `RunError`.
+ * The total size of all values that the closures of a run emit, since its start, retry or restart. Beyond the limit, `emit` throws a
+ * `RunError`.
  * @limit A workflow
  */
 export const MAX_STREAM_BYTES = 32 * 1024 * 1024
 // After a cancel, a replay may have to refuse each step of a sound function.
 /**
- * The refused calls of one replay. Then the run fails, because a function that catches each refusal in a loop would freeze its
- * worker.
+ * The number of refused calls in one replay. Beyond the limit, the run fails, because a function that catches each refusal in a loop would
+ * freeze its worker.
  * @limit A workflow
  */
 export const MAX_REFUSALS = 1_000
-/** The names in the option `repeat` of a retry. More cause an `InvalidOptionError`. @limit A workflow */
+/** The number of names in the option `repeat` of a retry. More cause an `InvalidOptionError`. @limit A workflow */
 const MAX_REPEATED_NAMES = 20
 /**
- * The characters of all cursors that the open steps of a run keep for a retry. A job whose cursor does not fit begins anew.
+ * The number of characters in all cursors that the open steps of a run keep for a retry. A job whose cursor does not fit starts over.
  * @limit A workflow
  */
 export const MAX_KEPT_CURSORS = 500_000
 /** The most characters that a record keeps of the reason why an undo has failed. */
 export const MAX_UNDO_REASON = 200
 /**
- * All inputs of a `map`, and likewise all its results. With larger inputs, the step fails and sends no message. An input whose
- * result does not fit counts as failed.
+ * The total size of all inputs of a `map`, and likewise of all its results. With larger inputs, the step fails and sends no message. An
+ * input whose result does not fit counts as failed.
  * @limit A workflow
  */
 export const MAX_MAP_BYTES = 32 * 1024 * 1024
@@ -73,13 +74,13 @@ export const OVERHEAD_PER_INPUT = 64
 export const MAX_INLINE_BYTES = 512
 
 /**
- * The name of a workflow, in which each `/` and `%` counts as three bytes. A longer one causes an `InvalidOptionError`.
+ * The length of the name of a workflow, in which each `/` and `%` counts as three bytes. A longer one causes an `InvalidOptionError`.
  * @limit A workflow
  */
 const MAX_WORKFLOW_NAME_BYTES = 100
-/** The name of a step, counted in the same way. @limit A workflow */
+/** The length of the name of a step, counted in the same way. @limit A workflow */
 const MAX_STEP_NAME_BYTES = 150
-/** The id of a run, counted in the same way. @limit A workflow */
+/** The length of the id of a run, counted in the same way. @limit A workflow */
 const MAX_RUN_ID_BYTES = 200
 
 /** The id of a step holds all three names, and has 512 bytes at most. */

@@ -12,7 +12,7 @@ import { readsOf } from './shared-reads.js'
 
 type Row = ScheduleList['schedules'][number]
 
-/** The schedules in the list. With more, the answer has `hasMore`. @limit The dashboard */
+/** The number of schedules in the list. With more, the response has `hasMore`. @limit The dashboard */
 const MAX_SCHEDULES = 1_000
 const MAX_OWNERS = 100
 

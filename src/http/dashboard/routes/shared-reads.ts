@@ -8,7 +8,7 @@ import { Refusal } from '../../errors.js'
 import type { RouteContext } from '../route.js'
 
 /**
- * The searches, groupings and listings that run at once, each with a page of payloads. One more gets status 429.
+ * The number of searches, groupings and listings that run at once, each with a page of payloads. One more gets status 429.
  * @limit The dashboard
  */
 const MAX_RUNNING_READS = 16

@@ -13,9 +13,9 @@ import { resultErrorIn } from '../../../engine/store/stored-result.js'
 import type { Content, Message, QueueHistory } from '../answers.js'
 import type { Stored } from './scan.js'
 
-/** A payload in a list. A longer one is truncated, and marked as such. @limit The dashboard */
+/** The size of a payload in a list. A longer one is truncated, and marked as such. @limit The dashboard */
 const MAX_LISTED_BYTES = 256
-/** A payload in the view of one message. A longer one is truncated, and marked as such. @limit The dashboard */
+/** The size of a payload in the view of one message. A longer one is truncated, and marked as such. @limit The dashboard */
 const MAX_SHOWN_BYTES = 262_144
 
 export interface View {

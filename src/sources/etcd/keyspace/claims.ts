@@ -24,7 +24,7 @@ import { Progress } from './progress.js'
 
 // The record and a message of 1 MiB then fit one transaction.
 /**
- * The record of the claims that one process or HTTP server holds in one queue. That is about 1,300 claims, and fewer with long
+ * The size of the record of the claims that one process or HTTP server holds in one queue. That is about 1,300 claims, and fewer with long
  * ids. The process gets more only when it settles some.
  * @limit etcd
  */

@@ -32,8 +32,8 @@ import { likelyPlaces, type Messages } from './messages.js'
 
 // `b/` orders the backlogs only by their number of binary digits, so that few claims move a row.
 /**
- * The backlogs that `stats` compares for `largestKeys`. Among more keys, it may miss one whose backlog is up to twice that of a key that
- * it names.
+ * The number of backlogs that `stats` compares for `largestKeys`. Among more keys, it may miss one whose backlog is up to twice that of a
+ * key that it names.
  * @limit etcd
  */
 const COMPARED_BACKLOGS = 64

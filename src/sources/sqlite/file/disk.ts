@@ -3,7 +3,7 @@
  */
 import { statfsSync } from 'node:fs'
 
-/** SQLite leaves so much of its disk free, or an eighth of a smaller disk. @limit A queue */
+/** SQLite leaves this much of its disk free, or an eighth of a smaller disk. @limit A queue */
 const RESERVE_BYTES = 8 * 1024 * 1024
 
 interface Disk {

@@ -44,11 +44,11 @@ export interface ReceiveTerms {
   /** Call this if the broker has taken back its messages, because one was unsettled for too long. The source warns. */
   readonly onTimeout?: (reason: string) => void
   /**
-   * Call this before you release a message that no `receive` has passed on, except at a stop. Returns true only at a concurrency of 0, and
+   * Call this before you release a message that no `receive` has returned, except at a stop. Returns true only at a concurrency of 0, and
    * if the message is far from its delivery limit.
    */
   readonly canSpareDelivery?: ((deliveryCount: number) => boolean) | undefined
-  /** With `redeliversInReleaseOrder`: await it at a stop, before you release the messages that no `receive` has passed on. */
+  /** With `redeliversInReleaseOrder`: await it at a stop, before you release the messages that no `receive` has returned. */
   readonly whenReleased?: (() => Promise<void>) | undefined
 }
 

@@ -33,7 +33,7 @@ export type Wish = {
 
 /** The store applies the fields in this order. A request without fields only reads. */
 export interface BookRequest {
-  /** Earlier permits, as they were used. They can only lower a stored `cost` or `until`. */
+  /** The actual use of earlier permits. They can only lower a stored `cost` or `until`. */
   readonly spent?: readonly Permit[]
   /** Begins a cooldown, unless a longer one runs. 0 ends the cooldown. */
   readonly cooldownMs?: number

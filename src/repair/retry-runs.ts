@@ -10,7 +10,7 @@ import { indexedRuns } from '../workflow/listing/run-index.js'
 
 const RETRIES_AT_ONCE = 25
 
-/** How many runs got each result of `workflow.retry`. `child` counts the child runs: only their parents can be retried. */
+/** The number of runs for each result of `workflow.retry`. `child` counts the child runs: only their parents can be retried. */
 export type RetryCounts = Record<'retrying' | 'undone' | 'finished' | 'unknown' | 'child', number>
 
 /**

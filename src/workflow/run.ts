@@ -18,7 +18,7 @@ interface AfterRetryOption {
    * again, with a new id. `'keep'` gives the function the earlier result. Default: `'keep'`, with the warning `MILLRACE_STEP_KEPT`.
    *
    * A failed job resumes at its cursor. With `'repeat'` it starts over, with the same id. Choose that if the run deletes the output
-   * of a failed job. Without the option, the worker gives the same warning if another step ran after the failure.
+   * of a failed job. Without the option, the worker emits the same warning if another step ran after the failure.
    *
    * A kept step has `isKept` in the status. A step that runs again may have the same name in each round of a loop.
    *
@@ -51,7 +51,7 @@ export interface WaitOptions {
 
 export interface WaitForOptions extends WaitOptions {
   /**
-   * Says where a value goes that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
+   * What happens to a value that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
    * next wait of this name. With `'refuse'` no other wait gets the value, and `workflow.send` resolves to `'finished'`. If no worker
    * has seen the timeout yet, the result is `'sent'`, and the run reports the value as unused.
    *
@@ -191,9 +191,9 @@ export interface Run {
   /** A new UUID at each call. Each replay gets the same ones. */
   uuid(): string
   /**
-   * Lets new code branch around old runs. Returns false in a run that has already passed this point with code that lacked the call, and
-   * otherwise true. The first result for a name holds until the run ends or restarts, also in a loop. After it has returned true, code that
-   * lacks the call leaves the run to other workers.
+   * Marks a change of the workflow's code, so that open runs can keep their old path. Returns false in a run that has already passed this
+   * point with code that lacked the call, and otherwise true. The first result for a name holds until the run ends or restarts, also in a
+   * loop. After it has returned true, code that lacks the call leaves the run to other workers.
    */
   changed(name: string): boolean
   /**

@@ -36,7 +36,7 @@ export abstract class BaseBackend implements Backend {
   protected abstract createDriver(queue: string): QueueDriver
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
-  /** With `isFresh`, no cache may answer. */
+  /** With `isFresh`, no cache may be used. */
   protected abstract queueNames(isFresh?: boolean): Promise<Iterable<string>>
   protected readSpace?(): Promise<StoreSpace | undefined>
   /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */

@@ -109,7 +109,7 @@ export abstract class QueueStorage {
     return Math.ceil(leaseMs)
   }
 
-  /** The first dead letters, for `retention`. A store that deletes them in another way answers with none. */
+  /** The first dead letters, for `retention`. A store that deletes them in another way returns none. */
   oldestDead(limit: number): readonly Message[] {
     return this.list('dead', limit, undefined, 0)
   }

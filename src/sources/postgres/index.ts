@@ -65,7 +65,7 @@ const schemaName: Rule = (value, field) => {
  * The backend's own connections have the `application_name` `millrace`. If your pool has no listener for `'error'`, the backend adds
  * one, because Node would otherwise end the process when the server restarts.
  *
- * Enqueues that a process sends together wait for the lock of their queue if they have more than 20 messages or 64 KiB, or if the
+ * Concurrent enqueues of one process wait for the lock of their queue if they have more than 20 messages or 64 KiB, or if the
  * inbox has 50 entries. `stats()` and `outcome()` wait for it only if they must store the end of a delay or a lease, or a commit of your
  * own transaction. Both first wait for the earlier acks of their own process.
  *

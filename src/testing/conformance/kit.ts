@@ -82,12 +82,12 @@ export interface Bench {
 /** What a waiting scenario gets. */
 export interface WaitingBench extends Bench, Time {}
 
-/** A condition on the features of a backend, or on the verbs of its driver. */
+/** A condition on the features of a backend, or on the methods of its driver. */
 export interface Need {
-  /** Goes on from "only for a backend", as the reason of a skip. */
+  /** Completes the phrase "only for a backend", as the reason of a skip. */
   readonly text: string
   isMet(features: DriverFeatures): boolean
-  /** An optional verb. Only a running test can see whether the driver has it. */
+  /** An optional driver method. Only a running test can see whether the driver has it. */
   readonly verb?: Verb
 }
 

@@ -19,7 +19,7 @@ const BRIEF_MS = [500, 1_500, 4_500, 13_500] as const
 
 /** The part of a bench that only waiting scenarios get. */
 export interface Time {
-  /** A delay, a time to live or a grace that ends during the scenario, but outlasts a few calls: see `briefly`. */
+  /** A delay, a time to live or a grace period that ends during the scenario, but outlasts a few calls: see `briefly`. */
   readonly briefMs: number
   /** A lease that ends during the scenario. It is at least `briefMs`. */
   readonly shortLeaseMs: number

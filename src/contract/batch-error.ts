@@ -6,7 +6,7 @@ const MISPLACED = 'BatchError finds no list named failed. The call is new BatchE
 
 /**
  * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again
- * with smaller batches to find them.
+ * with smaller batches to find the failed messages.
  *
  * Each message of `failed` counts an attempt. The failure policies and `onFailure` get `cause` as its error, and a circuit breaker counts
  * the whole batch as one failure. The handler then runs again with the other messages. If their work is done already, do not throw: call

@@ -2,7 +2,7 @@ import { batch, type Delivery, mergeMap, pipe, rateLimit, retryLater } from 'mil
 import { memoryBackend } from 'millrace/memory'
 import { type MarbleHelpers, type MarbleOptions, marbles, type TestQueue } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
-import { delay, filter, firstValueFrom, from, interval, NEVER, type Observable, of, timer } from 'rxjs'
+import { delay, filter, firstValueFrom, from, interval, lastValueFrom, NEVER, type Observable, of, timer } from 'rxjs'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { failsAfter, failsOnce, takes } from '../support/marbles/handlers.js'
 
@@ -53,6 +53,14 @@ describe('without maxFrames, the clock', () => {
     marbles(async ({ testQueue, scheduler }) => {
       await testQueue('5m a').take()
       expect(scheduler.frame).toBe(5 * MINUTE)
+    }))
+
+  it('follows the last marble of the longest diagram', () =>
+    marbles(async ({ hot, scheduler }) => {
+      const longest = hot('a 10m |')
+      hot('2m b')
+      await lastValueFrom(longest)
+      expect(scheduler.frame).toBe(10 * MINUTE + 1)
     }))
 
   it('runs on for a retry that no diagram names, and says so', async () => {

@@ -33,6 +33,22 @@ describe('the iterator of a source', () => {
     await expectStats(queue, { ready: 1, claimed: 0 })
   })
 
+  it('an abort during return() makes no error for a pending next()', async () => {
+    const { queue, backend } = memoryQueue()
+    await queue.enqueue('a')
+    const claim = backend.inject({ verb: 'claim', kind: 'hold-reply' })
+    const stop = new AbortController()
+    const iterator = queue.source({ signal: stop.signal })[Symbol.asyncIterator]()
+    const next = iterator.next()
+    await claim.reached
+
+    const returned = iterator.return?.()
+    await tick()
+    stop.abort()
+    claim.release()
+    expect(await Promise.all([next, returned])).toMatchObject([{ done: true }, { done: true }])
+  })
+
   it('a claim that the backend refuses ends the loop with its error', async () => {
     const { queue, backend } = memoryQueue()
     await queue.stats()

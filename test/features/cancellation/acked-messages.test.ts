@@ -90,6 +90,13 @@ describe('a job of 90 minutes that acks first', () => {
     }),
   )
 
+  it('does not delay a stop that comes after its end', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, ackFirst, now } = await backlogOf(helpers, 1, JOB_MS)
+      await run(pipe(queue.source({ graceMs: 2_000 }), mergeMap(ackFirst, 1)), { signal: stopAt(JOB_MS + 1_000) })
+      expect(now()).toBe(JOB_MS + 1_000)
+    }))
+
   it('is aborted by a maxLeaseMs that the user has given, with a warning that names it', () =>
     inVirtualTime(async (helpers) => {
       const { queue, seen, warnings, ackFirst } = await backlogOf(helpers, 1, JOB_MS)
@@ -179,7 +186,25 @@ it.each([
   }),
 )
 
-it('a second stop brings the deadline of acked work forward', () =>
+it('a stop does not count a dead letter as an acked message', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings, job } = await backlogOf(helpers, 1, 1)
+    const reject = rx.concatMap((delivery) => delivery.deadLetter('spam').then(() => delivery))
+    await run(pipe(queue.source(), reject, rx.delay(HOUR_MS), mergeMap(job, 1)), { signal: stopAt(1_000) })
+    expect(warnings).not.toContainEqual(expect.stringContaining('acked'))
+  }))
+
+it('autoAck may ack one message for each of 200 lanes without a warning', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, seen, warnings, job } = await backlogOf(helpers, 200, 100)
+    await run(pipe(queue.source({ autoAck: true, until: 'empty' }), rx.delay(10), mergeMap(job, 200)))
+    expect({ done: seen.done, warnings }).toEqual({ done: 200, warnings: [] })
+  }))
+
+it.each([
+  ['brings the deadline of acked work forward', { drainMs: 0 }, 4_000],
+  ['counts its drainMs from the first stop', { drainMs: 3_000 }, 6_000],
+])('a second stop %s', (_, bounds, deadline) =>
   inVirtualTime(async (helpers) => {
     const { queue, seen, ackFirst } = await backlogOf(helpers, 1, HOUR_MS)
     const source = queue.source({ drainMs: 5_000, graceMs: 2_000 })
@@ -187,6 +212,18 @@ it('a second stop brings the deadline of acked work forward', () =>
     await wait(1_000)
     void source.stop()
     await wait(1_000)
-    await source.stop({ drainMs: 0 })
-    expect(seen.abortedAt).toEqual([4_000])
+    await source.stop(bounds)
+    expect(seen.abortedAt).toEqual([deadline])
+  }),
+)
+
+it('a second stop cannot lengthen the wait for an acked message in an operator', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, job, now } = await backlogOf(helpers, 1, 1)
+    const source = queue.source({ autoAck: true, graceMs: 2_000 })
+    pipe(source, rx.delay(HOUR_MS), mergeMap(job, 1)).subscribe()
+    await wait(1_000)
+    void source.stop()
+    await source.stop({ graceMs: 60_000 })
+    expect(now()).toBe(3_000)
   }))

@@ -56,6 +56,14 @@ it('names a dead server', async () => {
   expect((await warning()).message).toContain('ECONNREFUSED')
 })
 
+it('reports a lost connection although the next attempt succeeds', async () => {
+  const rig = new Rig(onTestFinished)
+  const server = await rig.use(startRedis())
+  const { warning } = await idleWorker(rig, server.url)
+  await server.command('CLIENT', 'KILL', 'TYPE', 'pubsub')
+  expect((await warning()).message).toContain('the connection for hints was closed')
+})
+
 it('names a password that the server has begun to ask for', async () => {
   const rig = new Rig(onTestFinished)
   const server = await rig.use(startRedis())
@@ -84,9 +92,14 @@ it('warns again if the server comes back, and refuses the password', async () =>
   const rig = new Rig(onTestFinished)
   const server = await rig.use(startRedis())
   await server.command('ACL', 'SETUSER', 'worker', 'on', '>old', '~*', '&*', '+@all')
-  const { warning } = await idleWorker(rig, `redis://worker:old@127.0.0.1:${server.port}`)
+  const { clock, warning } = await idleWorker(rig, `redis://worker:old@127.0.0.1:${server.port}`)
   await server.kill()
   await warning()
+
+  // One more attempt finds no server. That is no reason for a second warning.
+  const pause = () => clock.delays.find((ms) => ms <= 2_000)
+  clock.advance(pause())
+  await until('the attempt has failed', () => pause() !== undefined)
   await server.restart()
   expect((await warning(2)).message).toMatch(/WRONGPASS.* restart this process/)
 })

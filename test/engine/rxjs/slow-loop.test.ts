@@ -103,7 +103,7 @@ it('a group that begins while the loop is busy gets its first message', () =>
     const source = queue.source({ until: 'empty', credit: 4 })
     for await (const result of pipe(
       source,
-      rx.delayWhen(({ payload }) => rx.timer(10 * payload)),
+      rx.concatMap((delivery) => wait(10).then(() => delivery)),
       rx.groupBy(({ id }) => id),
       rx.mergeMap(concatMap(charge)),
     )) {

@@ -53,7 +53,7 @@ class OperatorBuffer implements AckedBuffer {
   get isWaiting(): boolean {
     if (this.#size === 0) return false
     if (this.#until && !this.#until.closed) return true
-    this.#until = this.hasHandler() ? waitAt(this.chain)?.until : undefined
+    this.#until = this.#findWait()
     this.#until?.add(() => this.owner.onChange())
     return this.#until !== undefined
   }

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { compare } from './compare.js'
+import { compareChains } from './compare-chains.js'
 
 it.each([
   ['a quota upstream of oneAtATime, downstream of a merge', 382, 'no more paid calls'],
@@ -29,6 +30,13 @@ it.each([
 ])('finds a runWorker that $fault', async (planted) => {
   const all = await compare([NEWEST, TODAY], [4, 8, 12, 16], planted)
   expect(all.flatMap(({ regressions }) => regressions.map(({ rule }) => rule))).toContain(planted.rule)
+})
+
+it('finds in the chains that 0.14.0 aborts acked work at an end, and stops later than 0.13.0', async () => {
+  const { broken } = await compareChains(['bfeafa80', 'dfe95eff'], { from: 1, count: 3_000 })
+  expect(Object.keys(broken)).toEqual(
+    expect.arrayContaining(['an end aborts nothing', "a sink's own stop ends in time"]),
+  )
 })
 
 it('finds no difference between a release and itself, with other jitter', async () => {

@@ -6,6 +6,7 @@
  *   play.ts      plays it on one release, with the memory store of that release
  *   rules.ts     compares the outcomes
  *   accepted.ts  the regressions of the working tree that stay, and why
+ *   compare-chains.ts  does the same for chains of RxJS operators around a handler
  *   print.ts     the output of `npm run simulate -- --compare`
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
@@ -100,6 +101,7 @@ function runOn<Result>(root: string, program: string, order: object, planted?: P
   const alias = {
     millrace: join(root, 'src/index.ts'),
     'millrace/memory': join(root, 'src/sources/memory/index.ts'),
+    'millrace/testing': join(root, 'src/testing/index.ts'),
     'millrace/workflow': join(root, 'src/workflow/index.ts'),
   }
   const plugins = planted ? [planting(planted)] : []

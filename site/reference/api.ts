@@ -19,6 +19,7 @@ import { inTiers } from './tiers.js'
 
 /** These types are not exported, so the reference spells each out where it is used. */
 const INLINED = [
+  'AllMapBatchOptions',
   'AllMapPartsOptions',
   'Answer',
   'Argument',

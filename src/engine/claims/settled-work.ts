@@ -28,12 +28,12 @@ export interface Busy {
 
 /** The acked messages that one operator has got, and has not passed on. See `../rxjs/acked-buffers.ts`. */
 export interface AckedBuffer {
-  /** Whether the operator is about to pass a message on. */
-  readonly isWaiting: boolean
-  /** Whether the operator may pass a message on some time, as `bufferCount` may. */
-  readonly mayHold: boolean
   /** A warning has counted its messages. */
   readonly isDropped: boolean
+  /** Returns whether the operator is about to pass a message on. If so, calls the owner's `onChange` after that wait. */
+  awaitNext(): boolean
+  /** Returns whether the operator may pass one on some time, as `bufferCount` may. If so, calls `onChange` at its end. */
+  awaitEnd(): boolean
   /** One message has gone on. */
   leave(): void
   /** Counts the messages as dropped, if the operator still holds some. */
@@ -151,7 +151,7 @@ export class SettledWork {
 
   /** Resolves when no work runs, and no operator is about to pass an acked message on. Only a cancel bounds that wait. */
   async whenIdle(): Promise<void> {
-    while (this.#running.size > 0 || this.#awaitsBuffer) {
+    while (this.#running.size > 0 || this.#awaitBuffers()) {
       this.#setAlarm()
       this.#changed ??= deferred()
       await this.#changed.promise
@@ -163,8 +163,10 @@ export class SettledWork {
   }
 
   /** After an end the consumer waits for each buffer, only to stay within reach of a cancel. A cancel need not. */
-  get #awaitsBuffer(): boolean {
-    return !this.isOverdue && [...this.buffers].some((each) => each.isWaiting || (!this.isCancelled && each.mayHold))
+  #awaitBuffers(): boolean {
+    return (
+      !this.isOverdue && [...this.buffers].some((each) => each.awaitNext() || (!this.isCancelled && each.awaitEnd()))
+    )
   }
 
   #setAlarm(): void {

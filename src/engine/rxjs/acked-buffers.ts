@@ -50,7 +50,7 @@ class OperatorBuffer implements AckedBuffer {
     readonly hasHandler: () => boolean,
   ) {}
 
-  get isWaiting(): boolean {
+  awaitNext(): boolean {
     if (this.#size === 0) return false
     if (this.#until && !this.#until.closed) return true
     this.#until = this.#findWait()
@@ -58,7 +58,7 @@ class OperatorBuffer implements AckedBuffer {
     return this.#until !== undefined
   }
 
-  get mayHold(): boolean {
+  awaitEnd(): boolean {
     if (!waitAt(this.chain) && !this.#isFilled) return false
     if (!this.#isWatchingOutput) this.chain[1]?.add(() => this.owner.onChange())
     this.#isWatchingOutput = true

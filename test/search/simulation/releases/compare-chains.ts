@@ -22,7 +22,7 @@ export async function compareChains(releases: readonly [string, string], order: 
   return sortDifferences(earlier, later, order.from)
 }
 
-export function sortDifferences(earlier: readonly Seen[], later: readonly Seen[], from: number): Differences {
+function sortDifferences(earlier: readonly Seen[], later: readonly Seen[], from: number): Differences {
   const differences: Differences = { kinds: {}, broken: {} }
   for (const [index, before] of earlier.entries()) {
     const [seed, after] = [from + index, later[index]]

@@ -1,9 +1,10 @@
 /**
- * The processor time of each feature beside the last release, at a usual size and at ten times that.
+ * The processor time of each feature beside the better of the last two releases, as its keys, groups, lanes or batches grow.
  *
- * The default run is in memory and on Redis. Words choose the stores and the loads of `support/release/features.ts`, as
- * in `release memory fan-out` or `release postgres`. `--commit` names another build. A ratio of 1.5 or more is marked.
- * Processor time suffers little from a busy machine, but confirm a marked load by running it alone.
+ * The default run is in memory and on Redis. Words choose the stores, and the dimensions or the loads of
+ * `support/release/features.ts`, as in `release memory groups` or `release postgres fan-out`. `--commit A,B` names other earlier
+ * builds, and `--subject C` measures a commit instead of the working tree. A ratio of 1.5 or more is marked.
+ * Processor time suffers little from a busy machine, but confirm a marked load by running it alone, with `--rounds 21`.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/support/releases/live/build-release.js'
@@ -11,8 +12,8 @@ import { headerOf } from './support/header.js'
 import { installServers } from './support/peers.js'
 import { STORES, type Store } from './support/recommended/stores.js'
 import type { Verbs } from './support/release/feature-process.js'
-import { FEATURES, type Feature, LANES } from './support/release/features.js'
-import { buildInTemp, LAST_RELEASE } from './support/release/last.js'
+import { FEATURES, LANES } from './support/release/features.js'
+import { buildInTemp, LAST_RELEASE, RELEASE_BEFORE_LAST } from './support/release/last.js'
 import { Remote } from './support/remote.js'
 import { formatNumber, formatTable } from './support/report.js'
 import { pairedRatio, quantile } from './support/statistics.js'
@@ -21,22 +22,34 @@ import { chosenOf, isTrial, refuseUnknown, scaled } from './support/trial.js'
 const STORE_NAMES = ['memory', 'sqlite', 'redis', 'postgres'] as const
 type StoreName = (typeof STORE_NAMES)[number]
 
-const SIZES = [scaled(100), 10 * scaled(100)]
+const SIZES = [1, 10, 100].map((times) => times * scaled(100))
+/** The largest size would take minutes for each load on a server or a disk. */
+const STORED_SIZES = SIZES.slice(0, -1)
 const MARKED_RATIO = 1.5
 /** A round repeats a load until it has taken this processor time, so that one garbage collection changes little. */
 const ROUND_US = scaled(80_000)
 const ROUNDS = isTrial ? 1 : 3
 /** A ratio from `DOUBTFUL_RATIO` on gets more rounds, because the compiler and the collector can double a short round. */
 const [DOUBTFUL_RATIO, DOUBTFUL_ROUNDS] = [1.25, isTrial ? 1 : 9]
-/** No further round of a size begins after this time. */
-const MAX_MS = 10_000
+/** No further round of a size begins after this time, unless `--rounds` asks for it. */
+const MAX_MS = 5_000
 
 const { values: options, positionals: words } = parseArgs({
-  options: { commit: { type: 'string', default: LAST_RELEASE } },
+  options: {
+    commit: { type: 'string', default: `${LAST_RELEASE},${RELEASE_BEFORE_LAST}` },
+    subject: { type: 'string' },
+    rounds: { type: 'string', default: '1' },
+  },
   allowPositionals: true,
 })
-const features = Object.keys(FEATURES) as Feature[]
-refuseUnknown(words, [...STORE_NAMES, ...features])
+refuseUnknown(words, [...STORE_NAMES, ...new Set(FEATURES.flatMap(({ dimension, name }) => [dimension, name]))])
+const named = FEATURES.filter(({ dimension, name }) => words.includes(dimension) || words.includes(name))
+const features = named.length > 0 ? named : FEATURES
+const commits = options.commit.split(',')
+const subject = options.subject ?? 'today'
+const minRounds = Number(options.rounds)
+if (!Number.isInteger(minRounds) || minRounds < 1)
+  throw new RangeError(`--rounds must be a positive integer, not ${options.rounds}`)
 
 /** One build, with its own process and its own server. */
 interface Side {
@@ -54,7 +67,7 @@ async function startSide(root: string, name: StoreName): Promise<Side> {
 }
 
 /** Opens a load on an empty store. Returns the function that closes it. */
-async function open({ root, name, store, process }: Side, feature: Feature, size: number): Promise<() => unknown> {
+async function open({ root, name, store, process }: Side, feature: string, size: number): Promise<() => unknown> {
   const { target, remove } = await store.newPlace(`bench_${++places}`)
   await process.ask('open', { root, store: name, backendArgs: target ? [target] : [] }, feature, size)
   return () => process.ask('close').then(remove)
@@ -73,56 +86,73 @@ async function runRound({ store, process }: Side, size: number): Promise<number>
   return us / operations
 }
 
-/** Both builds run at the same time, so a busy machine slows down both. */
-async function compare(sides: readonly Side[], feature: Feature, size: number): Promise<[number, number, number]> {
-  const closers = await Promise.all(sides.map((side) => open(side, feature, size)))
-  const runBoth = (): Promise<number[]> => Promise.all(sides.map((side) => runRound(side, size)))
-  // The usual size comes first, and warms the code up for both sizes.
-  if (size === SIZES[0] && !isTrial) await runBoth()
-  const [today, earlier]: [number[], number[]] = [[], []]
-  const endsAt = performance.now() + MAX_MS
-  let ratio: number
-  do {
-    const [own = 0, other = 0] = await runBoth()
-    today.push(own)
-    earlier.push(other)
-    ratio = pairedRatio(today, earlier).median
-  } while (today.length < (ratio < DOUBTFUL_RATIO ? ROUNDS : DOUBTFUL_ROUNDS) && performance.now() < endsAt)
-  await Promise.all(closers.map((close) => close()))
-  return [quantile(today, 0.5), quantile(earlier, 0.5), ratio]
+interface Comparison {
+  /** The µs of each side for one operation. */
+  readonly costs: readonly number[]
+  /** Of the first side to the best of the others. */
+  readonly ratio: number
 }
 
-/** Prints the table of one store, and returns its marked loads. */
-async function report(name: StoreName, roots: readonly string[]): Promise<string[]> {
-  const sides = await Promise.all(roots.map((root) => startSide(root, name)))
-  const rows = [['', ...SIZES.flatMap((size) => [`${size}: today`, options.commit, 'ratio'])]]
+/** All builds run at the same time, so a busy machine slows down all. */
+async function compare(sides: readonly Side[], feature: string, size: number): Promise<Comparison> {
+  const closers = await Promise.all(sides.map((side) => open(side, feature, size)))
+  const runAll = (): Promise<number[]> => Promise.all(sides.map((side) => runRound(side, size)))
+  // The smallest size comes first, and warms the code up for all sizes.
+  if (size === SIZES[0] && !isTrial) await runAll()
+
+  const rounds: number[][] = []
+  const costsOf = (side: number): number[] => rounds.map((round) => round[side] as number)
+  const endsAt = performance.now() + MAX_MS
+  const isUnsure = (ratio: number): boolean =>
+    rounds.length < (ratio < DOUBTFUL_RATIO ? ROUNDS : DOUBTFUL_ROUNDS) && performance.now() < endsAt
+  let ratio: number
+  do {
+    rounds.push(await runAll())
+    ratio = Math.max(...commits.map((_, index) => pairedRatio(costsOf(0), costsOf(index + 1)).median))
+  } while (rounds.length < minRounds || isUnsure(ratio))
+
+  await Promise.all(closers.map((close) => close()))
+  return { costs: sides.map((_, side) => quantile(costsOf(side), 0.5)), ratio }
+}
+
+/** Prints a table for each dimension on one store, and returns the marked loads. */
+async function report(store: StoreName, roots: readonly string[]): Promise<string[]> {
+  const sides = await Promise.all(roots.map((root) => startSide(root, store)))
+  const sizes = store === 'memory' ? SIZES : STORED_SIZES
   const marked: string[] = []
-  for (const feature of chosenOf(words, features)) {
-    const row: string[] = [feature]
-    for (const size of SIZES) {
-      const [today, earlier, ratio] = await compare(sides, feature, size)
+
+  async function rowOf(feature: string): Promise<string[]> {
+    const row = [feature]
+    for (const size of sizes) {
+      const { costs, ratio } = await compare(sides, feature, size)
       const isMarked = ratio >= MARKED_RATIO
-      if (isMarked) marked.push(`${name} ${feature} at ${size}`)
-      row.push(formatNumber(today), formatNumber(earlier), `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
+      if (isMarked) marked.push(`${store} ${feature} at ${size}`)
+      row.push(...costs.map(formatNumber), `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
     }
-    rows.push(row)
+    return row
+  }
+
+  for (const dimension of new Set(features.map((feature) => feature.dimension))) {
+    const rows = [['', ...sizes.flatMap((size) => [`${size}: ${subject}`, ...commits, 'ratio'])]]
+    for (const feature of features) if (feature.dimension === dimension) rows.push(await rowOf(feature.name))
+    console.log(`\n## ${store}, by ${dimension}\n\n${formatTable(rows)}`)
   }
   await Promise.all(sides.map((side) => side.process.end()))
-  console.log(`\n## ${name}\n\n${formatTable(rows)}`)
   return marked
 }
 
 installServers()
-const roots = [ROOT, buildInTemp(options.commit)]
+const roots = [options.subject ? buildInTemp(options.subject) : ROOT, ...commits.map(buildInTemp)]
 console.log(
   headerOf({
-    title: `The processor time of each feature, today and in ${options.commit}`,
+    title: `The processor time of each feature: ${subject} beside ${commits.join(' and ')}`,
     payload: '200 bytes of JSON; a number for a step',
     durability: 'SQLite and PostgreSQL wait for the disk, and Redis has no persistence',
     packages: ['millrace', 'rxjs'],
     notes: [
-      `A load has ${SIZES.join(' or ')} operations, such as messages or steps, and mostly ${LANES} lanes of empty handlers.`,
+      `A load of size n has n operations, such as messages or steps, and n of its dimension. Otherwise it has ${LANES} lanes.`,
       'A figure is the µs of the process and its server for one operation, as the median of the rounds.',
+      'A ratio compares with the better earlier build.',
     ],
     scenarios: [],
   }),

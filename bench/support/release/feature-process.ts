@@ -1,6 +1,6 @@
 /** Runs the loads of `features.ts` with one build, one after the other. So the code that they share stays warm. */
 import { serve } from '../remote.js'
-import { FEATURES, type Feature, LANES } from './features.js'
+import { FEATURES, type Feature } from './features.js'
 import type { Build, Round } from './loads.js'
 import { openBuild, type Target } from './open-build.js'
 
@@ -9,10 +9,10 @@ let build: Build
 let round: Round
 
 const verbs = {
-  async open(target: Target, feature: Feature, count: number): Promise<void> {
+  async open(target: Target, feature: string, size: number): Promise<void> {
     stop = new AbortController()
     build = await openBuild(target, stop.signal)
-    round = await FEATURES[feature](build, LANES, count)
+    round = await (FEATURES.find(({ name }) => name === feature) as Feature).open(build, size)
   },
 
   async prepare(): Promise<void> {

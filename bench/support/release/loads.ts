@@ -121,7 +121,7 @@ export const working: Load = ({ queue }, concurrency, count) => ({
   },
 })
 
-export const KEYS = 50
+const KEYS = 50
 
 type KeySettings = Pick<QueueOptions<Payload>, 'perKey'>
 

@@ -121,7 +121,8 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     assertDelivery(delivery, 'merge')
     const { held } = delivery
     // The answer of a backend that was down comes late, when another input has served the lane.
-    // The one message of a long poll waits for the next lane instead. So does one that an RxJS operator has had: it may be acked.
+    // The one message of a long poll waits for the next lane instead.
+    // So does a message that an RxJS operator has had, because it may be acked.
     const isSurplus = this.#deliveries.demand === 0
     if (isSurplus && !(held.isSeen && !held.isStaged) && !releaseCostsDelivery(held.queue)) held.release()
     else {

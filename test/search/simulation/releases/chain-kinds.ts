@@ -35,6 +35,13 @@ const KINDS: Record<string, Explains> = {
     plan.ack !== 'last' && endsEarly(plan),
 }
 
-export function kindOf(plan: Plan, before: Seen, after: Seen): string | undefined {
-  return Object.keys(KINDS).find((name) => KINDS[name](plan, before, after))
+/** The kinds that 0.14.0 has brought. */
+const SINCE_0_13: Record<string, Explains> = {
+  'take waits for its messages in later operators': endsEarly,
+  'a cancel reaches all user code': (_, before, after) => before.isCancelled || after.isCancelled,
+}
+
+export function kindOf(release: string, plan: Plan, before: Seen, after: Seen): string | undefined {
+  const kinds = release === 'bfeafa80' ? { ...KINDS, ...SINCE_0_13 } : KINDS
+  return Object.keys(kinds).find((name) => kinds[name](plan, before, after))
 }

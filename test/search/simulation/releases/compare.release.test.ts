@@ -35,7 +35,7 @@ it.each([
 it('finds in the chains that 0.14.0 aborts acked work at an end, and stops later than 0.13.0', async () => {
   const { broken } = await compareChains(['bfeafa80', 'dfe95eff'], { from: 1, count: 3_000 })
   expect(Object.keys(broken)).toEqual(
-    expect.arrayContaining(['an end aborts nothing', "a sink's own stop ends in time"]),
+    expect.arrayContaining(['an end aborts nothing', 'no work begins after the deadline']),
   )
 })
 

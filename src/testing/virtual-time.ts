@@ -113,7 +113,10 @@ export class VirtualTime extends TestScheduler {
     const { frameTimeFactor } = TestScheduler
     TestScheduler.frameTimeFactor = 1
     // Not `now()`: the sum with `startAt` rounds a fraction of a millisecond, and RxJS would then find no timer due.
-    const frames = { now: () => this.frame, schedule: this.schedule.bind(this) }
+    const frames = {
+      now: () => this.frame,
+      schedule: (run: () => void, ms: number) => this.schedule(() => runIfDue(run), ms),
+    }
     const { immediate, interval, timeout } = this['createDelegates'].call(frames)
     immediateProvider.delegate = immediate
     intervalProvider.delegate = interval
@@ -197,6 +200,15 @@ export class VirtualTime extends TestScheduler {
     if (due.some(({ frame }) => frame === undefined)) this.#horizon.warnOfDueWork()
     for (const { resolve } of due) resolve()
     return due.length > 0
+  }
+}
+
+/** RxJS lets the turn of one timer run another that is due too. If that one ends the first, a turn is left without a timer. */
+function runIfDue(run: () => void): void {
+  try {
+    run()
+  } catch (error) {
+    if ((error as Error | undefined)?.message !== 'Expected a due immediate or interval') throw error
   }
 }
 

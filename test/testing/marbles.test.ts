@@ -2,7 +2,7 @@ import { delay as realDelay } from 'abort-controller-x'
 import { batch, consume, type Delivery, drain, mergeMap, pipe, Queue, retryLater } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { defer, delay, firstValueFrom, NEVER, of, throwError, timer } from 'rxjs'
+import { defer, delay, firstValueFrom, interval, merge, NEVER, of, take, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { takes } from '../support/marbles/handlers.js'
 import { tick } from '../support/wait.js'
@@ -297,3 +297,8 @@ describe('a pipeline of the user', () => {
       ).toBe('(ab|)')
     }))
 })
+
+it('a timer may end another timer that is due in the same frame', () =>
+  marbles(({ expectObservable }) => {
+    expectObservable(merge(interval(2), timer(4)).pipe(take(2))).toBe('--a-(b|)', { a: 0, b: 1 })
+  }))

@@ -43,7 +43,11 @@ function factsOf(plan: Plan, outcome: Outcome) {
     isShared,
     /** A `share` hides the sink from a source that subscribes later. */
     isHidden: names.includes('share') && (plan.source !== 'one' || names.includes('subscribeOn')),
-    mayMiscount: isShared || (isHandlerUnknown && upstream.some(({ hides }) => hides)),
+    // `takeWhile` may leave in the middle of a buffer, whose messages then drop one by one.
+    mayMiscount:
+      isShared ||
+      (names.includes('takeWhile') && plan.upstream.some(([name]) => name === 'bufferTime')) ||
+      (isHandlerUnknown && upstream.some(({ hides }) => hides)),
     source: SOURCES[plan.source],
     isCancelled,
     endsEarly: isCancelled || upstream.some(({ endsEarly }) => endsEarly),

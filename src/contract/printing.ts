@@ -35,7 +35,7 @@ export function printAs<T extends object>(
 
 /**
  * The members of an inner object that a public one has as a field. `log.info(delivery)` of pino and `{ ...delivery }` read the fields one
- * by one, and so pass `printAs` by.
+ * by one, and so bypass `printAs`.
  */
 export const UNPRINTED = { toJSON: (): undefined => undefined, [INSPECT]: (): string => '[internal]' }
 

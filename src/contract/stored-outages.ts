@@ -21,7 +21,7 @@ export interface KeyFailure {
    * now.
    */
   readonly isNew: boolean
-  /** The key closes for this long: now, and again at each claim of one of its messages. With 0 the key stays open. */
+  /** How long the key is blocked, now and after each claim of one of its messages. With 0 it is not blocked. */
   readonly probeMs: number
 }
 

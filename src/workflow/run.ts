@@ -106,7 +106,7 @@ export interface DoOptions extends AfterAbortOption, AfterRetryOption {
  * Millrace detects these mistakes of a function:
  *
  * - It awaits its own I/O or timer while no step is open. The run is blocked, and `onFailure` gets the error.
- * - It calls a step after such an await. The step never begins. While a closure runs, the call throws a `RunError`. Otherwise
+ * - It calls a step after such an await. The step never begins. While a callback of `run.do` runs, the call throws a `RunError`. Otherwise
  *   the call stays pending, and `onFailure` gets an error that names the step.
  * - A closure calls a step. The closure gets a `RunError`, and is not retried.
  * - It returns without awaiting a step. The step is cancelled, or never begins and causes the warning `MILLRACE_STEP_SKIPPED`.

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
 import { brokenLinksOf, documentsIn } from '../../support/house/documents.js'
@@ -50,10 +50,10 @@ it('holds the whole manual, with links that work there', () => {
 })
 
 it('brings only the packages that we have chosen', () => {
-  const { packages } = JSON.parse(readFileSync(join(bare.folder, 'package-lock.json'), 'utf8'))
-  const names = Object.keys(packages)
-    .filter(Boolean)
-    .map((path) => path.replace('node_modules/', ''))
+  const namesIn = (folder: string) => readdirSync(join(bare.folder, 'node_modules', folder))
+  const names = namesIn('.')
+    .filter((name) => !name.startsWith('.'))
+    .flatMap((name) => (name.startsWith('@') ? namesIn(name).map((inner) => `${name}/${inner}`) : name))
   const ours = ['@hono/node-server', '@standard-schema/spec', 'abort-controller-x', 'commander', 'croner', 'hono']
   expect(names).toEqual([...ours, 'millrace', 'rxjs', 'tslib'])
 })

@@ -125,6 +125,7 @@ function untilListed(plans, work: (options: object) => Promise<unknown>): Promis
 
 /** Each consumer goes on when the lock has ended. */
 export const CONSUMERS = {
+  'Queue.watch': ({ orders }) => firstValueFrom(orders.watch('done')),
   collect: async ({ orders }) => (await collect(handled(orders))).length,
   consume: ({ orders }) => consume(backlogOf(orders), () => {}),
   drain: ({ orders }) => drain(handled(orders)),

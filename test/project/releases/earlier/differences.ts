@@ -18,6 +18,10 @@ const CURES_OF_A_STALL = [
   'waits for a second delivery gets a warning that names credit',
 ]
 const DELAYS_THAT_ARE_NO_NUMBERS = ['a delay of NaN means at once', 'a delay of Infinity means at once']
+const STRICT_PROGRESS = [
+  'a refusal of the default codec names the option that helps',
+  'is refused by name, and costs nothing else progress',
+]
 
 export const DIFFERENCES: readonly Difference[] = [
   {
@@ -373,5 +377,21 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, DELAYS_THAT_ARE_NO_NUMBERS])),
     reason: 'The tests expect that such a delay means at once, which used up all attempts in no time.',
     line: 'A retry delay that is not a finite number',
+  },
+  {
+    tests: Object.fromEntries(WITH_CLOSURES.map((release) => [release, STRICT_PROGRESS])),
+    reason: 'The tests expect that a Date in a progress throws, which could end the worker.',
+    line: '`delivery.progress` no longer throws',
+  },
+  {
+    tests: { dfe95eff: ['says why a message is where it is', 'names only ways that are tested here'] },
+    reason: 'The tests expect the old words of `millrace why`, and of the comment of a warning.',
+    line: 'Some warning and error messages have changed',
+  },
+  {
+    tests: { dfe95eff: ['a killSignal during the drain starts no next step'] },
+    reason:
+      'The test expects a call in flight at its stop. But a handler now waits for the loop that reads its results.',
+    line: 'A slow loop now holds the handler back',
   },
 ]

@@ -163,13 +163,13 @@ it('documents each verb and each route', () => {
 it('gives a limit its unit, and a finding its comment and its remedy', () => {
   expect(read('reference/limits.md')).toMatch(/^\| 256\sMiB \| .*history/m)
   expect(read('reference/findings.md')).toMatch(
-    /`paused`\n\nThe queue .*\n\n> The queue is paused.*\n>\n> \*\*Remedy:\*\* Resume/,
+    /`paused`\n\nThe queue (.+\n)+\n> The queue is paused.*\n>\n> \*\*Remedy:\*\* Resume/,
   )
 })
 
 it('gives a warning its meaning, and the way to turn it off', () => {
   expect(read('reference/warnings.md')).toMatch(
-    /`MILLRACE_FAILED`\n\nAn attempt .*\n\n\*\*Intended:\*\* pass `onFailure`/,
+    /`MILLRACE_FAILED`\n\nAn attempt (.+\n)+\n\*\*Intended:\*\* pass `onFailure`/,
   )
 })
 
@@ -259,7 +259,7 @@ it.each(['', 'docs/guarantees.html', 'docs/manual/operators.html', 'reference/ap
 
 it('shows the outline of a long page beside its text on a laptop', async () => {
   const page = await open('docs/manual/outages.html')
-  const entry = await page.locator('.aside').getByRole('link', { name: 'Circuit breaker' }).boundingBox()
+  const entry = await page.locator('.aside').getByRole('link', { name: 'A broken host or a bad deploy' }).boundingBox()
   const text = await page.locator('main').boundingBox()
 
   expect(entry.x).toBeGreaterThan(text.x + text.width)

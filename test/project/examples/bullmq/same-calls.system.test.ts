@@ -301,7 +301,7 @@ describe('crashes and stops', () => {
     await app.add('mail', 'm')
     for (const _ of [1, 2]) await crash(app)
     await workOff(app, succeed)
-    expect((await app.get('m')).state).toBe(differs(app, 'outlasts more crashes', { BullMQ: 'dead', Millrace: 'done' }))
+    expect((await app.get('m')).state).toBe(differs(app, 'survives more crashes', { BullMQ: 'dead', Millrace: 'done' }))
   })
 
   const withoutGrace = { worker: { millrace: { graceMs: 0 } } }

@@ -89,7 +89,7 @@ async function runRound({ store, process }: Side, size: number): Promise<number>
 interface Comparison {
   /** The µs of each side for one operation. */
   readonly costs: readonly number[]
-  /** Of the first side to the best of the others. */
+  /** The ratio of the first side to the best of the others. */
   readonly ratio: number
 }
 

@@ -3,7 +3,7 @@
  * `../claims/settled-work.ts`, waits for them, and warns if a cancel drops some.
  *
  * Each message counts at the last operator that has got it. That operator may also have dropped the message, as
- * `filter` does. So a count matters only while its operator waits for something, or has a buffer.
+ * `filter` does. So a count matters only while its operator has a timer, an inner Observable or a buffer.
  */
 import type { Subscription } from 'rxjs'
 import type { HeldClaim } from '../claims/held-claim.js'
@@ -17,7 +17,7 @@ export class AckedBuffers {
   /** By the operator's input, and then by the owner, because a `merge` may join several consumers. */
   readonly #buffers = new WeakMap<Link, WeakMap<SettledWork, OperatorBuffer>>()
 
-  /** Until a handler is known, the code in an operator may be the work itself. */
+  /** `hasHandler` says whether the pipeline has shown a handler. Without one, the code in an operator may be the work itself. */
   constructor(readonly hasHandler: () => boolean) {}
 
   /** The first subscriber of this chain gets an acked message. */

@@ -289,14 +289,17 @@ const BY_GROUPS: Loads = {
       ),
     KEYED,
   ),
-  'auto-ack-groups': pipeline(
-    (source, { concatMap, count }, done) =>
-      source.pipe(
-        rx.take(count),
-        rx.groupBy(({ key }) => key),
-        rx.mergeMap((group) => group.pipe(concatMap(done))),
+  // Under `runWorker`, the reports of 0.14.0 on 10,000 steps leave no time for the work.
+  'auto-ack-groups': consuming(
+    (queue, done, { millrace: { concatMap, drain }, count }) =>
+      drain(
+        queue.source({ autoAck: true }).pipe(
+          rx.take(count),
+          rx.groupBy(({ key }) => key),
+          rx.mergeMap((group) => group.pipe(concatMap(done))),
+        ),
       ),
-    { ...KEYED, ...AUTO_ACK },
+    KEYED,
   ),
 }
 

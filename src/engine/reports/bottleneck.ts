@@ -70,7 +70,8 @@ function findSaturated(readings: Readings): Reading | undefined {
 
 /** No step is saturated. One may still set the pace, together with the store or with its neighbour. */
 function findPacing(suspects: Readings, readings: Readings, isStarved: boolean): Finding | undefined {
-  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, readings)
+  const sources = readings.filter(isSource)
+  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources, readings)
   const slowest = highest(suspects, (reading) => loadOf(reading) + storeShareOf(reading))
   if (!slowest) return undefined
   const storeShare = storeShareOf(slowest)
@@ -82,9 +83,9 @@ function findPacing(suspects: Readings, readings: Readings, isStarved: boolean):
 }
 
 /** The share of its time in which a step waits for the claims of its own source. */
-function claimShareOf(reading: Reading, readings: Readings): number {
-  const sources = readings.filter((each) => isSource(each) && readerOf(each, readings) === reading)
-  return Math.min(reading.step.waiting - reading.settling, Math.max(0, ...sources.map(({ step }) => step.working)))
+function claimShareOf(reading: Reading, sources: Readings, readings: Readings): number {
+  const own = sources.filter((source) => readerOf(source, readings) === reading)
+  return Math.min(reading.step.waiting - reading.settling, Math.max(0, ...own.map(({ step }) => step.working)))
 }
 
 function slowStep(at: Reading): Finding {

@@ -160,8 +160,9 @@ function repeatsWork(reading: Reading, { change, readings }: Proposal): string |
 
 /** A large message or a full buffer keeps a step busy while its queue is empty. The step then finishes more than the queue gives. */
 function runsDry(reading: Reading, { at, readings }: Proposal): string | undefined {
+  if (reading !== at || isSource(at)) return undefined
   const sources = readings.filter(isSource).map(({ step }) => step)
-  if (reading !== at || isSource(at) || sources.length === 0) return undefined
+  if (sources.length === 0) return undefined
   const supply = sources.reduce((sum, { perSecond }) => sum + perSecond, 0)
   const hasStock =
     (loadOf(at) >= NEVER_IDLE || hasKeyBacklog(at, readings)) && at.step.perSecond > (1 + NOTABLE) * supply

@@ -8,7 +8,7 @@
  *   troubles.ts      lets failures and refusals overrule that finding
  *   remedies.ts      turns a finding into advice, unless doubts.ts finds a figure that speaks against it
  */
-import type { FlowReport, StepDetails } from '../../contract/report.js'
+import type { FlowReport, StepDetails, StepReport } from '../../contract/report.js'
 import { findBottleneck } from './bottleneck.js'
 import { advise } from './remedies.js'
 import { findTrouble } from './troubles.js'
@@ -18,8 +18,13 @@ export type Figures = Required<Omit<FlowReport, 'bottleneck'>>
 
 export function judge(figures: Figures): Required<FlowReport> {
   const { steps, details, eventLoop } = figures
+  // With a step in each group of `groupBy`, a report has thousands of steps.
+  const byName = new Map<string, StepReport[]>()
   const readings = steps.map((step, index) => {
-    const namesakes = steps.filter(({ name, kind }) => name === step.name && kind === step.kind)
+    const name = `${step.kind} ${step.name}`
+    const namesakes = byName.get(name) ?? []
+    byName.set(name, namesakes)
+    namesakes.push(step)
     return { ...(details[index] as StepDetails), step, index, namesakes }
   })
   const byTime = findBottleneck(readings, eventLoop)

@@ -25,8 +25,6 @@ export interface Outlet {
   readonly hasLanes: boolean
   /** Whether a handler upstream with so many lanes must wait, because the reader has not taken its results. */
   isBehind(lanes: number): boolean
-  /** Such a handler is about to emit a result. */
-  onResult(): void
   /** Calls `onChange` when a reader requests a value or leaves, until the returned function is called. */
   watch(onChange: () => void): () => void
 }

@@ -88,10 +88,12 @@ class OperatorBuffer implements AckedBuffer {
     // An operator that completes by itself waits for nothing else.
     const isWaiting = until !== undefined && until !== completing
     const holdsMessages = input instanceof ScopedSubscriber || isWaiting || (this.hasHandler() && this.#isFilled)
-    if (!holdsMessages || this.#size === 0) return
-    this.isDropped = true
-    this.owner.onDropped(this.#size, () => !isOpen(this.chain.at(-1)))
-    this.clear()
+    if (holdsMessages && this.#size > 0) {
+      this.isDropped = true
+      this.owner.onDropped(this.#size, () => !isOpen(this.chain.at(-1)))
+    }
+    // An error cuts each subscriber in turn. From the second on, even a `filter` would look as if it held its input back.
+    if (this.isDropped || !completing) this.clear()
   }
 
   /** An operator that passes no delivery on, such as `mergeMap(work)`, is done with one for each value that it has emitted. */

@@ -1,5 +1,5 @@
 /** A loop that reads the results of a handler through RxJS operators. */
-import { concatMap, forEach, mergeMap, pipe, toReadable } from 'millrace'
+import { concatMap, forEach, mapPayload, mergeMap, mergeMapSettled, pipe, runWorker, toReadable } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
@@ -10,7 +10,6 @@ const charge = ({ payload }) => wait(5).then(() => payload)
 it.each([
   ['map', rx.map(String), 6],
   ['an operator that makes ten values of each', rx.mergeMap(() => upTo(10)), 2],
-  ['observeOn', rx.observeOn(rx.asyncScheduler), 8],
   ['bufferCount', rx.bufferCount(10), 52],
 ])('a slow loop holds the handler back through %s', (_, operator, most) =>
   marbles(async (helpers) => {
@@ -64,6 +63,7 @@ it.each([
       rx.filter((rows) => rows.length > 0),
     ),
   ],
+  ['delay', rx.delay(20)],
   ['share', rx.share()],
 ])('a slow loop leaves the rate of the handler alone downstream of %s', (_, operator) =>
   marbles(async (helpers) => {
@@ -74,6 +74,92 @@ it.each([
     await reading
   }),
 )
+
+it.each([1, 2, 4, 8])('a slow loop does not make a timeout fire downstream of a filter, with %i lanes', (lanes) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 30)
+    const results: number[] = []
+    for await (const result of pipe(
+      queue.source({ until: 'empty' }),
+      mergeMap(charge, lanes),
+      rx.filter((payload) => payload !== 1),
+      rx.timeout(500),
+    )) {
+      results.push(result)
+      await wait(1_000)
+    }
+    expect(results).toHaveLength(29)
+  }),
+)
+
+it('a slow loop over two merged handlers also reads the one with fewer lanes', () =>
+  marbles(async (helpers) => {
+    const results = async (name: string, lanes: number) => {
+      const queue = helpers.testQueue(name)
+      await queue.enqueueAll(upTo(100).map((payload) => ({ payload })))
+      return pipe(
+        queue.source(),
+        mergeMap(() => wait(5).then(() => name), lanes),
+      )
+    }
+    const read: string[] = []
+    for await (const name of pipe(await results('bulk', 8), rx.mergeWith(await results('urgent', 2)))) {
+      if (read.push(name) === 100) break
+      await wait(100)
+    }
+    expect(read.filter((name) => name === 'urgent').length).toBeGreaterThan(15)
+  }))
+
+it('the body of a loop can read a group to its end', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 6)
+    const groups: number[][] = []
+    for await (const group of pipe(
+      queue.source({ until: 'empty' }),
+      mergeMap(charge, 1),
+      rx.groupBy((payload) => payload % 3, { connector: () => new rx.ReplaySubject() }),
+    ))
+      groups.push(await rx.lastValueFrom(group.pipe(rx.toArray())))
+    expect(groups.flat()).toEqual([0, 3, 1, 4, 2, 5])
+  }))
+
+it.each([
+  ['a handler', rx.identity],
+  ['a stage', mapPayload(rx.identity, { concurrency: 1 })],
+])('a slow loop does not make a timeout fire upstream of %s', (_, stage) =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 10)
+    const untilIdle = rx.timeout({ each: 500, with: () => rx.EMPTY })
+    await forEach(pipe(queue.source(), untilIdle, stage, mergeMap(charge, 1), rx.map(String)), () => wait(1_000))
+    expect(seen.acks).toHaveLength(10)
+  }),
+)
+
+it('with share, the body of a loop can wait for a later message', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 10, { retention: { outcomesMs: 60_000 } })
+    const results: number[] = []
+    for await (const result of pipe(queue.source({ until: 'empty' }), mergeMap(charge, 1), rx.share())) {
+      results.push(result)
+      await queue.outcome('9')
+    }
+    expect(results).toEqual(upTo(10))
+  }))
+
+it('a slow second handler leaves the rate of the first alone downstream of an RxJS operator', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 100)
+    const flow = pipe(
+      queue.source({ until: 'empty' }),
+      mergeMapSettled(charge, 2),
+      rx.map(String),
+      mergeMap(() => wait(20), 1),
+    )
+    const working = runWorker(flow)
+    await wait(251)
+    expect(seen.acks).toHaveLength(100)
+    await working
+  }))
 
 it('a loop that is as fast as the handler costs no rate', () =>
   marbles(async (helpers) => {

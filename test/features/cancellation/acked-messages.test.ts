@@ -145,6 +145,22 @@ it('a stop neither waits for the messages that an RxJS filter has dropped, nor c
     expect({ endedAt: now(), warnings }).toEqual({ endedAt: 1_000, warnings: [] })
   }))
 
+it.each([
+  ['filter', rx.filter(({ payload }) => payload % 2 === 0)],
+  ['skip', rx.skip(5)],
+])('a source that ends with an error does not count the messages that %s has dropped', (_, operator) =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings, job } = await backlogOf(helpers, 20, 10)
+    const source = queue.source({ autoAck: true, signal: stopAt(1_000) })
+    const loop = async () => {
+      for await (const delivery of pipe(source, operator)) await job(delivery)
+    }
+    await expect(loop()).rejects.toMatchObject({ name: 'AbortError' })
+    await wait(HOUR_MS)
+    expect(warnings).toEqual([])
+  }),
+)
+
 it('take does not warn of the message that a map upstream has passed on', () =>
   inVirtualTime(async (helpers) => {
     const { queue, warnings } = await backlogOf(helpers, 10, 0)

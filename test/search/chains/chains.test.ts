@@ -29,6 +29,11 @@ it('each operator keeps each rule after take, takeWhile or takeUntil', SLOW, asy
   expect(await faultsIn(pairsOf(enders, upstreamNames, 2))).toEqual([])
 })
 
+it('each operator keeps each rule with a map and a slow loop downstream of the handler', SLOW, async () => {
+  const slowLoop = { handler: 'mergeMap', sink: 'forEach', lanes: 1, messages: 12, readMs: 1_000 } as const
+  expect(await faultsIn(pairsOf(upstreamNames, ['map'], 1).map((plan) => ({ ...plan, ...slowLoop })))).toEqual([])
+})
+
 it('the chains have each operator of RxJS that works according to the manual', () => {
   const page = readFileSync(new URL('../../../docs/manual/rxjs.md', import.meta.url), 'utf8')
   const cells = [...page.matchAll(/^\| (`.*?) \| works \|/gm)].map(([, cell]) => cell)

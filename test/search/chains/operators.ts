@@ -24,6 +24,8 @@ export interface Entry {
   readonly hides?: true
   /** The operator keeps its source subscribed after its readers have left, or passes a delivery to several branches. */
   readonly shares?: true
+  /** The operator stands upstream and has a timer of RxJS, so a slow loop may apply no backpressure through other operators. */
+  readonly hasTimer?: true
   /** The operator passes each result on at once, so a slow loop downstream slows the handler down. */
   readonly isPrompt?: true
 }
@@ -37,20 +39,26 @@ const after = (ms: number) => rx.timer(ms).pipe(rx.ignoreElements())
 /** The operators of RxJS that work upstream of a handler. A name begins with the name in the table of `rxjs.md`. */
 export const OF_RXJS: Record<string, Entry> = {
   tap: { of: () => rx.tap(rx.noop) },
-  delay: { of: () => rx.delay(10) },
-  observeOn: { of: () => rx.observeOn(rx.asyncScheduler) },
+  delay: { of: () => rx.delay(10), hasTimer: true },
+  observeOn: { of: () => rx.observeOn(rx.asyncScheduler), hasTimer: true },
   finalize: { of: () => rx.finalize(rx.noop) },
   take: { of: (n) => rx.take(n), endsEarly: true },
   takeWhile: { of: (n) => rx.takeWhile((_, index) => index !== n, n % 2 === 0), endsEarly: true },
-  takeUntil: { of: (n) => rx.takeUntil(rx.timer(n * n)), plain: (_, passed) => rx.take(passed), endsEarly: true },
-  merge: { of: () => (source) => rx.merge(after(15), source) },
-  mergeWith: { of: () => rx.mergeWith(after(150)) },
+  takeUntil: {
+    of: (n) => rx.takeUntil(rx.timer(n * n)),
+    plain: (_, passed) => rx.take(passed),
+    endsEarly: true,
+    hasTimer: true,
+  },
+  merge: { of: () => (source) => rx.merge(after(15), source), hasTimer: true },
+  mergeWith: { of: () => rx.mergeWith(after(150)), hasTimer: true },
   groupBy: { of: () => rx.pipe(rx.groupBy(parity), rx.mergeAll()) },
-  'groupBy with delays': { of: () => rx.pipe(rx.groupBy(parity), rx.mergeMap(rx.delay(10))) },
-  'delay for longer than the grace': { of: () => rx.delay(15_000) },
+  'groupBy with delays': { of: () => rx.pipe(rx.groupBy(parity), rx.mergeMap(rx.delay(10))), hasTimer: true },
+  'delay for longer than the grace': { of: () => rx.delay(15_000), hasTimer: true },
   'groupBy with expiry': {
     of: () => rx.pipe(rx.groupBy(parity, { duration: rx.debounceTime(30) }), rx.mergeMap(rx.delay(10))),
     shares: true,
+    hasTimer: true,
   },
   'groupBy with our mapPayload': ours(() => rx.pipe(rx.groupBy(parity), rx.mergeMap(millrace.mapPayload(later)))),
 }
@@ -77,19 +85,19 @@ const inTwoBranches = (shared: rx.Observable<{ payload: number }>) => {
 /** The manual promises less for these operators of RxJS, but they too pass each delivery on. */
 const RARE: Record<string, Entry> = {
   windowCount: { of: (n) => rx.pipe(rx.windowCount(n), rx.mergeAll()) },
-  windowTime: { of: () => rx.pipe(rx.windowTime(5_000), rx.mergeAll()) },
-  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()), hides: true },
+  windowTime: { of: () => rx.pipe(rx.windowTime(5_000), rx.mergeAll()), hasTimer: true },
+  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()), hides: true, hasTimer: true },
   share: { of: () => rx.share(), shares: true },
-  connect: { of: () => rx.connect(inTwoBranches), reorders: true, shares: true },
-  withLatestFrom: { of: () => rx.pipe(rx.withLatestFrom(settings()), rx.delay(10), first) },
-  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first), hides: true },
+  connect: { of: () => rx.connect(inTwoBranches), reorders: true, shares: true, hasTimer: true },
+  withLatestFrom: { of: () => rx.pipe(rx.withLatestFrom(settings()), rx.delay(10), first), hasTimer: true },
+  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first), hides: true, hasTimer: true },
   race: { of: () => rx.raceWith(rx.NEVER) },
-  timeout: { of: () => rx.timeout(3_000_000) },
+  timeout: { of: () => rx.timeout(3_000_000), hasTimer: true },
   retry: { of: () => rx.retry(2) },
   catchError: { of: () => rx.catchError(() => rx.EMPTY) },
-  delayWhen: { of: () => rx.delayWhen(({ payload }) => rx.timer(10 + payload)) },
-  'paced concatMap': { of: () => rx.concatMap((delivery) => rx.of(delivery).pipe(rx.delay(10))) },
-  subscribeOn: { of: () => rx.subscribeOn(rx.asyncScheduler) },
+  delayWhen: { of: () => rx.delayWhen(({ payload }) => rx.timer(10 + payload)), hasTimer: true },
+  'paced concatMap': { of: () => rx.concatMap((delivery) => rx.of(delivery).pipe(rx.delay(10))), hasTimer: true },
+  subscribeOn: { of: () => rx.subscribeOn(rx.asyncScheduler), hasTimer: true },
   defer: { of: () => (source) => rx.defer(() => source) },
 }
 

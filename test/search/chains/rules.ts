@@ -110,6 +110,7 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
   'the handler runs no further ahead of a slow loop than twice its lanes': ({
     plan,
     handler,
+    upstream,
     downstream,
     mostUnread,
   }) =>
@@ -117,6 +118,7 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
     plan.handler === 'batch' ||
     (plan.ack === 'auto' && (handler.isHidden || plan.source !== 'one' || plan.upstream.length > 0)) ||
     !downstream.every(({ isPrompt }) => isPrompt) ||
+    ((downstream.length > 0 || handler.isHidden) && upstream.some(({ hasTimer }) => hasTimer)) ||
     mostUnread <= 2 * (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
 
   'the chain handles as many messages as in plain RxJS': (facts) => {

@@ -260,7 +260,10 @@ describe('graphile-worker', () => {
     await app.add('pdf', 'p')
     await crash(app)
     await workOff(app, succeed)
-    const marked = differs(app, 'also hears of a crash in the last attempt', { 'graphile-worker': [], Millrace: ['p'] })
+    const marked = differs(app, 'also called for a crash in the last attempt', {
+      'graphile-worker': [],
+      Millrace: ['p'],
+    })
     expect(app).toMatchObject({ calls: ['p'], marked })
   })
 

@@ -6,6 +6,7 @@
  * builds, and `--subject C` measures a commit instead of the working tree. A ratio of 1.5 or more is marked.
  * Processor time suffers little from a busy machine, but confirm a marked load by running it alone, with `--rounds 21`.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/support/releases/live/build-release.js'
 import { headerOf } from './support/header.js'
@@ -33,6 +34,9 @@ const ROUNDS = isTrial ? 1 : 3
 const [DOUBTFUL_RATIO, DOUBTFUL_ROUNDS] = [1.25, isTrial ? 1 : 9]
 /** No further round of a size begins after this time, unless `--rounds` asks for it. */
 const MAX_MS = 5_000
+/** An earlier build that needs this much longer for a round is given up, because its cost may be quadratic. */
+const PATIENCE_MS = 30_000
+const GIVEN_UP = Number.POSITIVE_INFINITY
 
 const { values: options, positionals: words } = parseArgs({
   options: {
@@ -56,21 +60,28 @@ interface Side {
   readonly root: string
   readonly name: StoreName
   readonly store: Store
-  readonly process: Remote<Verbs>
+  process: Remote<Verbs>
 }
 
 let places = 0
 
+function startProcess(root: string): Remote<Verbs> {
+  return new Remote(new URL('support/release/feature-process.ts', import.meta.url), root)
+}
+
 async function startSide(root: string, name: StoreName): Promise<Side> {
-  const program = new URL('support/release/feature-process.ts', import.meta.url)
-  return { root, name, store: await STORES[name](), process: new Remote(program, root) }
+  return { root, name, store: await STORES[name](), process: startProcess(root) }
 }
 
 /** Opens a load on an empty store. Returns the function that closes it. */
-async function open({ root, name, store, process }: Side, feature: string, size: number): Promise<() => unknown> {
+async function open(side: Side, feature: string, size: number): Promise<() => unknown> {
+  const { root, name, store, process } = side
   const { target, remove } = await store.newPlace(`bench_${++places}`)
   await process.ask('open', { root, store: name, backendArgs: target ? [target] : [] }, feature, size)
-  return () => process.ask('close').then(remove)
+  return async () => {
+    if (side.process === process) await process.ask('close')
+    await remove?.()
+  }
 }
 
 /** Returns the µs of the process and the server for one operation. */
@@ -86,6 +97,21 @@ async function runRound({ store, process }: Side, size: number): Promise<number>
   return us / operations
 }
 
+/** Runs a round on all sides at the same time, so a busy machine slows down all. `before` has the costs of the last round. */
+async function runAll(sides: readonly Side[], size: number, before: readonly number[] = []): Promise<number[]> {
+  const rounds = sides.map((side, index) => (before[index] === GIVEN_UP ? undefined : runRound(side, size)))
+  await rounds[0]
+  const tooLate = sleep(PATIENCE_MS, GIVEN_UP, { ref: false })
+  const costs = await Promise.all(rounds.map((round) => (round ? Promise.race([round, tooLate]) : GIVEN_UP)))
+
+  for (const [index, side] of sides.entries()) {
+    if (!rounds[index] || costs[index] !== GIVEN_UP) continue
+    side.process.kill()
+    side.process = startProcess(side.root)
+  }
+  return costs
+}
+
 interface Comparison {
   /** The µs of each side for one operation. */
   readonly costs: readonly number[]
@@ -93,12 +119,10 @@ interface Comparison {
   readonly ratio: number
 }
 
-/** All builds run at the same time, so a busy machine slows down all. */
 async function compare(sides: readonly Side[], feature: string, size: number): Promise<Comparison> {
   const closers = await Promise.all(sides.map((side) => open(side, feature, size)))
-  const runAll = (): Promise<number[]> => Promise.all(sides.map((side) => runRound(side, size)))
   // The smallest size comes first, and warms the code up for all sizes.
-  if (size === SIZES[0] && !isTrial) await runAll()
+  const warmUp = size === SIZES[0] && !isTrial ? await runAll(sides, size) : undefined
 
   const rounds: number[][] = []
   const costsOf = (side: number): number[] => rounds.map((round) => round[side] as number)
@@ -107,7 +131,7 @@ async function compare(sides: readonly Side[], feature: string, size: number): P
     rounds.length < (ratio < DOUBTFUL_RATIO ? ROUNDS : DOUBTFUL_ROUNDS) && performance.now() < endsAt
   let ratio: number
   do {
-    rounds.push(await runAll())
+    rounds.push(await runAll(sides, size, rounds.at(-1) ?? warmUp))
     ratio = Math.max(...commits.map((_, index) => pairedRatio(costsOf(0), costsOf(index + 1)).median))
   } while (rounds.length < minRounds || isUnsure(ratio))
 
@@ -127,7 +151,8 @@ async function report(store: StoreName, roots: readonly string[]): Promise<strin
       const { costs, ratio } = await compare(sides, feature, size)
       const isMarked = ratio >= MARKED_RATIO
       if (isMarked) marked.push(`${store} ${feature} at ${size}`)
-      row.push(...costs.map(formatNumber), `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
+      const figures = costs.map((cost) => (Number.isFinite(cost) ? formatNumber(cost) : 'given up'))
+      row.push(...figures, `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
     }
     return row
   }

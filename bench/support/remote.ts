@@ -13,13 +13,18 @@ export class Remote<V extends Verbs> {
 
   constructor(program: URL, name: string) {
     this.#child = fork(program, { execArgv: [...process.execArgv, ...STAY_WARM] }).on('exit', (code) => {
-      if (code !== 0) throw new Error(`a process of ${name} has failed`)
+      if (code !== 0 && !this.#child.killed) throw new Error(`a process of ${name} has failed`)
     })
   }
 
   async ask<K extends keyof V>(verb: K, ...args: Parameters<V[K]>): Promise<Awaited<ReturnType<V[K]>>> {
     this.#child.send([verb, args])
     return (await once(this.#child, 'message'))[0].result
+  }
+
+  /** Ends a process that is busy. Its present call never fulfils. */
+  kill(): void {
+    this.#child.kill('SIGKILL')
   }
 
   async end(): Promise<void> {

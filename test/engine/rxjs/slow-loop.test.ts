@@ -23,6 +23,19 @@ it.each([
   }),
 )
 
+it('a slow loop reads through an operator whose subscriptions contain each other', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 20)
+    const tied = (source) =>
+      new rx.Observable((subscriber) => {
+        const resource = new rx.Subscription()
+        resource.add(source.subscribe(subscriber))
+        return resource
+      })
+    await forEach(pipe(queue.source({ until: 'empty' }), mergeMap(charge, 2), rx.map(String), tied), () => wait(100))
+    expect(seen.acks).toHaveLength(20)
+  }))
+
 it('a Readable holds the handler back through an operator', () =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 500)

@@ -49,4 +49,5 @@ const { from, count }: Order = JSON.parse(process.argv[2] as string)
 process.on('uncaughtException', (error) => uncaught.push(error))
 const all: Seen[] = []
 for (let seed = from; seed < from + count; seed += 1) all.push(await see(seed).catch(crashOf))
-process.stdout.write(JSON.stringify(all))
+// It may also leave a real timer running.
+process.stdout.write(JSON.stringify(all), () => process.exit())

@@ -77,6 +77,7 @@ it.each([
     ),
   ],
   ['delay', rx.delay(20)],
+  ['observeOn', rx.observeOn(rx.asyncScheduler)],
   ['share', rx.share()],
 ])('a slow loop leaves the rate of the handler alone downstream of %s', (_, operator) =>
   marbles(async (helpers) => {
@@ -107,7 +108,7 @@ it.each([1, 2, 4, 8])('a slow loop does not make a timeout fire downstream of a 
 
 it('a slow loop over two merged handlers also reads the one with fewer lanes', () =>
   marbles(async (helpers) => {
-    const results = async (name: string, lanes: number) => {
+    const flowOf = async (name: string, lanes: number) => {
       const queue = helpers.testQueue(name)
       await queue.enqueueAll(upTo(100).map((payload) => ({ payload })))
       return pipe(
@@ -116,7 +117,7 @@ it('a slow loop over two merged handlers also reads the one with fewer lanes', (
       )
     }
     const read: string[] = []
-    for await (const name of pipe(await results('bulk', 8), rx.mergeWith(await results('urgent', 2)))) {
+    for await (const name of pipe(await flowOf('bulk', 8), rx.mergeWith(await flowOf('urgent', 2)))) {
       if (read.push(name) === 100) break
       await wait(100)
     }

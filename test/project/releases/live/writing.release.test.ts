@@ -14,16 +14,17 @@ import {
   WITH_OUTAGES,
   WITH_RATES_IN_SQL,
   WITH_RECEIPTS,
+  WITH_RETRIER,
   WITH_ROUNDS,
   WITH_SPLITS,
   WITH_TURNS,
 } from '../../../support/releases/versions.js'
 import { maskFolders } from '../stores/folders.js'
-import { CENTURY_MS } from './children/shop.js'
+import { CENTURY_MS, SOON_MS } from './children/shop.js'
 import { Process } from './process.js'
 import { buildReleases } from './releases.js'
 
-const { empty } = await startStores({ withPostgres: true })
+const { empty, postgres } = await startStores({ withPostgres: true })
 
 /** Runs tasks in a process of a release, and kills it with all its claims. */
 async function write(release: string, store: Store, ...tasks: [string, ...unknown[]][]): Promise<void> {
@@ -88,6 +89,20 @@ function writeRates(release: string, store: Store): Promise<void> {
   return write(release, store, ...tasks)
 }
 
+/** Leaves a retry that its process has left to another, which waits for it. Both are killed before it is due. */
+async function writeRetrier(release: string, store: Store): Promise<void> {
+  const states = `${new URL(store.url).searchParams.get('millraceSchema')}.queue_states`
+  const count = async (column: string) => (await postgres.query(`SELECT FROM ${states} WHERE ${column} NOTNULL`)).length
+  const [failing, waiting] = [new Process(release, store, folder), new Process(release, store, folder)]
+  await failing.ask('add', 'q', [['retried']])
+  await failing.ask('hold', 'q')
+  waiting.ask('call', 'q', 'take').catch(() => {})
+  await expect.poll(() => count('waiters')).toBeGreaterThan(0)
+  await failing.ask('settle', 'requeue', { delayMs: SOON_MS })
+  await Promise.all([failing.kill(), waiting.kill()])
+  expect(await count('retrier')).toBeGreaterThan(0)
+}
+
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   [OLDEST]: (store) =>
     write(
@@ -133,6 +148,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_RATES_IN_SQL.map((release) => [`${release}-rates`, (store) => writeRates(release, store)]),
   ),
+  ...Object.fromEntries(WITH_RETRIER.map((release) => [`${release}-retrier`, (store) => writeRetrier(release, store)])),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -148,7 +164,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   },
 }
 
-const NAMES = Object.keys(WRITERS)
+const NAMES = Object.keys(WRITERS).filter((name) => !name.endsWith('-retrier'))
 /** 57a0385 refused an old SQLite file, etcd has no workflows and got cursors with 9bc5c828, and PostgreSQL came with 55cebfad. */
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
@@ -157,7 +173,7 @@ const POSSIBLE: Record<Kind, string[]> = {
     ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages|rates)$/.test(name)),
     ...WITH_KEY_LIMITS.map((release) => `${release}-imports`),
   ],
-  postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
+  postgres: Object.keys(WRITERS).filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 
 /**

@@ -4,7 +4,7 @@ import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
 import { all, expectEveryKind, payloadsOf, workOff } from '../../../support/releases/stores/expectations.js'
 import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../../../support/releases/versions.js'
+import { SAME_FORMAT, WITH_CLOSURES, WITH_RETRIER, WITH_TURNS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 
 ignoreStalls()
@@ -41,6 +41,15 @@ it.each(WITH_CLOSURES)(
     expect(await payloadsOf(backend, 'within')).toEqual(['enqueued-within'])
   },
 )
+
+it.each(WITH_RETRIER)('on postgres, retries come although %s has left them to a process that died', async (release) => {
+  const queue = new Queue('q', { backend: (await written(`${release}-retrier`, 'postgres')).backend() })
+  const stored = await queue.receive()
+  expect(stored).toMatchObject({ id: 'retried', attempt: 2 })
+  const next = queue.receive()
+  await stored.requeue({ delayMs: 1 })
+  expect(await next).toMatchObject({ id: 'retried', attempt: 3 })
+})
 
 it.each(storesOf(WITH_CLOSURES))('on %s a store of %s keeps its history, and adds to it', async (kind, release) => {
   const kept = new Queue('kept', { backend: (await written(release, kind)).backend() })

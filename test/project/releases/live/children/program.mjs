@@ -340,7 +340,7 @@ const tasks = {
   callTopicWith: async (options, name, method, ...args) =>
     void (await new millrace.Topic(name, { backend, ...options })[method](...args)),
 
-  settle: (method) => held.shift()[method](),
+  settle: (method, ...args) => held.shift()[method](...args),
 
   /** Works until `stop`. The first attempt of each tenth message fails, and each hundredth is a dead letter. */
   async work(name, options) {

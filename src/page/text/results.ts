@@ -12,6 +12,7 @@ export const retried = (subject: string): Record<RetryReply, Label> => ({
   promoted: [`${subject} is no longer delayed, and is ready now.`, 'good'],
   requeued: [`${subject} is requeued, and begins anew with attempt 1.`, 'good'],
   reclaimed: [`${subject} was taken from its handler, and is ready again. No attempt was counted.`, 'good'],
+  changed: [`${subject} is no longer as this page showed it. Nothing changed.`, 'warning'],
   ...missing(subject),
 })
 

@@ -52,7 +52,7 @@ class ArraySplitter {
 
   #begin(char: string): string {
     if (this.hasEnded) throw new Error('the input continues after the array')
-    if (char !== '[') throw new Error('with --array, the input must begin with [')
+    if (char !== '[') throw new Error('with --array, the input must be UTF-8, and begin with [')
     this.#depth = 1
     return ''
   }

@@ -6,6 +6,7 @@
 export type Mistake = readonly [pattern: RegExp, advice: string]
 
 export const MISTAKES: readonly Mistake[] = [
+  [/\0/, 'It has zero bytes, so save it as UTF-8'],
   [/'/, 'Strings need double quotes'],
   [/\/[/*]/, 'JSON has no comments'],
   [/[{,]\s*\w+\s*:/, 'Names need double quotes, and your shell may have removed them'],

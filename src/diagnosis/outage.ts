@@ -19,7 +19,7 @@ export interface OutageWait extends StoredOutage {
   readonly id: string
   readonly key: string | undefined
   readonly consumer: string | undefined
-  /** The store has marked the message. A worker of version 0.9.0 leaves no mark. */
+  /** The store has marked the message. A wait in a lane leaves no mark. */
   readonly isMarked: boolean
 }
 

@@ -23,7 +23,7 @@ export interface BrokenWorker {
 interface Reported {
   readonly steps: readonly StepReport[]
   readonly details: readonly StepDetails[]
-  readonly worker?: WorkerState
+  readonly worker: WorkerState
 }
 
 /** All reports must have the same steps. */
@@ -31,10 +31,10 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
   return reports.flatMap(({ worker, details }) => {
     const index = details.findLastIndex(onlyFails)
     const step = details[index]
-    if (!worker?.isFailing || !step) return []
+    if (!worker.isFailing || !step) return []
 
     const { name, since, failures } = worker
-    const peers = reports.filter((peer) => peer.worker && wasHealthyMeanwhile(peer.worker, worker, step))
+    const peers = reports.filter((peer) => wasHealthyMeanwhile(peer.worker, worker, step))
     const chance = failedShareOf(peers.map((peer) => countsOf(peer, index, since))) ** failures
     return chance < MAX_CHANCE ? { name, since, error: step.lastError ?? '' } : []
   })

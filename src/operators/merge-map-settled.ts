@@ -16,10 +16,9 @@ export interface Settled<T, R> {
 }
 
 /** With `resumable`, a generator yields cursors, and `value` is what the generator returns. */
-export function mergeMapSettled<T, R, O extends MergeMapOptions & StepOptions & { readonly resumable: true }>(
+export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
-  // A number of lanes that has the type `any` must not choose this overload.
-  options: unknown extends O ? never : O,
+  options: MergeMapOptions & StepOptions & { readonly resumable: true },
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
  * Runs a handler like `mergeMap`, but emits how each message ended, such as `'acked'` or `'requeued'`, once the backend

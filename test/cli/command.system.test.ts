@@ -198,4 +198,10 @@ describe('an error', () => {
     expect(err).toMatch(message)
     expect(existsSync(`${folder}/missing.db`)).toBe(false)
   })
+
+  it('refuses a command line in Latin-1, and stores nothing', async () => {
+    const line = `"$0" "$1" enqueue "$2" orders "$(printf '"M\\374ller"')"`
+    const { code, err } = await start('sh', ['-c', line, process.execPath, program, `sqlite:${file()}`]).ended
+    expect([code, err, existsSync(file())]).toEqual([1, expect.stringContaining('not UTF-8'), false])
+  })
 })

@@ -14,9 +14,9 @@ import { advise } from './remedies.js'
 import { findTrouble } from './troubles.js'
 
 /** A report without its judgement. */
-export type Figures = Required<Omit<FlowReport, 'bottleneck'>>
+export type Figures = Omit<FlowReport, 'bottleneck'>
 
-export function judge(figures: Figures): Required<FlowReport> {
+export function judge(figures: Figures): FlowReport {
   const { steps, details, eventLoop } = figures
   // With a step in each group of `groupBy`, a report has thousands of steps.
   const byName = new Map<string, StepReport[]>()

@@ -1,7 +1,5 @@
 /**
  * The verb `findHeads` in SQL. The shared lifecycle would fetch each row that it searches.
- *
- * The statement is no function of the schema, so it also works on a schema of an earlier release.
  */
 import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver.js'
 import { startOf } from '../lifecycle/administration.js'

@@ -19,7 +19,7 @@ import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.j
 import { hasEffects } from '../stored/step.js'
 import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.js'
 
-/** A waiting run wakes so often. It then replaces a deleted ticket, and a worker of version 0.4.0 lets it go on. */
+/** A waiting run wakes so often. It then replaces a deleted ticket. */
 export const RECHECK_MS = 3_600_000
 /** Each activation of a parent looks at so many children of each step. Its checks look at more. */
 export const CHILDREN_WATCHED = 100

@@ -1,5 +1,5 @@
 /**
- * The message with which an operator ends the wait of a closure. A worker of version 0.10.0 acks it, and leaves the wait as it is.
+ * The message with which an operator ends the wait of a closure.
  */
 import type { NewMessage } from '../../contract/driver.js'
 import { escapePart, RUN } from '../../contract/names.js'

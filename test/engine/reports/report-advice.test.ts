@@ -246,11 +246,11 @@ it('does not take the time of the steps downstream for the work of a split', asy
 })
 
 describe('the picture', () => {
-  it('is the same after a trip through JSON, and for a report of 0.7.0', () =>
+  it('is the same after a trip through JSON', () =>
     marbles(async (helpers) => {
       const [, report] = await reportsOf(helpers, 80, [save(taking(50), 1)])
-      const { ms, steps, bottleneck } = JSON.parse(JSON.stringify(report))
-      expect(drawReport({ ms, steps, bottleneck })).toBe(drawReport(report))
+      const copy = JSON.parse(JSON.stringify(report))
+      expect(drawReport(copy)).toBe(drawReport(report))
     }))
 
   it('aligns wide and combined characters', () =>

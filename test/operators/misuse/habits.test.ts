@@ -183,6 +183,13 @@ describe('a signal in the place of the options', () => {
     }),
   )
 
+  it.each(['purge', 'pause', 'close'])('is refused by %s, which cannot be cancelled', async (call) => {
+    await using queue = new Queue('q', { backend: memoryBackend() })
+    await queue.enqueue('a')
+    await expect(queue[call](signal)).rejects.toThrow(new RegExp(`^${call} takes no signal.*abortable`))
+    expect(await queue.tryTake()).toBe('a')
+  })
+
   it.each([
     ['run', (queue, signal) => run(queue.source().pipe(mergeMap(work, 1)), signal)],
     ['runWorker', (queue, signal) => runWorker(queue.source().pipe(mergeMap(work, 1)), signal)],

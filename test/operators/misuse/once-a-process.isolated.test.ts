@@ -28,21 +28,6 @@ it('an operator in the TestScheduler of RxJS names marbles', async () => {
   expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_TEST_SCHEDULER: .*marbles\(\)/)])
 })
 
-it.each([
-  ['purge', 1],
-  ['size', 1],
-  ['stats', expect.objectContaining({ ready: 1 })],
-])('%s takes no signal, says so once, and does its work', async (call, answer) => {
-  vi.resetModules()
-  const [{ Queue }, { memoryBackend }] = [await import('millrace'), await import('millrace/memory')]
-  const warnings = recordWarnings()
-  await using queue = new Queue('q', { backend: memoryBackend() })
-  await queue.enqueue('a')
-  expect(await queue[call](AbortSignal.abort())).toEqual(answer)
-  await queue[call](AbortSignal.abort())
-  expect(warnings()).toEqual([expect.stringMatching(`^MILLRACE_ERROR: ${call} .*abortable`)])
-})
-
 it('the fake timers of the manual skip a delay, and cause no warning', async () => {
   const warnings = recordWarnings()
   onTestFinished(() => void vi.useRealTimers())

@@ -1,5 +1,5 @@
 /**
- * An outage on a store that cannot close a key: a broker, PostgreSQL before revision 6, or a driver of the user. Skip this file for
+ * An outage on a store that cannot close a key: a broker, or a driver of the user. Skip this file for
  * other stores.
  */
 import type { Command } from '../../claims/commands.js'

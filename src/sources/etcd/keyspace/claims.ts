@@ -5,7 +5,7 @@
  * their process, so each lease also has a marker: a key that etcd deletes when the lease ends. A claim whose marker is
  * gone has expired, and any process may return its message.
  *
- * A token is `holder.fence.secret`. Earlier releases read only its first two parts, and make tokens without the third.
+ * A token is `holder.fence.secret`. A claim that 0.2.0 has stored has no secret.
  */
 import { jumpedMs } from '../../backend/store-clock.js'
 import type { ClaimRecord, Message } from '../../lifecycle/message.js'
@@ -126,7 +126,7 @@ export class Claims {
   find(id: string, token: string): HeldClaim | undefined {
     const { holder, fence, secret } = partsOf(token)
     const claim = this.#claimsOf(holder).get(id)
-    if (!claim || String(claim.fence) !== fence || (claim.secret ?? secret) !== secret) return undefined
+    if (!claim || String(claim.fence) !== fence || (claim.secret ?? '') !== secret) return undefined
     return this.#isLive(holder, claim) ? [holder, claim] : undefined
   }
 

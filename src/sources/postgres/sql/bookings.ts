@@ -38,7 +38,7 @@ function lockOf(schemaName: string): string {
 }
 
 /**
- * Calls `book` for each request of a JSON array, in one message and one transaction. It needs no function beyond those of revision 4.
+ * Calls `book` for each request of a JSON array, in one message and one transaction.
  *
  * All locks come first, and in one order, so two such transactions cannot deadlock. That includes the rows, because `book` also deletes
  * the expired rows of other keys. At a stricter isolation, which may be the role's default, a request would fail after each wait.

@@ -17,12 +17,13 @@ export interface EnqueueOptions {
   /**
    * What to do if a message with this id already exists. Default `'keep'`.
    *
-   * | the old message is | `'keep'` | `'replace'` | `'again'` |
-   * |---|---|---|---|
-   * | ready or delayed | a duplicate | replaces the old message | replaces the old message |
-   * | claimed | a duplicate | a duplicate | becomes a follow-up |
-   * | done or dead | a duplicate | a duplicate | is enqueued, and deletes the old outcome or dead letter |
+   * | the old message is | `'keep'` | `'keepOpen'` | `'replace'` | `'again'` |
+   * |---|---|---|---|---|
+   * | ready or delayed | a duplicate | a duplicate | replaces the old message | replaces the old message |
+   * | claimed | a duplicate | a duplicate | a duplicate | becomes a follow-up |
+   * | done or dead | a duplicate | is enqueued | a duplicate | is enqueued |
    *
+   * A message that is enqueued deletes the old outcome or dead letter.
    * A message that replaces another has its own payload, delay and priority, and begins at attempt 1.
    *
    * If one `enqueueAll` or one batch has an id twice, `'replace'` stores the first entry and warns, while `'again'` stores the last.
@@ -32,7 +33,7 @@ export interface EnqueueOptions {
    * counts it as purged. `outcome(id)` reports on the newest message, and `cancel(id)` cancels both. `peek` shows a follow-up
    * as a delayed message with an id such as `@again/page-7`, which counts towards the queue's `limits`.
    */
-  readonly ifExists?: 'keep' | 'replace' | 'again'
+  readonly ifExists?: 'keep' | 'keepOpen' | 'replace' | 'again'
   /** From 0 to 65,535. Lower numbers come first, and messages of equal priority keep their order of arrival. Default 0. */
   readonly priority?: number
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */

@@ -127,7 +127,6 @@ describe('ids', () => {
   const keeping = (bullmq: object, retention: object) => ({
     queue: { bullmq, millrace: { history: undefined, retention } },
   })
-  const NOTHING = { outcomesMs: 0, maxDead: 0 }
 
   onBoth('an id stays taken after its job has ended', {}, async (app) => {
     expect(await addInTwoRounds(app)).toEqual(['good', 'bad'])
@@ -148,8 +147,11 @@ describe('ids', () => {
     ])
   })
 
-  onBoth('a deduplication lasts until the end of its job', keeping({}, NOTHING), async (app) => {
-    const calls = await addInTwoRounds(app, (id) => ({ bullmq: { jobId: undefined, deduplication: { id } } }))
+  onBoth('a deduplication lasts until the end of its job', {}, async (app) => {
+    const calls = await addInTwoRounds(app, (id) => ({
+      bullmq: { jobId: undefined, deduplication: { id } },
+      millrace: { ifExists: 'keepOpen' },
+    }))
     expect(calls).toEqual(['good', 'bad', 'good', 'bad'])
   })
 

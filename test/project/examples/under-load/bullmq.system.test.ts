@@ -189,13 +189,10 @@ runAsServices(server, {
     enqueueWith(names.options("ifExists: 'again'")),
     expectStates('unknown', 'dead'),
   ),
-  'with a deduplication, the outcome of an ended job is unknown': withOptions(
-    {
-      worker: { ...names.options('retry: (attempt, error) => ms', { ms: 5 }), ...names.options('graceMs: 0') },
-      queue: { history: undefined, ...names.options('retention: { outcomesMs: 0, maxDead: 0 }') },
-    },
-    enqueueWith({}),
-    expectStates('unknown', 'unknown'),
+  'with a deduplication, an ended job keeps its outcome': withOptions(
+    { worker: { ...names.options('retry: (attempt, error) => ms', { ms: 5 }), ...names.options('graceMs: 0') } },
+    enqueueWith(names.options("ifExists: 'keepOpen'")),
+    expectStates('done', 'dead'),
   ),
   'a queue that keeps ended jobs for a minute tells their outcomes': withOptions(
     {

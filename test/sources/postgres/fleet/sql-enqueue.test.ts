@@ -43,6 +43,17 @@ it('takes an id, a delay, a priority and a key, and drops a duplicate', async ()
   expect([row.id, delivery.id, delivery.key, delivery.payload]).toEqual(['a\\b', 'a\\b', 'k', null])
 })
 
+it('with keepOpen, an id is a duplicate only until its message has ended', async () => {
+  const scan = (value) =>
+    server.query(`SELECT millrace.enqueue('scans', '${value}', id => 'a', if_exists => 'keepOpen')`)
+  const queue = open('scans')
+  await scan(1)
+  await scan(2)
+  expect(await queue.take()).toBe(1)
+  await scan(3)
+  expect(await queue.take()).toBe(3)
+})
+
 it('with if_exists, the last change of a row wins, and max_delay_ms bounds its delay', async () => {
   const change = (value, delays = '') =>
     server.query(`SELECT millrace.enqueue('changes', '${value}', id => 'row', if_exists => 'again' ${delays})`)
@@ -91,7 +102,7 @@ it.each([
   [`'q', '1', key => ''`, /key must be/],
   [`'q', '1', delay_ms => 'NaN'`, /delay_ms must be a finite number/],
   [`'q', '1', max_delay_ms => -1`, /max_delay_ms must be a finite number from 0/],
-  [`'q', '1', if_exists => 'yes'`, /if_exists must be keep, replace or again/],
+  [`'q', '1', if_exists => 'yes'`, /if_exists must be keep, keepOpen, replace or again/],
   [`'q', '1', priority => -1`, /priority must be from 0 to 65535/],
   [`'q', to_jsonb(repeat('x', 1048575))`, /maxPayloadBytes \(1048576\)/],
 ])('refuses enqueue(%s)', async (values, message) => {

@@ -52,6 +52,8 @@ export async function bundle(programs: readonly URL[]): Promise<{ folder: string
       target: 'node20',
       minify: false,
       rolldownOptions: {
+        // A name that is gone must break only those samples of the last release that use it.
+        shimMissingExports: process.env['MILLRACE_OLD_SAMPLES'] === '1',
         input: programs.map((program) => fileURLToPath(program)),
         output: { entryFileNames: '[name].mjs' },
       },

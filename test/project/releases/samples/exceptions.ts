@@ -1,0 +1,9 @@
+/**
+ * The samples of the last release that today's code breaks on purpose. Each release begins with an empty list.
+ *
+ * An exception has a name from `samples.system.test.ts`, a part of the break that the test prints, and words of its upgrade step in
+ * the changelog:
+ *
+ *   ['documents', 'failures-2 prints', 'A failed message now waits'],
+ */
+export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = []

@@ -2,7 +2,8 @@
  * Gives a queue of the target the settings and the pauses of the source.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { DEFAULT_SETTINGS, type ExportedQueue, type SharedSettings } from '../contract/driver.js'
+import type { ExportedQueue, SharedSettings } from '../contract/driver.js'
+import { withDefaults } from '../contract/retries.js'
 import type { Side } from './side.js'
 
 type Settings = Partial<SharedSettings>
@@ -40,5 +41,6 @@ export function haveSamePauses(source: ExportedQueue, target: ExportedQueue): bo
 /** The settings of the source, and the default for each setting that only the target has. */
 function settingsFor(source: ExportedQueue, target: ExportedQueue): Settings {
   const names = Object.keys(target.settings) as (keyof Settings)[]
-  return { ...Object.fromEntries(names.map((name) => [name, DEFAULT_SETTINGS[name] ?? null])), ...source.settings }
+  const all = withDefaults(source.settings)
+  return { ...Object.fromEntries(names.map((name) => [name, all[name] ?? null])), ...source.settings }
 }

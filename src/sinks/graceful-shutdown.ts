@@ -1,16 +1,17 @@
 import type { SinkOptions } from '../contract/flow.js'
 import { checkOptions } from '../contract/options.js'
 import { stopBounds } from '../contract/rules.js'
+import { OF_SERVICE, SERVICE_STOP } from '../engine/claims/context.js'
 import { DEFAULT_DRAIN } from '../engine/consumer/default-drain.js'
 import { ProcessSignals } from './shutdown/process-signals.js'
 
 /**
  * Returns the options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.
  *
- * At the first signal the worker stops claiming, and the messages in flight get `drainMs` to finish, by default 10 s. With the default
- * grace period, the whole stop then takes 25 s at most. A second signal releases those messages at once, and a third ends the process. If
- * you give no `drainMs` here, a source with a longer one keeps its own. Signals within half a second of the first count as one. So does the
- * signal that a framework such as Nest sends again after its clean-up.
+ * At the first signal the worker stops claiming. As under `runWorker`, the messages in flight get a `drainMs` of 5 s to finish, and then a
+ * `graceMs` of 2 s. A second signal releases those messages at once, and a third ends the process. If you give no `drainMs` here, a source
+ * with a longer one keeps its own. Signals within half a second of the first count as one. So does the signal that a framework such as Nest
+ * sends again after its clean-up.
  *
  * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's default
  * exit on a signal for the rest of the process, so close your servers when the workers have ended.
@@ -27,7 +28,8 @@ import { ProcessSignals } from './shutdown/process-signals.js'
 export function gracefulShutdown(
   options: Pick<SinkOptions, 'drainMs'> = {},
 ): Required<Pick<SinkOptions, 'signal' | 'killSignal' | 'drainMs'>> {
-  const { drainMs = 10_000 } = checkOptions(options, 'gracefulShutdown', { drainMs: stopBounds.drainMs })
+  const { drainMs = SERVICE_STOP.drainMs } = checkOptions(options, 'gracefulShutdown', { drainMs: stopBounds.drainMs })
   const { signal, killSignal } = new ProcessSignals()
-  return { signal, killSignal, drainMs, ...(options.drainMs === undefined && { [DEFAULT_DRAIN]: drainMs }) }
+  const marks = { [OF_SERVICE]: true, ...(options.drainMs === undefined && { [DEFAULT_DRAIN]: drainMs }) }
+  return { signal, killSignal, drainMs, ...marks }
 }

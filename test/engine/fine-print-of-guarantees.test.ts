@@ -23,6 +23,7 @@ import {
   runFor,
   SECOND,
   service,
+  UNCLEAR,
 } from '../support/service-outages/kit.js'
 import { fileOf } from '../support/splits/kit.js'
 import { inVirtualTime } from '../support/workflow/world.js'
@@ -156,7 +157,7 @@ describe('under outlastOutages', () => {
         ({ payload }) => payload === 0,
         () => Promise.reject(error),
       )
-      const working = runFor(21 * SECOND, queue.source().pipe(outlastOutages(), mergeMap(call, 2)))
+      const working = runFor(21 * SECOND, queue.source().pipe(outlastOutages(UNCLEAR), mergeMap(call, 2)))
       for (const n of upTo(20)) await wait(SECOND).then(() => send(n + 1))
       expect(await working).toMatchObject({ acked: 20, deadLettered })
     }),

@@ -142,13 +142,17 @@ describe('actions', () => {
   })
 
   it('delay a failed message by the default backoff of its attempt', async () => {
-    const { queue } = await filled('a')
+    // Otherwise the server would ask the store for the attempt.
+    const { queue } = memoryQueue({ advanceResetsAttempts: false })
+    await queue.enqueue('a', { id: 'm0' })
     const { call, receive } = await served(queue)
     const { token, enqueuedAt } = await receive()
     await call('fail', { token: encodeToken({ ...decodeToken(token), attempt: 1e15 }) })
     const { body } = await call('explain?id=m0')
     expect(body).toMatchObject({ state: 'delayed', attempt: 2 })
-    expect(Number(body['dueAt']) - Number(enqueuedAt)).toSatisfy((ms: number) => ms >= 240_000 && ms < 400_000)
+    expect(Number(body['dueAt']) - Number(enqueuedAt)).toSatisfy(
+      (ms: number) => ms >= 4.8 * 3_600_000 && ms < 6.1 * 3_600_000,
+    )
   })
 
   it('say in the answer to extend that a message is cancelled', async () => {

@@ -22,7 +22,7 @@ it('an echo of the first signal changes nothing, a later signal kills, and the n
 it.each([
   ['yields to the longer drainMs of a source', () => gracefulShutdown(), 1],
   ['does not yield if it is given', () => gracefulShutdown({ drainMs: 10_000 }), 0],
-  ['does not yield if the sink replaces it', () => ({ ...gracefulShutdown(), drainMs: 5_000 }), 0],
+  ['does not yield if the sink replaces it', () => ({ ...gracefulShutdown(), drainMs: 4_000 }), 0],
 ])('the drainMs %s', (_, shutdownOf, acked) => {
   const listening = vi.spyOn(process, 'on').mockReturnValue(process)
   const shutdown = shutdownOf()

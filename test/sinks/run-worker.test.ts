@@ -73,7 +73,7 @@ describe('an outage of two minutes', () => {
     [{ maxMs: 1_000 }, 1],
   ])('with outlastOutages: %o makes %i dead letters', (option, dead) =>
     marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 1)
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 5 })
       await queue.runWorker(save, { ...quiet, outlastOutages: option, signal: stopAt(160_000) })
       expect(await queue.stats()).toMatchObject({ dead, ready: 0, delayed: 0 })
     }, MINUTES),
@@ -131,7 +131,7 @@ it.each([
   'with advanceResetsAttempts: %s, a job that advances between eight failures makes %i dead letters',
   (advanceResetsAttempts, dead) =>
     marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 1, { advanceResetsAttempts })
+      const { queue } = await numbers(helpers, 1, { advanceResetsAttempts, maxDeliveries: 5 })
       async function* job({ cursor = 0 }) {
         yield cursor + 1
         if (cursor < 8) throw new Error('passing')

@@ -2,9 +2,7 @@
  * All calls of some workers fail, while other workers succeed: `failing`.
  */
 import type { Finding } from '../../contract/finding.js'
-import { BREAKER_ADVICE } from '../../engine/events/causes/failures.js'
 import { describeCause } from '../outage.js'
-import type { Pipeline } from '../pipelines.js'
 import { age } from '../words.js'
 import { type Facts, listOf } from './facts.js'
 import { describeDead, findMassFailure, isOfFewWorkers } from './mass-failure.js'
@@ -32,15 +30,10 @@ export function brokenWorker(facts: Facts): Finding | undefined {
 
   // This alarm takes the place of "Nearly all calls fail".
   const { dead, requeue } = describeDead(stats)
-  const prevention = pipelines.every(hasBreaker) ? '' : ` ${BREAKER_ADVICE}`
   return {
     code: 'failing',
     severity: 'alarm',
     sentence: `${trouble} The messages use up their attempts.${dead} ${describeCause(first)}`,
-    remedy: { text: `${fix}${requeue}${prevention}`, action: { verb: 'dead', queue } },
+    remedy: { text: `${fix}${requeue}`, action: { verb: 'dead', queue } },
   }
-}
-
-function hasBreaker({ details }: Pipeline): boolean {
-  return details.some(({ limits }) => limits.includes('circuitBreaker'))
 }

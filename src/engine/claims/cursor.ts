@@ -18,7 +18,7 @@ export interface OpenSplit {
 export class Cursor {
   readonly #advancedAtClaim: Uint8Array | undefined
   readonly #splitsAtClaim: readonly StoredSplit[]
-  readonly #advanceResetsAttempts: boolean | undefined
+  readonly #advanceResetsAttempts: boolean
   readonly #splits: OpenSplit[] = []
   #advanced: Uint8Array | undefined
   #hasSentAdvance = false
@@ -27,7 +27,7 @@ export class Cursor {
 
   constructor(
     { cursor: atClaim, deliveryCount }: Pick<Claim, 'cursor' | 'deliveryCount'>,
-    advanceResetsAttempts: boolean | undefined,
+    advanceResetsAttempts: boolean,
   ) {
     this.#advancedAtClaim = advancedIn(atClaim)
     // A first delivery with progress is a requeued dead letter. It may end before it reaches a split, so the store gets the mark.
@@ -54,8 +54,7 @@ export class Cursor {
   }
 
   get resetsAttempts(): boolean {
-    const option = this.#advanceResetsAttempts
-    return option !== false && ((option && this.hasAdvanced) || this.hasSplitAdvanced)
+    return this.#advanceResetsAttempts && (this.hasAdvanced || this.hasSplitAdvanced)
   }
 
   /** `undefined` until the cursor changes. */

@@ -2,6 +2,7 @@ import { isAbortError } from 'abort-controller-x'
 import { UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
 import { YoungSet } from '../async/young-set.js'
+import { noteHoldUp } from '../claims/attempts.js'
 import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../claims/delivery.js'
 import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
@@ -62,6 +63,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async return(reason?: unknown): Promise<Result<T>> {
     if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
     this.#leave()
+    for (const { held } of this.#inFlight) noteHoldUp(held)
     // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
     await Promise.all([...this.#inFlight].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
@@ -106,6 +108,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     const unsettled = [...this.#inFlight].filter(({ settled }) => !settled)
     const blamed = this.#blamed
     const culprit = blamed ? unsettled.find((each) => blamed.deliveries.includes(each)) : errorOf && unsettled[0]
+    if (culprit) noteHoldUp(culprit.held)
     const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
     this.#leave()
     // A stop would release the message before its policies have decided.

@@ -5,6 +5,7 @@
  * only if it has lost no lease yet, and has attempts to spare. Any other message is claimed for a free lane, as without `prefetch`.
  */
 import { integer } from '../../contract/options.js'
+import { retriesOfClaim } from '../claims/attempts.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { obstacleOf } from '../consumer/prefetch-obstacle.js'
 import { LOST_LEASES } from '../consumer/quarantine.js'
@@ -61,6 +62,7 @@ export class Prefetch {
  * A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so
  * it needs at least so many spare attempts.
  */
-export function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
-  return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
+export function canAffordCrash(held: HeldClaim): boolean {
+  const { lostLeases, attempt } = held.claim
+  return !lostLeases && attempt + LOST_LEASES <= retriesOfClaim(held).attempts
 }

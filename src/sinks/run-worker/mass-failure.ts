@@ -9,11 +9,10 @@ const counts = new WeakMap<object, number | undefined>()
 export function warnOfMassFailure({ options, sources: [source] }: Scope): void {
   if (!source || source.reporter.onFailure) return
   const meters = options.meters?.all ?? []
-  const hasBreaker = meters.some(({ subject }) => subject.operator === 'circuitBreaker')
   for (const meter of meters) {
     const failure = meter.outcomes.massFailure
     if (failure && failure.count !== counts.get(meter))
-      source.reporter.warn('all-calls', { step: meter.subject.name, hasBreaker, ...failure })
+      source.reporter.warn('all-calls', { step: meter.subject.name, ...failure })
     counts.set(meter, failure?.count)
   }
 }

@@ -2,7 +2,8 @@
  * How one queue is read and stored during one atomic operation. A backend implements the abstract members, and overrides the others
  * where its store differs. `QueueStore` makes the moves between the states of them.
  */
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import { withDefaults } from '../../contract/retries.js'
+import type { SharedSettings } from '../../contract/settings.js'
 import type { Counters } from './counters.js'
 import { newGate, type QueueGate } from './gate.js'
 import type { HistoryStore } from './history.js'
@@ -10,6 +11,9 @@ import type { KeyLimitStore } from './key-limits.js'
 import type { KeyQueueStore } from './key-queues.js'
 import { type Message, NEVER } from './message.js'
 import type { Listed } from './order.js'
+
+/** The settings of a queue that has stored none. */
+export const NO_SETTINGS = withDefaults({})
 
 export abstract class QueueStorage {
   abstract readonly name: string
@@ -19,7 +23,7 @@ export abstract class QueueStorage {
   /** The settings that a process has set. The store keeps only these. */
   explicitSettings: Partial<SharedSettings> = {}
   /** The explicit settings, and the defaults for all others. */
-  settings = DEFAULT_SETTINGS
+  settings = NO_SETTINGS
   abstract isPaused: boolean
   /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
   readonly gate: QueueGate = newGate()
@@ -121,6 +125,6 @@ export abstract class QueueStorage {
 
   protected useSettings(explicitSettings: Partial<SharedSettings>): void {
     this.explicitSettings = explicitSettings
-    this.settings = { ...DEFAULT_SETTINGS, ...explicitSettings }
+    this.settings = withDefaults(explicitSettings)
   }
 }

@@ -91,11 +91,6 @@ const OWN_WAYS: Record<string, Scene> = {
       ...(isIntended && { afterAbort: 'keep' }),
     })
   },
-  async MILLRACE_ATTEMPTS_ADD_UP(onWarning, isIntended) {
-    const queue = await filled({ onWarning, maxDeliveries: 2, ...(isIntended && { advanceResetsAttempts: false }) })
-    const handler = ({ advance, attempt }: Delivery<string>) => fail(advance(attempt))
-    await consume(queue.source({ until: 'idle' }), handler, { retry: { baseMs: 1 }, onFailure: () => {} })
-  },
   MILLRACE_DEAD_LETTER: failing(1),
   MILLRACE_FAILED: failing(2),
   async MILLRACE_ONE_AT_A_TIME(onWarning, isIntended) {

@@ -63,13 +63,13 @@ describe('what follows a handler', () => {
       expect([helpers.scheduler.now(), seen.warnings]).toEqual([210, ['MILLRACE_RESULTS_CUT']])
     }))
 
-  describe.each(['source', 'source and the sink'])('the signal of the %s', (where) => {
+  describe.each(['source', 'source and the sink'])('in a script, the signal of the %s', (where) => {
     it.each(tails)('warns if and only if it loses results in %s', { tags: 'slow' }, (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
         const signal = stopAt(55)
-        const flow = tailOf(pipe(queue.source({ signal }), mergeMap(enrich, 2)), save)
+        const flow = tailOf(pipe(queue.source({ signal, until: 'idle' }), mergeMap(enrich, 2)), save)
         const { acked } = await run(flow, where === 'source' ? {} : { signal })
         const expected = name === 'a second handler' ? [false, []] : [true, ['MILLRACE_RESULTS_CUT']]
         expect([saved.length < acked, unusual(seen.warnings)]).toEqual(expected)
@@ -108,7 +108,7 @@ describe('what follows a handler', () => {
         ),
     ],
     ['share', (results, save) => results.pipe(rx.share(), inBatches(save))],
-  ])('the signal of the sink lets %s finish, and that of the source warns', { tags: 'slow' }, (_, tailOf) =>
+  ])('the signal of the sink lets %s finish, and so does that of the source', { tags: 'slow' }, (_, tailOf) =>
     marbles(async (helpers) => {
       const [bySink, bySource] = [await numbers(helpers, 150), await numbers(helpers, 150)]
       const { saved, save } = saver(25)
@@ -117,7 +117,7 @@ describe('what follows a handler', () => {
       })
       expect([saved.length, bySink.seen.warnings]).toEqual([acked, []])
       await run(tailOf(pipe(bySource.queue.source({ signal: stopAt(55) }), mergeMap(enrich, 2)), save))
-      expect(bySource.seen.warnings).toEqual(['MILLRACE_RESULTS_CUT'])
+      expect([saved.length, bySource.seen.warnings]).toEqual([2 * acked, []])
     }),
   )
 

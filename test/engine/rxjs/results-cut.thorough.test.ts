@@ -155,15 +155,12 @@ describe.each(PIPELINES)('behind %s', (_, build) => {
         await play((results) => expect(read(results), name).rejects.toMatchObject(ABORTED))
     })
 
-    it.each(['alone', 'with the sink'])("%s completes the operators of a sink with whenStopped: 'flush'", (who) =>
+    it.each(['alone', 'with the sink'])('%s completes the operators of a sink whose source has no end', (who) =>
       marbles(async (helpers) => {
         const { queue, seen, published, thenSwap } = await importOf(helpers)
         const signal = stopAt(45)
         const rows = where === 'source' ? queue.source({ signal }) : merge([queue.source()], { signal })
-        const { stopped } = await run(build(rows, thenSwap), {
-          whenStopped: 'flush',
-          ...(who !== 'alone' && { signal }),
-        })
+        const { stopped } = await run(build(rows, thenSwap), who === 'alone' ? {} : { signal })
         expect([stopped, published, seen.warnings, queue.inspect().stats.claimed]).toEqual([true, ['swapped'], [], 0])
       }),
     )

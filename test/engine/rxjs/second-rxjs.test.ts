@@ -40,15 +40,21 @@ describe('with the operators of a second copy of RxJS', () => {
 
   it.each<[string, boolean]>([
     ['the signal of the sink lets a save behind the handler finish', false],
-    ['the signal of the source warns of the save that it cuts', true],
-  ])('%s', (_, isCut) =>
+    ['the signal of the source does too', true],
+  ])('%s', (_, isOfSource) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 100)
       const stop = { signal: stopAt(35) }
       const save = rx.concatMap((rows: number[]) => wait(5).then(() => rows))
-      const flow = pipe(queue.source(isCut ? stop : {}), mergeMap(work, 4), rx.toArray(), save, rx.mergeWith(rx.NEVER))
-      const saved = (await collect(flow, isCut ? {} : stop)).flat()
-      expect([saved.length, seen.warnings]).toEqual(isCut ? [0, ['MILLRACE_RESULTS_CUT']] : [16, []])
+      const flow = pipe(
+        queue.source(isOfSource ? stop : {}),
+        mergeMap(work, 4),
+        rx.toArray(),
+        save,
+        rx.mergeWith(rx.NEVER),
+      )
+      const saved = (await collect(flow, isOfSource ? {} : stop)).flat()
+      expect([saved.length, seen.warnings]).toEqual([16, []])
     }),
   )
 

@@ -9,7 +9,7 @@ aroundEach(onFakeClock)
 /** Imports 1,000 rows, with one passing error in each hundred. */
 async function importRows(options: { readonly advanceResetsAttempts?: boolean }) {
   const [failures, codes] = [[] as Failure[], [] as string[]]
-  const { queue } = memoryQueue({ ...options, onWarning: ({ code }) => codes.push(code) })
+  const { queue } = memoryQueue({ ...options, maxDeliveries: 5, onWarning: ({ code }) => codes.push(code) })
   await queue.enqueue('file', { id: 'a' })
   async function* rows({ cursor = 0 }: Delivery<unknown>) {
     for (let row = (cursor as number) + 1; row <= 1_000; row += 1) {
@@ -25,17 +25,14 @@ async function importRows(options: { readonly advanceResetsAttempts?: boolean })
   return { end: await queue.explain('a'), delays: failures.map(({ next, delayMs }) => `${next} ${delayMs}`), codes }
 }
 
-it('with advanceResetsAttempts, an import outlasts ten failures, and waits the first delay after each', async () => {
-  const { end, delays, codes } = await importRows({ advanceResetsAttempts: true })
+it('an import outlasts ten failures, and waits the first delay after each', async () => {
+  const { end, delays, codes } = await importRows({})
   expect([end.state, delays, codes]).toEqual(['done', Array(10).fill('retry 1000'), []])
 })
 
-it.each([
-  [{}, ['MILLRACE_ATTEMPTS_ADD_UP']],
-  [{ advanceResetsAttempts: false }, []],
-])('with %j, the fifth failure ends an import, with the warnings %j', async (options, expected) => {
-  const { end, codes } = await importRows(options)
-  expect([end, codes]).toMatchObject([{ state: 'dead', cursor: 500 }, expected])
+it('with advanceResetsAttempts: false, the fifth failure ends an import', async () => {
+  const { end, codes } = await importRows({ advanceResetsAttempts: false })
+  expect([end, codes]).toMatchObject([{ state: 'dead', cursor: 500 }, []])
 })
 
 it('a job that returns to its first cursor keeps the reset that the store has seen', async () => {

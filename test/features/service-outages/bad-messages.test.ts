@@ -13,6 +13,7 @@ import {
   runFor,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const limit = { timeoutMs: SECOND }
@@ -75,7 +76,7 @@ describe.each(LIKE_AN_OUTAGE)('messages for which the service %s', (_, how) => {
       await runFor(
         HOUR,
         queue.source().pipe(
-          outlastOutages({ maxMs: 20 * MINUTE }),
+          outlastOutages({ ...UNCLEAR, maxMs: 20 * MINUTE }),
           mergeMap(
             service(() => true, how),
             1,
@@ -84,8 +85,7 @@ describe.each(LIKE_AN_OUTAGE)('messages for which the service %s', (_, how) => {
         ),
       )
       expect(deaths.map((ms) => Math.floor(ms / MINUTE))).toEqual([20])
-      expect(warnings[0]).toMatchObject({ kind: 'MILLRACE_ERROR:one-attempt' })
-      expect(warnings[1]).toMatchObject({
+      expect(warnings[0]).toMatchObject({
         code: 'MILLRACE_OUTAGE',
         message: expect.stringMatching(/message "a" waits.*outlastOutages.maxMs.*may be bad/),
       })

@@ -217,7 +217,7 @@ describe('the warning and the finding of a dead letter', () => {
     ['name outlastOutages after a refused connection', lacking, true],
     ['name it after a 500 of a part', { ...lacking, call: http500, upstream: [flatMapPayload(() => [1])] }, true],
     ['do not name it after another error', { ...lacking, call: () => Promise.reject(new Error('500 euros')) }, false],
-    ['do not name it to a worker that has it', { messages: 1, call: http500, options: { maxDeliveries: 1 } }, false],
+    ['do not name it to a worker that has it', { messages: 1, call: http500, options: { maxDeliveries: 2 } }, false],
   ])('%s', (_, setting, isNamed) =>
     duringOutage({ policy: [outlastOutages({ maxMs: 20_000 })], ...setting }, async ({ queue, warnings }) => {
       await pass(MINUTE)

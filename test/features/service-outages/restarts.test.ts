@@ -11,10 +11,17 @@ import {
   restartingAfter,
   runFor,
   SECOND,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const work = (queue, call, concurrency: number) =>
-  queue.runWorker(call, { concurrency, signal: stopAt(30 * SECOND), handleSignals: false, ...quiet })
+  queue.runWorker(call, {
+    concurrency,
+    outlastOutages: UNCLEAR,
+    signal: stopAt(30 * SECOND),
+    handleSignals: false,
+    ...quiet,
+  })
 
 describe('a service restarts', () => {
   it('and no message dies, although all calls have begun in the same instant', () =>
@@ -63,8 +70,11 @@ describe('a bad message among nine that begin together', () => {
     }))
 
   it.each([
-    ['its source', (queue, call) => runFor(MINUTE, pipe(queue.source({ until: 'idle' }), outlastOutages(), call))],
-    ['drain', (queue, call) => drain(pipe(queue.source(), outlastOutages(), call), { until: 'idle', ...quiet })],
+    [
+      'its source',
+      (queue, call) => runFor(MINUTE, pipe(queue.source({ until: 'idle' }), outlastOutages(UNCLEAR), call)),
+    ],
+    ['drain', (queue, call) => drain(pipe(queue.source(), outlastOutages(UNCLEAR), call), { until: 'idle', ...quiet })],
   ])('does not keep a script alive that has `until` in %s', (_, script) =>
     inHours(async (helpers) => {
       const { queue } = await orders(helpers, 9)

@@ -21,6 +21,7 @@ import {
   paidStage,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 /** Runs a worker, while three keys take turns to send a message each second. */
@@ -168,18 +169,17 @@ it('the warning and the report give a handler the same name', () =>
   }))
 
 it.each([
-  ['hangs', 1, true, 1],
-  ['answers 500', 1, true, 1],
-  ['refuses connections', 1, true, 0],
-  ['hangs', 2, true, 0],
-  ['hangs', 1, false, 0],
+  ['hangs', 1, true, false],
+  ['answers 500', 1, true, false],
+  ['answers 500', 1, UNCLEAR, true],
+  ['refuses connections', 1, true, true],
+  ['hangs', 2, true, true],
+  ['hangs', 2, false, false],
 ])(
-  'a service that %s, with maxDeliveries %i and outlastOutages %s, causes %i warnings of a repeat',
-  (how, maxDeliveries, outlastOutages, count) =>
+  'a service that %s, with maxDeliveries %i and outlastOutages %o, gets more calls than that: %s',
+  (how, maxDeliveries, outlastOutages, isRepeated) =>
     inHours(async ({ testQueue }) => {
-      const messages: string[] = []
-      const onWarning = ({ kind, message }) => kind === 'MILLRACE_ERROR:one-attempt' && messages.push(message)
-      const queue = testQueue('a', undefined, { maxDeliveries, onWarning })
+      const queue = testQueue('a', undefined, { maxDeliveries, onWarning() {} })
       const send = service(() => true, FAILURES[how])
       await queue.runWorker(send, {
         timeoutMs: SECOND,
@@ -187,7 +187,6 @@ it.each([
         signal: stopAt(3 * MINUTE),
         handleSignals: false,
       })
-      expect(messages).toEqual(Array(count).fill(expect.stringContaining('outlastOutages: false')))
-      expect(send.failures > maxDeliveries).toBe(outlastOutages)
+      expect(send.failures > maxDeliveries).toBe(isRepeated)
     }),
 )

@@ -177,7 +177,7 @@ it.each([
   ['a token that leads to the first page', { next: null }, 5],
 ])('after %s, a failing last step still uses up the attempts', (_, last, imports) =>
   marbles(async (helpers) => {
-    const { work, state } = await fileOf(helpers, 0)
+    const { work, state } = await fileOf(helpers, 0, { maxDeliveries: 5 })
     const save = worker(1)
     const pages = (_, { cursor }) => [...(cursor === 'b' ? [] : [0, 1, checkpoint('b')]), 2, 3, checkpoint(last)]
     await work([mapParts(pages, mergeMap(save, 1), { resumable }), mergeMap(() => Promise.reject('down'), 1)], 60_000)

@@ -40,7 +40,7 @@ it('a step may assign its own counts to the payload of mapParts, which makes the
 
 it('explain gives the counts of a file that is claimed, ready, delayed or dead', () =>
   marbles(async (helpers) => {
-    const { files, badRows, work } = await fileOf(helpers, 500)
+    const { files, badRows, work } = await fileOf(helpers, 500, { maxDeliveries: 5 })
     const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, when: () => false } })
     const seen: unknown[] = []
     const look = async () => {

@@ -165,7 +165,7 @@ describe.each([true, false])('with resumable: %s, and without `when`', (resumabl
 
 it('with `when`, no other error sets a row aside', () =>
   marbles(async (helpers) => {
-    const { badRows, work, setAside, state } = await fileOf(helpers, 20)
+    const { badRows, work, setAside, state } = await fileOf(helpers, 20, { maxDeliveries: 5 })
     const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
     await work([split, mergeMap(({ payload }) => payload === 3 && Promise.reject('down'), 2)])
     expect([await state(), await setAside()]).toEqual(['dead', []])

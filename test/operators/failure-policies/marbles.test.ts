@@ -28,7 +28,7 @@ describe('retryLater', () => {
 
   it('waits longer each time, up to its maximum', () =>
     marbles(({ testQueue, expectSubscriptions }) => {
-      const queue = testQueue('a')
+      const queue = testQueue('a', undefined, { maxDeliveries: 5 })
       const backoff = { baseMs: 10, factor: 3, maxMs: 50, jitter: 0 }
       pipe(queue.source(), retryLater(backoff), mergeMap(failsAfter(1), 1)).subscribe()
       expectSubscriptions(queue.claimsOf('a')).toBe(['^!', '11ms ^!', '42ms ^!', '93ms ^!', '144ms ^!'])

@@ -2,6 +2,7 @@
 import { mapPayload, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
+import { symptomOf } from '../../../src/engine/events/symptoms.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.js'
 import { untilAborted } from '../stages/calls.js'
 
@@ -55,6 +56,9 @@ export function paidStage(concurrency = 4) {
   const stage = Object.assign(mapPayload(pay, { concurrency }), { calls: 0 })
   return stage
 }
+
+/** With the single attempt of `orders`, a timeout or a 500 waits only if `when` names it. This names just those errors. */
+export const UNCLEAR = { when: (error: unknown) => symptomOf(error) === 'unclear' }
 
 /** A queue with the numbers from 0, each with the key that `keyOf` gives it. One counted failure makes a dead letter. */
 export async function orders(helpers, count: number, options = {}, keyOf?: (payload: number) => string) {

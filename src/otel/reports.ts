@@ -32,7 +32,7 @@ export function recordReports(pipeline: string): (report: FlowReport) => void {
     for (const [index, step] of steps.entries()) {
       const labels = { [PIPELINE]: pipeline, [STAGE]: step.name }
       stepFinished.add(Math.round(step.perSecond * seconds), labels)
-      if (step.kind !== 'limit') recordCounts(details[index] as StepCounts, labels)
+      if (details.length === steps.length && step.kind !== 'limit') recordCounts(details[index] as StepCounts, labels)
       for (const [share, state] of Object.entries(STATES))
         stepTime.add(step[share as keyof typeof STATES] * step.lanes * seconds, { ...labels, [STATE]: state })
     }

@@ -6,7 +6,7 @@ const SAVE = { name: 'save', kind: 'handler', lanes: 1, perSecond: 0, working: 0
 const COUNTS = { succeeded: 7, failed: 0, refused: 0, repeated: 0, batchSize: 1 }
 
 /** The lines between the legend and the sentence. */
-const linesOf = (steps, details?, step?) =>
+const linesOf = (steps, details = [], step?) =>
   drawReport({ steps, details, bottleneck: { step, sentence: 'Slow.', remedy: '' } })
     .split('\n')
     .slice(1, -1)

@@ -5,7 +5,13 @@ import { REPORT_EVERY_MS, type Screen, showProgress } from '../../../demo/progre
 function reportOf(perSecond: number, ms = REPORT_EVERY_MS): FlowReport {
   const shares = { working: 1, waiting: 0, heldUp: 0, limited: 0 }
   const step = { name: 'compress', kind: 'stage', lanes: 8, perSecond, ...shares } as const
-  return { ms, steps: [step], bottleneck: { kind: 'step', step, sentence: 'It is slow.', remedy: 'Add lanes.' } }
+  return {
+    ms,
+    steps: [step],
+    details: [],
+    eventLoop: 0,
+    bottleneck: { kind: 'step', step, sentence: 'It is slow.', remedy: 'Add lanes.' },
+  }
 }
 
 /** Five of twenty files were done before. */

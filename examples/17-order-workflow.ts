@@ -49,7 +49,7 @@ const workers = [
       await run.step('charge', charge, payment)
       return run.map('ship', ship, parcels)
     },
-    { signal, blockWhen: (error) => error instanceof TypeError },
+    { signal },
   ),
 ]
 

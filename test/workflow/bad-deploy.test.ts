@@ -1,0 +1,116 @@
+/** A bug in new code undoes no run, wherever it stands. */
+import { NonRetryableError } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { DAY, inVirtualTime, range, wait } from '../support/workflow/world.js'
+
+const MINUTE = 60_000
+const quiet = { onWarning() {} }
+
+/** Each place returns the part of an order's function that calls `ship`. */
+const PLACES = {
+  'between steps': (_, ship) => (__, n) => ship(n),
+  'in a closure': (_, ship) => (run, n) => run.do('ship', () => ship(n)),
+  'in the handler of a message': (shop, ship) => shop.viaTask(ship, 'step'),
+  'in the handler of a map': (shop, ship) => shop.viaTask(ship, 'map'),
+  'in a child run': (shop, ship) => shop.viaChild((_, n) => ship(n)),
+  'in a closure of a child run': (shop, ship) => shop.viaChild((run, n) => run.do('ship', () => ship(n))),
+  'in a message of a grandchild': (shop, ship) => shop.viaChild(shop.viaChild(shop.viaTask(ship, 'step'))),
+}
+
+function openShop(world) {
+  const options = { ...world.quiet, handleSignals: false }
+  const refunds: number[] = []
+  const serve = (work, more?) => {
+    const flow = world.flow(undefined, { ...quiet, checkMs: 60 * MINUTE })
+    void flow.runWorker(work, { ...options, ...more })
+    return flow
+  }
+  return {
+    refunds,
+    viaTask(ship, verb) {
+      const task = world.task(undefined, quiet)
+      void task.runWorker(({ payload }) => ship(payload), options)
+      return (run, n) => run[verb]('ship', task, verb === 'map' ? [n] : n)
+    },
+    viaChild(work) {
+      const child = serve(work)
+      return (run, n) => run.step('child', child, n)
+    },
+    orders: (shipping, { hasUndo = true, ...more } = {}) =>
+      serve(async (run, n) => {
+        if (hasUndo) run.undo('refund', () => void refunds.push(n))
+        await run.do('charge', () => n)
+        await shipping(run, n)
+      }, more),
+  }
+}
+
+const throwing = (error) => () => {
+  throw error
+}
+const stateAfter = async (flow, id, timeoutMs) => (await flow.outcome(id, { timeoutMs })).state
+
+describe.each(Object.entries(PLACES))('%s', (_, place) => {
+  it('a TypeError that is live for ten minutes refunds no order', () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      let carrier: { ship(): void } | undefined
+      const orders = shop.orders(place(shop, () => carrier.ship()))
+      for (const n of range(3)) await orders.start(n, { id: `${n}` })
+      await wait(10 * MINUTE)
+      carrier = { ship() {} }
+      for (const n of range(3)) expect(await stateAfter(orders, `${n}`, 5 * MINUTE)).toBe('done')
+      expect(shop.refunds).toEqual([])
+    }))
+
+  it.each([
+    ['a plain error', new Error('out of stock'), true],
+    ['a NonRetryableError that a TypeError has caused', new NonRetryableError('no', { cause: new TypeError() }), true],
+    ['a TypeError without an undo', new TypeError('bug'), false],
+  ])('%s fails the run within a minute', (_, error, hasUndo) =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(place(shop, throwing(error)), { hasUndo })
+      await orders.start(7, { id: 'r' })
+      expect([await stateAfter(orders, 'r', MINUTE), shop.refunds]).toEqual(['failed', hasUndo ? [7] : []])
+    }),
+  )
+
+  it('a cancel undoes a run that waits for the fix', () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(place(shop, throwing(new ReferenceError('bug'))))
+      await orders.start(7, { id: 'r' })
+      await wait(MINUTE)
+      await orders.cancel('r')
+      expect([await stateAfter(orders, 'r', MINUTE), shop.refunds]).toEqual(['cancelled', [7]])
+    }))
+})
+
+describe.each(['in a closure', 'in the handler of a message'])('%s', (name) => {
+  it('a TypeError of one order is undone within minutes, while the others succeed', { tags: 'slow' }, () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(PLACES[name](shop, (n) => (n === 0 ? null : 'Berlin').length))
+      for (const n of range(60)) await orders.start(n, { id: `${n}` }).then(() => wait(10_000))
+      expect([await stateAfter(orders, '0', 0), shop.refunds]).toEqual(['failed', [0]])
+    }),
+  )
+
+  it('a TypeError that is never fixed is undone after a day', { tags: 'slow' }, () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(PLACES[name](shop, throwing(new TypeError('bug'))))
+      await orders.start(7, { id: 'r' })
+      expect([await stateAfter(orders, 'r', DAY + 10 * MINUTE), shop.refunds]).toEqual(['failed', [7]])
+    }),
+  )
+})
+
+it('a given blockWhen decides alone', () =>
+  inVirtualTime(async (world) => {
+    const shop = openShop(world)
+    const orders = shop.orders(throwing(new TypeError('no such address')), { blockWhen: () => false })
+    await orders.start(7, { id: 'r' })
+    expect([await stateAfter(orders, 'r', MINUTE), shop.refunds]).toEqual(['failed', [7]])
+  }))

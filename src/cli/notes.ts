@@ -29,8 +29,8 @@ exist.`,
 change exactly those. --requeue stops and fails when the queue is full.`,
   retry: `A delayed, claimed or dead message becomes ready now. A failed run resumes at
 its failed step, or repeats its failed undos. A blocked run is replayed. In an
-open run, the messages of run.step and run.map become ready now, even if a
-handler works on them. The delay of a run.do stays.
+open run, the messages of run.step and run.map become ready now. The delay of a
+run.do stays. The command asks before it takes a message from its handler.
 
 --from names the queue to which deadLetter({ to }) has moved the message. The
 exit code is 1 if a dead letter stays there. --payload needs the codec json.`,

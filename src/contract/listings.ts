@@ -74,6 +74,11 @@ export interface Page {
   readonly dueBefore?: number
 }
 
+export interface PurgePage extends Page {
+  /** A message that was enqueued later stays. */
+  readonly enqueuedUntil?: number | undefined
+}
+
 /** A *head* is a message whose id is its key, as the record of a run is. `limit` counts the messages to search. */
 export interface HeadSearch extends Page {
   /** The search leaves a head out if `read` finds a message under this prefix followed by the head's id. */

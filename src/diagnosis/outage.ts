@@ -3,11 +3,12 @@
  *
  * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
  */
-import type { QueueStats, StoredMessage } from '../contract/driver.js'
+import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver.js'
 import type { Remedy } from '../contract/finding.js'
 import { describeName, stepTitle } from '../contract/safe-text.js'
 import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
 import { groupOf, headlineOf } from './errors.js'
+import { seenOf } from './seen.js'
 import { age } from './words.js'
 
 /** The first place has the surest remedy: a delayed message can make no probe while its queue cools down, or while all lanes wait. */
@@ -21,6 +22,7 @@ export interface OutageWait extends StoredOutage {
   readonly consumer: string | undefined
   /** The store has marked the message. A wait in a lane leaves no mark. */
   readonly isMarked: boolean
+  readonly seen?: ExpectedState | undefined
 }
 
 /** Pass a ready message only if a cooldown holds it back. */
@@ -37,6 +39,7 @@ export function outageWaitOf(message: StoredMessage): OutageWait[] {
       key,
       consumer,
       isMarked: message.outageSince !== undefined,
+      seen: seenOf(message),
     },
   ]
 }
@@ -81,7 +84,7 @@ export const MEND_SERVICE = 'Bring the service back, and the work goes on.'
 /** A retry puts its message behind the backlog, and then makes no probe. `storedKeys` are the failing keys that the store lists. */
 export function outageRemedy(
   queue: string,
-  { place, id, key }: Pick<OutageWait, 'place' | 'id' | 'key'>,
+  { place, id, key, seen }: Pick<OutageWait, 'place' | 'id' | 'key' | 'seen'>,
   { ready, delayed, limited }: QueueStats,
   storedKeys: readonly { readonly key: string }[] = [],
 ): Remedy {
@@ -90,12 +93,12 @@ export function outageRemedy(
   if (place === 'cooldown' || isInBacklog)
     return {
       text: `${MEND_SERVICE} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
-      action: { verb: 'resume', queue, ...(key !== undefined && { key }) },
+      action: { verb: 'resume', queue, ...(key !== undefined && { key }), keepPause: true },
     }
-  if (ready > limited) return { text: MEND_SERVICE }
+  if (ready > limited || !seen) return { text: MEND_SERVICE }
   const cost = place === 'lane' ? ', which repeats its earlier steps' : ''
   return {
     text: `${MEND_SERVICE} To end its wait, retry message ${describeName(id)}${cost}.`,
-    action: { verb: 'retry', queue, id },
+    action: { verb: 'retry', queue, id, expect: seen },
   }
 }

@@ -4,14 +4,24 @@
 import { InvalidOptionError } from '../contract/errors.js'
 import { shellWord } from '../contract/safe-text.js'
 import { chosenGroup, type ErrorChoice } from '../diagnosis/failed-runs.js'
-import type { RetryOptions, Workflow } from '../workflow/index.js'
 import type { ListReader } from '../workflow/listing/list-reader.js'
 import { indexedRuns } from '../workflow/listing/run-index.js'
+import { type RetryOptions, requestRetry } from '../workflow/messaging.js'
+import { readRecord } from '../workflow/reading/read-record.js'
+import type { Records } from '../workflow/records.js'
 
 const RETRIES_AT_ONCE = 25
 
-/** The number of runs for each result of `workflow.retry`. `child` counts the child runs: only their parents can be retried. */
-export type RetryCounts = Record<'retrying' | 'undone' | 'finished' | 'unknown' | 'child', number>
+/**
+ * The number of runs for each result of `workflow.retry`. `child` counts the child runs: only their parents can be retried. `changed`
+ * counts those that are open again, or have ended after `endedUntil`.
+ */
+export type RetryCounts = Record<'retrying' | 'undone' | 'finished' | 'unknown' | 'child' | 'changed', number>
+
+interface Seen {
+  /** The last end of a run that the user has seen. A later failure is another one, so it gets no retry. */
+  readonly endedUntil?: number | undefined
+}
 
 /**
  * Retries the chosen runs, newest first. A run that fails again moves to the front of the index, so it is retried once.
@@ -20,14 +30,18 @@ export type RetryCounts = Record<'retrying' | 'undone' | 'finished' | 'unknown' 
  * Stops early when `isOver` says so. Then `next` is the `from` of the call that goes on.
  */
 export async function retryFailedRuns(
-  workflow: Workflow,
   reader: ListReader,
-  { from, isOver, ...choice }: ErrorChoice & { readonly from?: number; readonly isOver?: () => boolean },
+  {
+    from,
+    isOver,
+    endedUntil,
+    ...choice
+  }: ErrorChoice & Seen & { readonly from?: number; readonly isOver?: () => boolean },
 ): Promise<{ counts: RetryCounts; next: number | undefined }> {
-  const counts: RetryCounts = { retrying: 0, undone: 0, finished: 0, unknown: 0, child: 0 }
+  const counts: RetryCounts = { retrying: 0, undone: 0, finished: 0, unknown: 0, child: 0, changed: 0 }
   const batch: string[] = []
   async function retryBatch(): Promise<void> {
-    const answers = await Promise.all(batch.splice(0).map((id) => retryFailedRun(workflow, id)))
+    const answers = await Promise.all(batch.splice(0).map((id) => retryFailedRun(reader.records, id, { endedUntil })))
     for (const { state } of answers) counts[state] += 1
   }
   let last: number | undefined
@@ -44,7 +58,7 @@ export async function retryFailedRuns(
 }
 
 export interface RunRetry {
-  /** The result of `workflow.retry`, or `'child'` for a child run. */
+  /** The result of `workflow.retry`, `'child'` for a child run, or `'changed'` for a run that differs from what the user has seen. */
   readonly state: keyof RetryCounts
   /** Says what the call did. It quotes the id, so escape it for a terminal or a page. */
   readonly sentence: string
@@ -56,11 +70,25 @@ const RETRIED: Readonly<Record<RunRetry['state'], string>> = {
   finished: 'has ended, and cannot run again. Start a new run if you need its work.',
   unknown: 'is unknown.',
   child: 'is a child run. Retry its parent.',
+  changed: 'was retried meanwhile. Nothing changed.',
 }
 
-export async function retryFailedRun(workflow: Workflow, id: string, options?: RetryOptions): Promise<RunRetry> {
-  const state = await workflow.retry(id, options).catch(asChild)
+export async function retryFailedRun(
+  records: Records,
+  id: string,
+  options: RetryOptions & Seen = {},
+): Promise<RunRetry> {
+  const state = await retryIfSame(records, id, options).catch(asChild)
   return { state, sentence: `Run ${shellWord(id)} ${RETRIED[state]}` }
+}
+
+/** The request names the failure of this very record, so a worker drops it if another retry has come first. */
+async function retryIfSame(records: Records, id: string, options: RetryOptions & Seen): Promise<RunRetry['state']> {
+  const record = await readRecord(records, id)
+  if (!record) return 'unknown'
+  const { endedUntil } = options
+  if (endedUntil !== undefined && (record.endedAt ?? Number.POSITIVE_INFINITY) > endedUntil) return 'changed'
+  return requestRetry(records, id, record, options)
 }
 
 function asChild(error: unknown): 'child' {

@@ -4,12 +4,14 @@
  * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
  * retries a run that has failed.
  */
-import type { Backend } from '../contract/driver.js'
+import type { Backend, ExpectedState, NewMessage } from '../contract/driver.js'
 import { WORKFLOW } from '../contract/names.js'
 import { name as nameRule } from '../contract/options.js'
 import { shellWord } from '../contract/safe-text.js'
 import { onRecords, onWorkflow, openQueue } from '../diagnosis/open.js'
+import { seenOf } from '../diagnosis/seen.js'
 import { count } from '../diagnosis/words.js'
+import type { Queue } from '../queue.js'
 import { readRecord } from '../workflow/reading/read-record.js'
 import { BATCH_SIZE } from '../workflow/records.js'
 import { unreported } from '../workflow/steps/checks.js'
@@ -27,65 +29,132 @@ export interface StepRetry {
   /**
    * - `'retried'`: `count` messages, closures or blocked runs are ready now.
    * - `'ready'`: the work was ready before, and waits for a worker.
-   * - `'waiting'`: only time, a value or its closure can end the step.
+   * - `'waiting'`: only time, a value or the call that is under way can end the step.
    * - `'finished'`: the step or the run has ended, or the run stops the step.
    * - `'unknown'`: there is no such run or step.
+   * - `'changed'`: the step is no longer as the request has expected, so nothing was retried.
    */
-  readonly state: 'retried' | 'ready' | 'waiting' | 'finished' | 'unknown'
+  readonly state: 'retried' | 'ready' | 'waiting' | 'finished' | 'unknown' | 'changed'
   readonly count: number
   /** Says what the call did. It quotes names, so escape it for a terminal or a page. */
   readonly sentence: string
 }
 
-/** The counts of one call, with its child runs. */
-interface Tally {
-  seen: number
-  retried: number
-  ready: number
+export interface StepRetryOptions {
+  /** Default: all open steps. */
+  readonly step?: string | undefined
+  /** The state in which the user has seen the oldest open message, or the wait of the closure. */
+  readonly expect?: ExpectedState | undefined
+  /** Decides whether to take this many messages from their handlers. Default: take them. */
+  readonly mayTake?: (count: number) => boolean | Promise<boolean>
+}
+
+/** The open work of a run and of its child runs, as one read has found it. */
+interface Work {
+  /** How many messages and child runs were read. */
+  read: number
+  /** The runs that have not begun. */
+  unbegun: number
   closures: number
-  /** The closures whose wait has ended. */
-  woken: number
+  /** The oldest first. A message without `seen` is ready, or has just ended. */
+  readonly messages: { readonly queue: Queue; readonly id: string; readonly seen: ExpectedState | undefined }[]
+  /** The messages that replay a blocked run, or end the wait of a closure. */
+  readonly wakes: { readonly workflow: string; readonly messages: readonly NewMessage[] }[]
+  readonly queues: Map<string, Queue>
+}
+
+interface Tally {
+  readonly retried: number
+  readonly woken: number
+  /** The messages that stay with their handlers. */
+  readonly running: number
 }
 
 /**
- * Retries the open messages of a step as `queue.retry()` does, also those of its child runs. Without `step` it takes all open
- * steps. A blocked run gets its next replay now, and a closure that waits out an outage or a `RetryAfter` its next call.
+ * Retries the open messages of a step as `queue.retry()` does, also those of its child runs. A blocked run gets its next replay
+ * now, and a closure that waits out an outage or a `RetryAfter` its next call. Work that changes during the call is left alone.
  */
-export async function retryStep(backend: Backend, workflow: string, id: string, step?: string): Promise<StepRetry> {
+export async function retryStep(
+  backend: Backend,
+  workflow: string,
+  id: string,
+  options: StepRetryOptions = {},
+): Promise<StepRetry> {
   nameRule(id, 'id')
-  const tally = { seen: 0, retried: 0, ready: 0, closures: 0, woken: 0 }
-  const record = await retryRun(backend, tally, workflow, id, step)
+  const { step } = options
   const run = `Run ${shellWord(id)}`
   const subject = step === undefined ? run : `Step ${shellWord(step)} of run ${shellWord(id)}`
-  const answer = (state: StepRetry['state'], sentence: string) => ({
-    state,
-    count: tally.retried + tally.woken,
-    sentence,
-  })
-  if (!record) return answer('unknown', `${run} is unknown.`)
-  const steps = stepsAtWork(record, step)
-  const isMissing = step !== undefined && steps.length === 0
-  if (isMissing && !(await hasBegun(backend, workflow, id, step)))
-    return answer('unknown', `${run} has begun no step ${shellWord(step)}.`)
-  if (record.end || isMissing)
-    return answer('finished', `${subject} has ended, and cannot run again. You can retry a failed run as a whole.`)
-  const pause = (await onWorkflow(backend, workflow, (opened) => opened.isPaused()))
-    ? ' But the workflow is paused.'
-    : ''
-  if (record.error !== undefined)
-    return answer('retried', `${run} was blocked. The next free worker tries it again.${pause}`)
-  const [state, predicate] = describeTally(tally, steps)
-  return answer(state, `${subject} ${predicate}${pause}`)
+  const unchanged = (state: StepRetry['state'], sentence: string): StepRetry => ({ state, count: 0, sentence })
+  const work: Work = { read: 0, unbegun: 0, closures: 0, messages: [], wakes: [], queues: new Map() }
+  try {
+    const record = await findWork(backend, work, workflow, id, step)
+    if (!record) return unchanged('unknown', `${run} is unknown.`)
+    const steps = stepsAtWork(record, step)
+    const isMissing = step !== undefined && steps.length === 0
+    if (isMissing && !(await hasBegun(backend, workflow, id, step)))
+      return unchanged('unknown', `${run} has begun no step ${shellWord(step)}.`)
+    if (record.end || isMissing)
+      return unchanged('finished', `${subject} has ended, and cannot run again. You can retry a failed run as a whole.`)
+
+    const tally = await retryWork(backend, work, steps, options)
+    if (!tally) return unchanged('changed', `${subject} has moved on meanwhile. Nothing changed.`)
+    const isPaused = await onWorkflow(backend, workflow, (opened) => opened.isPaused())
+    const [state, predicate] = describeTally(tally, work, steps)
+    const sentence =
+      record.error === undefined
+        ? `${subject} ${predicate}`
+        : `${run} was blocked. The next free worker tries it again.`
+    return {
+      state,
+      count: tally.retried + tally.woken,
+      sentence: sentence + (isPaused ? ' But the workflow is paused.' : ''),
+    }
+  } finally {
+    await Promise.all([...work.queues.values()].map((queue) => queue.close()))
+  }
 }
 
-function describeTally(tally: Tally, steps: readonly Step[]): [state: StepRetry['state'], predicate: string] {
-  const rest = tally.seen >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
+/** Resolves to `undefined` if the work differs from `expect`. The oldest message decides that in the store, so only one caller continues. */
+async function retryWork(
+  backend: Backend,
+  { messages, wakes }: Work,
+  [step]: readonly Step[],
+  { expect, mayTake = () => true }: StepRetryOptions,
+): Promise<Tally | undefined> {
+  const [oldest] = messages
+  if (expect && !(oldest ? await isRetried({ ...oldest, seen: expect }) : step?.dueAt === expect.at)) return undefined
+  const rest = expect ? messages.slice(1) : messages
+  const claimed = rest.filter(({ seen }) => seen?.state === 'claimed').length
+  const takes = claimed > 0 && (await mayTake(claimed))
+  for (const { workflow, messages } of wakes) await onRecords(backend, workflow, (records) => records.store(messages))
+  const replies = await Promise.all(rest.filter(({ seen }) => takes || seen?.state !== 'claimed').map(isRetried))
+  return {
+    retried: messages.length - rest.length + replies.filter(Boolean).length,
+    woken: wakes.flatMap(({ messages }) => messages).length,
+    running: takes ? 0 : claimed,
+  }
+}
+
+async function isRetried({ queue, id, seen }: Work['messages'][number]): Promise<boolean> {
+  const reply = seen && (await queue.retry(id, { expect: seen }))
+  return reply === 'promoted' || reply === 'requeued' || reply === 'reclaimed'
+}
+
+function describeTally(
+  tally: Tally,
+  work: Work,
+  steps: readonly Step[],
+): [state: StepRetry['state'], predicate: string] {
+  const cut = work.read >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
+  const running = `${count(tally.running, 'message')} with a handler`
+  const rest = tally.running > 0 ? ` It still has ${running}.${cut}` : cut
   if (tally.retried > 0) return ['retried', `runs again: ${count(tally.retried, 'message')}.${rest}`]
   if (tally.woken > 0) return ['retried', `is no longer waiting. The next free worker makes the call.${rest}`]
-  if (tally.ready === 0 && tally.closures > 0)
+  if (tally.running > 0) return ['waiting', `has ${running}. Nothing changed.`]
+  const hasReady = work.unbegun + work.messages.length > 0
+  if (!hasReady && work.closures > 0)
     return ['waiting', 'waits for a closure. Its worker begins each attempt when it is due.']
-  const isWaiting = tally.ready === 0 && (tally.seen > 0 || !steps.every(hasMessages))
-  return isWaiting
+  return !hasReady && (work.read > 0 || !steps.every(hasMessages))
     ? ['waiting', 'sleeps or waits for a value, so it has nothing to run again.']
     : ['ready', 'is ready, and waits for a worker.']
 }
@@ -100,10 +169,10 @@ async function hasBegun(backend: Backend, workflow: string, id: string, step: st
   return status?.steps.some(({ name, isSkipped }) => name === step && !isSkipped) ?? false
 }
 
-/** Fulfils with the record as it was before the retry. */
-function retryRun(
+/** Adds the open work of a run to `work`, and resolves to the run's record. Changes nothing. */
+function findWork(
   backend: Backend,
-  tally: Tally,
+  work: Work,
   workflow: string,
   id: string,
   only?: string,
@@ -113,45 +182,38 @@ function retryRun(
     if (!record || record.end) return record
     const steps = stepsAtWork(record, only)
     if (only !== undefined && steps.length === 0) return record
-    if (record.tag === undefined) tally.ready += 1
-    if (record.error !== undefined) {
-      await records.store([replayMessage(id)])
-      tally.retried += 1
-    }
-    const wakes = wakeMessages(id, steps)
-    if (wakes.length > 0) await records.store(wakes)
-    tally.woken += wakes.length
-    tally.closures += steps.filter(({ kind }) => kind === 'do').length
+    if (record.tag === undefined) work.unbegun += 1
+    const messages = [...(record.error === undefined ? [] : [replayMessage(id)]), ...wakeMessages(id, steps)]
+    if (messages.length > 0) work.wakes.push({ workflow, messages })
+    work.closures += steps.filter(({ kind }) => kind === 'do').length
     const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
-    for (const step of steps.filter(hasMessages)) await retryOpen(backend, tally, reader, step)
+    for (const step of steps.filter(hasMessages)) await findOpen(backend, work, reader, step)
     return record
   })
 }
 
-async function retryOpen(backend: Backend, tally: Tally, reader: RunReader, step: Step) {
-  const retryAll = step.kind === 'queue' ? retryMessages : retryChildren
-  for (let from = step.checked ?? 0; from < step.sent && tally.seen < MAX_RETRIED; from += BATCH_SIZE) {
+async function findOpen(backend: Backend, work: Work, reader: RunReader, step: Step) {
+  const findAll = step.kind === 'queue' ? findMessages : findChildren
+  for (let from = step.checked ?? 0; from < step.sent && work.read < MAX_RETRIED; from += BATCH_SIZE) {
     const open = await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE))
-    const ids = open.slice(0, MAX_RETRIED - tally.seen).map(({ id }) => id)
-    if (ids.length > 0) await retryAll(backend, tally, step.queue, ids)
+    const ids = open.slice(0, MAX_RETRIED - work.read).map(({ id }) => id)
+    if (ids.length > 0) await findAll(backend, work, step.queue, ids)
   }
 }
 
-async function retryChildren(backend: Backend, tally: Tally, queue: string, ids: readonly string[]): Promise<void> {
+async function findChildren(backend: Backend, work: Work, queue: string, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
-    if (tally.seen >= MAX_RETRIED) return
-    tally.seen += 1
-    await retryRun(backend, tally, queue.slice(WORKFLOW.length), id)
+    if (work.read >= MAX_RETRIED) return
+    work.read += 1
+    await findWork(backend, work, queue.slice(WORKFLOW.length), id)
   }
 }
 
-async function retryMessages(backend: Backend, tally: Tally, name: string, ids: readonly string[]): Promise<void> {
-  const { queue } = await openQueue(backend, name)
-  try {
-    tally.seen += ids.length
-    for (const state of await Promise.all(ids.map((id) => queue.retry(id))))
-      tally[state === 'promoted' || state === 'requeued' || state === 'reclaimed' ? 'retried' : 'ready'] += 1
-  } finally {
-    await queue.close()
-  }
+async function findMessages(backend: Backend, work: Work, name: string, ids: readonly string[]): Promise<void> {
+  const queue = work.queues.get(name) ?? (await openQueue(backend, name)).queue
+  work.queues.set(name, queue)
+  work.read += ids.length
+  work.messages.push(
+    ...(await Promise.all(ids.map(async (id) => ({ queue, id, seen: seenOf(await queue.explain(id)) })))),
+  )
 }

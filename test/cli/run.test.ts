@@ -76,7 +76,9 @@ it('each listing tells undone runs from those that a retry lets go on', { tags: 
   expect(out).toMatch(/refunded +failed .* undone; Error: broken/)
   expect(out).toMatch(/plain +failed .* retryable; Error: broken/)
   expect((await ask('/workflows/order/failed-groups')).groups).toMatchObject([{ count: 4, retryable: 2 }])
-  expect((await millrace('failed', url, 'order')).out).toContain('Failed runs: 4. A retry lets 2 of them go on.')
+  expect((await millrace('failed', url, 'order')).out).toContain(
+    'Failed runs: 4. A retry lets 1 of them go on.\nRuns with a failed undo: 1.',
+  )
 })
 
 it('posts values, and shows a long run page by page', { tags: 'slow' }, async () => {

@@ -13,9 +13,21 @@ describe('retry', () => {
     await queue.tryReceive()
     const states: string[] = []
     for (const id of ['dead', 'hung', 'late'])
-      states.push(JSON.parse((await paste((await millrace('why', url, 'q', id)).out, '--json')).out).state)
+      states.push(JSON.parse((await paste((await millrace('why', url, 'q', id)).out, '--json', '--yes')).out).state)
     expect(states).toEqual(['requeued', 'reclaimed', 'promoted'])
     expect(await queue.size()).toBe(3)
+  })
+
+  it('asks before it takes a message from its handler, so a repeated command starts no second call', async () => {
+    const { url, queue } = await openStore()
+    await queue.enqueue(1, { id: 'a', delayMs: 1e7 })
+    expect(await millrace('retry', url, 'q', 'a')).toMatchObject({ code: 0 })
+    const delivery = await queue.receive()
+    expect(await millrace('retry', url, 'q', 'a')).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('Add --yes to take a from'),
+    })
+    expect(await delivery.ack()).toBe('settled')
   })
 
   it('fails for a message that has ended or is unknown, and for a step of a queue', async () => {

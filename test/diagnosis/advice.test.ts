@@ -18,7 +18,12 @@ it('offers a retry for a claimed, a delayed and a dead message', async () => {
   await (await queue.tryReceive())?.deadLetter('no paper')
   await queue.tryReceive()
   for (const id of ['dead', 'claimed', 'delayed'])
-    expect((await adviceOn(id)).remedy.action).toEqual({ verb: 'retry', queue: 'orders', id })
+    expect((await adviceOn(id)).remedy.action).toEqual({
+      verb: 'retry',
+      queue: 'orders',
+      id,
+      expect: { state: expect.any(String), at: expect.any(Number) },
+    })
   expect((await adviceOn('dead')).reason).toMatch(/^died .* ago: no paper$/)
 })
 

@@ -1,6 +1,7 @@
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, expect, it } from 'vitest'
+import { onRecords } from '../../src/diagnosis/open.js'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
 import { deferred } from '../../src/engine/async/deferred.js'
 import { retryFailedRun } from '../../src/repair/retry-runs.js'
@@ -39,7 +40,13 @@ it('offers to send a value, and to cancel a blocked run', async () => {
   for (const id of ['wait', 'block']) await order.start(id, { id })
   const actionOf = async (id: string) => (await adviseOnRun(backend, 'order', id)).advice.remedy.action
   await pass(1)
-  expect(await actionOf('wait')).toEqual({ verb: 'send', workflow: 'order', id: 'wait', name: 'approval' })
+  expect(await actionOf('wait')).toEqual({
+    verb: 'send',
+    workflow: 'order',
+    id: 'wait',
+    step: 'approval',
+    names: ['approval'],
+  })
   await pass(1)
   expect(await actionOf('block')).toEqual({ verb: 'cancel-run', workflow: 'order', id: 'block' })
 })
@@ -76,7 +83,7 @@ it('follows the attempts of a closure, which no retry hastens', { tags: 'slow' }
     reason: 'begins attempt 2 in 59 s.',
     notes: ['Attempt 1 failed: Error: busy'],
   })
-  expect(await retryStep(backend, 'order', 'a', 'load')).toMatchObject({ state: 'finished' })
+  expect(await retryStep(backend, 'order', 'a', { step: 'load' })).toMatchObject({ state: 'finished' })
   expect((await retryStep(backend, 'order', 'a')).sentence).toContain('waits for a closure')
 })
 
@@ -105,7 +112,9 @@ it('offers a retry only where one works, and warns if a step took effect', async
     notes: ['These steps took effect, but their results were not stored: charge'],
     remedy: { text: expect.stringContaining('twice') },
   })
-  const retries = await Promise.all(ids.slice(1).map((id) => retryFailedRun(order, id)))
+  const retries = await Promise.all(
+    ids.slice(1).map((id) => onRecords(backend, 'order', (records) => retryFailedRun(records, id))),
+  )
   expect(retries.map(({ state }) => state)).toEqual(['retrying', 'undone', 'retrying', 'child'])
 })
 

@@ -46,7 +46,7 @@ it('names a blocked run, the latest failure and the oldest run that waits for a 
       sentence: expect.stringMatching(
         /^2 runs wait for a value\. Run "wait-0" has waited for \d+ s for the value "approval"/,
       ),
-      remedy: { action: { verb: 'send', workflow: 'order', id: 'wait-0', name: 'approval' } },
+      remedy: { action: { verb: 'send', workflow: 'order', id: 'wait-0', names: ['approval'] } },
     },
   ])
   await order.send('wait-0', 'approval')

@@ -95,8 +95,11 @@ it('offers no button for a whole group beside the few of its letters that a filt
   const tab = await open(address, 'queues/orders/dead?text=c1')
   const own = tab.get('region', 'In “orders”')
   await tab.lists(own.getByRole('button'), ['Purge all that match', 'Requeue all that match'])
-  await tab.lists(tab.get('region', 'In “refused”').getByRole('button'), ['Send back all that match'])
-  await tab.press('Purge all that match')
+  await tab.lists(tab.get('region', 'In “refused”').getByRole('button'), [
+    'Purge all that match',
+    'Send back all that match',
+  ])
+  await tab.press('Purge all that match', own)
   await tab.confirm('Purge 1 dead letter')
   await tab.sees('Purged 1 dead letter.')
   expect(await orders.stats()).toMatchObject({ dead: 5 })

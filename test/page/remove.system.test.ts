@@ -14,7 +14,7 @@ it.each(['queue', 'workflow'])('removes a %s, and its content only with force', 
   await tab.go(`${kind}s/acme`)
   await tab.press(`Remove ${kind}`)
   await tab.confirm(`Remove ${kind}`)
-  await tab.sees('The option force deletes them too')
+  await tab.sees('To delete them too, tick the box in the dialog')
   await tab.press(`Remove ${kind}`)
   await tab.page.getByLabel('Force').check()
   await tab.confirm(`Remove ${kind}`)

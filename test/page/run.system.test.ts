@@ -81,7 +81,7 @@ it('names an outage, pauses and resumes the workflow, and ends the wait of one r
   await tab.sees(/Step "save" of run "down" has been in an outage .*<b>no database/)
   await tab.sees(/down In outage Outage: <b>no database/)
   await tab.press('End all waits')
-  await tab.sees('That has ended the wait of')
+  await tab.sees('has ended the wait of')
   await tab.press('Pause workflow')
   await tab.sees('The workflow is paused.')
   await tab.press('Resume workflow')

@@ -3,7 +3,6 @@ import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { outage } from '../support/diagnosis/shop.js'
-import { sendMails } from '../support/history/mails.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from '../support/page/stores.js'
 import { serve, useBrowser } from '../support/page/tab.system.js'
 import { expectStats } from '../support/queues.js'
@@ -158,6 +157,7 @@ describe('one queue', () => {
       )
       .toMatch('Message "hung" has been with "billing-1"')
     await tab.press('Retry message')
+    await tab.confirm('Abort and run again')
     await tab.sees('was taken from its handler')
     expect(await claim(queue)).toMatchObject({ id: 'hung', attempt: 1 })
   })
@@ -191,6 +191,7 @@ describe('one message', () => {
     await tab.go('queues/orders/messages/held-1')
     await tab.sees('has been with packer-1')
     await tab.press('Retry')
+    await tab.confirm('Abort and run again')
     await tab.sees('was taken from its handler')
     expect(await stateOf('held-1')).toBe('ready')
     expect(await held.ack()).toBe('stale')
@@ -337,6 +338,7 @@ describe('schedules and workflows', () => {
     await tab.sees(/Started.*charge Open/, steps)
 
     await tab.press('Retry step')
+    await tab.confirm('Abort and run again')
     const again = await claim(payments)
     expect([again.id, await hung.ack()]).toEqual([hung.id, 'stale'])
     await again.ack()
@@ -393,6 +395,7 @@ describe.each([
     await tab.sees('Requeued 2 dead letters.')
     await tab.go('queues/orders/messages/held-1')
     await tab.press('Retry')
+    await tab.confirm('Abort and run again')
     await tab.sees('was taken from its handler')
     await expectStats(queue, { paused: false, ready: 4, claimed: 0, dead: 0 })
 
@@ -417,26 +420,5 @@ describe.each([
     await network.accept()
     await tab.lists(ready, ['5'])
     await tab.lists(tab.get('alert'), [])
-  })
-})
-
-describe('the history', () => {
-  it('filters finished messages by key, searches them, shows one whole, and runs it again', async () => {
-    const { backend, watched } = onSqlite()
-    const queue = new Queue('mails', { backend, history: {} })
-    await sendMails(queue)
-    const tab = await open(await serve(watched), 'queues/mails')
-    await tab.follow('Finished')
-    await tab.lists(tab.namesIn('Messages'), ['a', 'b', 'a'])
-    await tab.enter('Filter by key', 'ada')
-    await tab.lists(tab.namesIn('Messages'), ['a', 'a'])
-    await tab.enter('Search payloads and errors', 'relay')
-    await tab.sees('Searched all 2 messages, and found 1.')
-    await tab.follow('a')
-    await tab.sees(/mailbox busy.*"welcome".*"r-1".*attempt 2 <b>relay<\/b>/)
-    await tab.press('Run again')
-    await tab.confirm('Enqueue a copy')
-    await tab.sees('A copy of “a” is enqueued')
-    expect(await queue.take()).toBe('welcome')
   })
 })

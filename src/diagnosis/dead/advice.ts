@@ -37,3 +37,14 @@ export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, fr
     remedy: { text: SEND_BACK, action: { verb: 'send-back', queue, id, from } },
   }
 }
+
+/** Advises on a message whose letter the holder `from` no longer has. */
+export function adviseOnGoneLetter(reason: string, from: string, at: number): Advice {
+  return {
+    reason: `failed ${ago(at)}: ${reason}`,
+    notes: [
+      `Its dead letter is no longer in ${shellWord(from)}. It was purged, or a worker of that queue has handled it.`,
+    ],
+    remedy: { text: 'Enqueue the message again if you need it.' },
+  }
+}

@@ -27,7 +27,7 @@ export function stuck(facts: Facts): Finding | undefined {
     sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest)}${more}`,
     remedy: {
       text: `If its handler hangs, ${ifHung}.${forBacklog} To abort this one call, retry the message, which counts no attempt.`,
-      action: { verb: 'retry', queue, id },
+      action: { verb: 'retry', queue, id, expect: { state: 'claimed', at: claimedAt } },
     },
   }
 }

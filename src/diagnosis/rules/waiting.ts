@@ -56,7 +56,10 @@ function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words 
     sentence: [...sentences, describeCause(largest)].join('. '),
     remedy:
       list.count === 1 && settings.perKey
-        ? { text: `${text} To probe now, resume the key.`, action: { verb: 'resume', queue, key: largest.key } }
+        ? {
+            text: `${text} To probe now, resume the key.`,
+            action: { verb: 'resume', queue, key: largest.key, keepPause: true },
+          }
         : { text },
   }
 }

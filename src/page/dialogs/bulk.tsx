@@ -18,7 +18,7 @@ import type { Label } from '../text/labels.js'
 import { describeStaying } from '../text/letters.js'
 import { queueTitle, quotedInFull } from '../text/names.js'
 import { describeLeft, type Left } from '../text/results.js'
-import { Dialog } from './dialog.js'
+import { Dialog, type Loss } from './dialog.js'
 import { Way } from './letter.js'
 
 const REQUEUE = {
@@ -38,6 +38,8 @@ const VERBS = {
     effect: 'The store deletes them, with their payloads. This cannot be undone.',
   },
 }
+
+const STOP: Loss = ['Stop here? The other letters stay.', 'Continue', 'Stop']
 
 interface Job {
   queue: string
@@ -102,7 +104,7 @@ function describeEnd(done: string, changed: number, total: number, end: boolean 
     const doubt = end.isInDoubt ? ' The last step is not confirmed, and may have taken effect.' : ''
     return [`${sentence(end.message)} ${part}${doubt}`, 'alarm']
   }
-  if (changed < total) return [`${part} ${describeLeft(left) || 'The others were gone already.'}`, 'warning']
+  if (changed < total) return [`${part} ${describeLeft(left) || 'The others have changed since the count.'}`, 'warning']
   return [`${done} ${counted(changed, 'dead letter')}.`, 'good']
 }
 
@@ -123,7 +125,12 @@ function BulkDialog(job: Job) {
     </>
   )
   return (
-    <Dialog title={titleOf(job, phase)} buttons={buttons} onSubmit={() => start(perSecond)}>
+    <Dialog
+      title={titleOf(job, phase)}
+      buttons={buttons}
+      loss={phase.name === 'working' && STOP}
+      onSubmit={() => start(perSecond)}
+    >
       <Scope {...job} />
       {phase.name === 'counting' && <p class="hint">{count(progress)} so far.</p>}
       {phase.name === 'failed' && (
@@ -157,13 +164,13 @@ function titleOf({ verb }: Job, phase: Phase): string {
   return phase.total === 0 ? 'No dead letter matches' : `${VERBS[verb].name} ${letters}?`
 }
 
-function Scope({ queue, selection: { error, text, from } }: Job) {
+function Scope({ queue, verb, selection: { error, text, from } }: Job) {
   const place = from === undefined ? '' : ` in ${quotedInFull(queueTitle(from))}`
   const which = error === undefined ? ' whose error contains:' : ' with this error:'
   const pattern = error ?? text
   return (
     <>
-      {from !== undefined && <Way from={from} to={queue} />}
+      {from !== undefined && verb !== 'purge' && <Way from={from} to={queue} />}
       <p>
         <Text>{`All dead letters ${from === undefined ? 'in' : 'of'} ${quotedInFull(queueTitle(queue))}${place}${pattern === undefined ? '.' : which}`}</Text>
       </p>

@@ -1,21 +1,32 @@
 import type { ComponentChildren } from 'preact'
-import { useId, useLayoutEffect, useRef } from 'preact/hooks'
-import { submitting } from '../parts/controls.js'
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Button, isRepeat, submitting } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
+import { unfinished } from '../state/live.js'
 import { closeDialog } from '../state/overlays.js'
+import { useTally } from '../state/use-answer.js'
+
+/** The question before Escape closes a dialog that holds work, and the words of its two buttons. */
+export type Loss = readonly [question: string, stay: string, leave: string]
+
+export const EDIT: Loss = ['Discard what you have typed?', 'Keep editing', 'Discard']
 
 interface DialogProps {
   title: string
   /** The first is the harmless one, and gets the focus unless the dialog has a field. */
   buttons: ComponentChildren
+  /** While it is given, Escape and a reload ask first. */
+  loss?: Loss | false
   onSubmit: () => unknown
   children: ComponentChildren
 }
 
 /** A modal form. The browser keeps the focus in it, closes it on Escape, and gives the focus back. */
-export function Dialog({ title, buttons, onSubmit, children }: DialogProps) {
+export function Dialog({ title, buttons, loss, onSubmit, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null)
+  const [isAsking, setAsking] = useState(false)
   const id = useId()
+  useTally(unfinished, Boolean(loss))
   useLayoutEffect(() => {
     const dialog = element.current
     dialog?.showModal()
@@ -28,9 +39,27 @@ export function Dialog({ title, buttons, onSubmit, children }: DialogProps) {
   // The next phase of a dialog may remove the button that had the focus.
   useLayoutEffect(() => {
     if (!element.current?.matches(':focus-within')) element.current?.querySelector('button')?.focus()
-  }, [title])
+  }, [title, isAsking])
+  const askFirst = (event: Event) => {
+    if (!loss) return
+    event.preventDefault()
+    setAsking(true)
+  }
+  const ignoreRepeat = (event: MouseEvent) => {
+    if (!isRepeat(event) || !(event.target as Element).closest('button')) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
   return (
-    <dialog ref={element} class="dialog" aria-labelledby={id}>
+    // A browser lets a page stop only the first `cancel`, so the key itself is stopped too.
+    <dialog
+      ref={element}
+      class="dialog"
+      aria-labelledby={id}
+      onCancel={askFirst}
+      onKeyDown={(event) => event.key === 'Escape' && askFirst(event)}
+      onClickCapture={ignoreRepeat}
+    >
       <form onSubmit={submitting(onSubmit)}>
         <div class="dialog-body">
           <h2 id={id} aria-live="polite">
@@ -38,7 +67,17 @@ export function Dialog({ title, buttons, onSubmit, children }: DialogProps) {
           </h2>
           {children}
         </div>
-        <div class="dialog-buttons">{buttons}</div>
+        {isAsking && loss ? (
+          <div key="loss" class="dialog-buttons">
+            <p role="alert">{loss[0]}</p>
+            <Button onClick={() => setAsking(false)}>{loss[1]}</Button>
+            <Button onClick={closeDialog}>{loss[2]}</Button>
+          </div>
+        ) : (
+          <div key="own" class="dialog-buttons">
+            {buttons}
+          </div>
+        )}
       </form>
     </dialog>
   )

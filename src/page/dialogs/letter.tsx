@@ -12,10 +12,10 @@ import { goTo } from '../state/navigation.js'
 import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { links, urlOf } from '../text/address.js'
 import { sentence } from '../text/format.js'
-import { layOut } from '../text/json.js'
+import { findMistake, layOut, withJson } from '../text/json.js'
 import { queueTitle, quoted } from '../text/names.js'
 import { describeLeft } from '../text/results.js'
-import { Dialog } from './dialog.js'
+import { Dialog, EDIT } from './dialog.js'
 
 interface Letter {
   /** The queue that holds the letter, and its id there. */
@@ -26,6 +26,8 @@ interface Letter {
   /** The payload that the user may edit. */
   payload?: Content
   headers?: Message['headers']
+  /** When the letter that the user sees has died. */
+  diedUntil: number | undefined
 }
 
 export function confirmLetter(letter: Letter): void {
@@ -40,7 +42,8 @@ export function Way({ from, to }: Record<'from' | 'to', string>) {
 function LetterDialog(letter: Letter) {
   const { queue, origin, payload } = letter
   const doubt = findDoubt(letter)
-  const [text, setText] = useState(() => payload && editable(payload))
+  const [original] = useState(() => payload && editable(payload))
+  const [text, setText] = useState(original)
   const [problem, setProblem] = useState<string>()
   const [isBusy, setBusy] = useState(false)
   const onSubmit = async () => {
@@ -48,7 +51,7 @@ function LetterDialog(letter: Letter) {
     const opened = dialog.value
     setBusy(true)
     const json = text?.replace(/^\uFEFF/, '')
-    const refusal = findMistake(json) ?? (await requeue(letter, json))
+    const refusal = (json === undefined ? undefined : findMistake(json)) ?? (await requeue(letter, json))
     setBusy(false)
     if (dialog.value !== opened) return refusal && notify([refusal, 'alarm'])
     if (refusal) return setProblem(refusal)
@@ -64,7 +67,12 @@ function LetterDialog(letter: Letter) {
     </>
   )
   return (
-    <Dialog title={payload ? 'Edit the payload' : 'Send back 1 dead letter?'} buttons={buttons} onSubmit={onSubmit}>
+    <Dialog
+      title={payload ? 'Edit the payload' : 'Send back 1 dead letter?'}
+      buttons={buttons}
+      loss={text !== original && EDIT}
+      onSubmit={onSubmit}
+    >
       {origin && <Way from={queue} to={origin.queue} />}
       {doubt && <p class="invalid">{doubt}</p>}
       {payload && (
@@ -108,23 +116,17 @@ function editable({ format, text }: Content): string {
   return format === 'json' ? layOut(text).reduce((all, token) => all + token.text, '') : text
 }
 
-function findMistake(json: string | undefined): string | undefined {
-  try {
-    if (json !== undefined) JSON.parse(json)
-    return undefined
-  } catch (error) {
-    return `This is not valid JSON. ${sentence((error as Error).message)}`
-  }
-}
-
-/** Fulfils with the reason if the letter stays. `json` goes out as the user has typed it, so no number is rounded. */
-async function requeue({ queue, id, origin }: Letter, json: string | undefined): Promise<string | undefined> {
+/** Fulfils with the reason if the letter stays. */
+async function requeue(
+  { queue, id, origin, diedUntil }: Letter,
+  json: string | undefined,
+): Promise<string | undefined> {
   const home = origin ?? { queue, id }
-  const selection = JSON.stringify({ ids: [id], from: origin && queue })
-  const body = json === undefined ? selection : `${selection.slice(0, -1)},"payload":${json}}`
+  const selection = { ids: [id], from: origin && queue, diedUntil }
+  const body = json === undefined ? selection : withJson(selection, 'payload', json)
   try {
     const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
-    if (count === 0) return describeLeft(left) || 'This message is no longer a dead letter. Nothing changed.'
+    if (count === 0) return describeLeft(left) || 'This letter was requeued or purged meanwhile. Nothing changed.'
     notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
     if (warning) notify([sentence(warning), 'warning'])
     return undefined

@@ -16,6 +16,7 @@ import { Dialog } from './dialog.js'
 interface Tally {
   readonly ready: number
   readonly delayed: number
+  readonly lastEnqueuedAt: number
   readonly isComplete?: true
   readonly error?: RequestError
 }
@@ -31,13 +32,14 @@ async function countKey(
   signal: AbortSignal,
   report: (tally: Tally) => void,
 ): Promise<void> {
-  const found = { ready: 0, delayed: 0 }
+  const found = { ready: 0, delayed: 0, lastEnqueuedAt: 0 }
   try {
     for (const state of ['delayed', 'ready'] as const) {
       let after: string | undefined
       do {
         const step = await get<KeyCount>(urlOf(['queues', queue, 'count-key'], { key, state, after }), signal, SLOW_MS)
         found[state] += step.count
+        found.lastEnqueuedAt = Math.max(found.lastEnqueuedAt, step.lastEnqueuedAt ?? 0)
         after = step.next
         if (after) report({ ...found })
       } while (after)
@@ -59,7 +61,7 @@ function PurgeKeyDialog({ queue, name }: { queue: string; name: string }) {
   const buttons = (
     <>
       <Button onClick={closeDialog}>Keep it</Button>
-      {tally && (
+      {tally && !isEmpty(tally) && (
         <button type="submit" class="button danger">
           Purge key
         </button>
@@ -68,14 +70,14 @@ function PurgeKeyDialog({ queue, name }: { queue: string; name: string }) {
   )
   const onSubmit = () => {
     closeDialog()
-    return purgeKey(queue, name)
+    return purgeKey(queue, name, tally?.isComplete && tally.lastEnqueuedAt)
   }
   const which = tally?.isComplete ? `${count(tally.ready)} ready and ${count(tally.delayed)}` : 'all ready and'
   const effect = `The store deletes ${which} delayed messages of key ${quotedInFull(name)}, including those that are planned for later.`
   return (
     <Dialog title={titleOf(tally)} buttons={buttons} onSubmit={onSubmit}>
       <p>
-        <Text>{effect}</Text> Do this only if the key is gone for good. This cannot be undone.
+        <Text>{effect}</Text> Running handlers continue. This cannot be undone.
       </p>
       {tally?.error && (
         <p class="invalid" role="alert">
@@ -86,9 +88,14 @@ function PurgeKeyDialog({ queue, name }: { queue: string; name: string }) {
   )
 }
 
+function isEmpty({ ready, delayed, isComplete }: Tally): boolean {
+  return isComplete === true && ready + delayed === 0
+}
+
 function titleOf(tally: Tally | undefined): string {
   if (!tally) return 'Counting messages…'
   if (tally.error) return 'Purge an unknown number of messages?'
+  if (isEmpty(tally)) return 'No message of this key waits'
   const messages = counted(tally.ready + tally.delayed, 'message')
   return tally.isComplete ? `Purge ${messages}?` : `Still counting. Purge at least ${messages}?`
 }

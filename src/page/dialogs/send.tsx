@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks'
 import type { ValueAction } from '../../contract/finding.js'
-import { valueActionOf } from '../../diagnosis/steps.js'
 import type { RunDetail } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
-import { Instant, NameLink, None } from '../parts/text.js'
+import { Instant, NameLink, None, Text } from '../parts/text.js'
 import { send } from '../state/actions.js'
 import { closeDialog, dialog } from '../state/overlays.js'
 import { useAnswer } from '../state/use-answer.js'
 import { links, urlOf } from '../text/address.js'
+import { findMistake } from '../text/json.js'
+import { quoted } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
 /** The last text outlasts its dialog. Otherwise a failed request, or a look at the run, would lose it. */
@@ -20,14 +21,17 @@ export function askForValue(action: ValueAction): void {
 }
 
 function SendDialog(action: ValueAction) {
-  const wait = JSON.stringify([action.workflow, action.id, action.name])
+  const wait = JSON.stringify([action.workflow, action.id, action.step])
   const [text, setText] = useState(draft.wait === wait ? draft.text : '')
   const [isInvalid, setInvalid] = useState(false)
+  const isChoice = action.names.length > 1
+  const [name, setName] = useState(isChoice ? undefined : action.names[0])
   const onSubmit = () => {
     const json = text.trim() || 'null'
-    if (!isJson(json)) return setInvalid(true)
+    if (name === undefined) return
+    if (findMistake(json)) return setInvalid(true)
     closeDialog()
-    return send(action, json)
+    return send(action, name, json)
   }
   const onInput = (typed: string) => {
     draft = { wait, text: typed }
@@ -38,17 +42,28 @@ function SendDialog(action: ValueAction) {
     <>
       <Button onClick={closeDialog}>Close</Button>
       <button type="submit" class="button primary">
-        Send value
+        {isChoice && name !== undefined ? <Text>{`Send ${quoted(name)}`}</Text> : 'Send value'}
       </button>
     </>
   )
   return (
     <Dialog title="Send a value" buttons={buttons} onSubmit={onSubmit}>
       <Wait {...action} />
+      {isChoice && (
+        <fieldset class="choices">
+          <legend>Which value?</legend>
+          {action.names.map((each) => (
+            <label key={each}>
+              <input type="radio" name="name" required checked={each === name} onChange={() => setName(each)} />{' '}
+              <Text>{each}</Text>
+            </label>
+          ))}
+        </fieldset>
+      )}
       <label class="field">
         Value, as JSON
         <textarea
-          autofocus
+          autofocus={!isChoice}
           rows={4}
           spellcheck={false}
           autocapitalize="off"
@@ -68,9 +83,9 @@ function SendDialog(action: ValueAction) {
 }
 
 /** Says all that the store knows of a wait. The type of its value stands only in the code of the workflow. */
-function Wait({ verb, workflow, id, name }: ValueAction) {
+function Wait({ verb, workflow, id, step: stepName, names }: ValueAction) {
   const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
-  const step = data?.status.steps.findLast((each) => valueActionOf(workflow, id, each)?.name === name)
+  const step = data?.status.steps.findLast(({ name }) => name === stepName)
   const [run, href] = [`${workflow} › ${id}`, links.run(workflow, id)]
   const deadline = step?.until === undefined ? 'Never' : <Instant at={step.until} />
   return (
@@ -78,30 +93,20 @@ function Wait({ verb, workflow, id, name }: ValueAction) {
       <Facts
         facts={[
           ['Run', location.hash === href ? run : <NameLink key="run" href={href} name={run} />],
-          ['Waits for', name],
+          ['Waits for', names.length === 1 ? names[0] : undefined],
           ['Times out', step && !step.isOver ? deadline : <None key="none" />],
         ]}
       />
-      {verb === 'send' && (step?.isOver || step?.isValuePending) ? (
+      {step?.isOver || step?.isValuePending || data?.status.isCancelPending ? (
         <p class="invalid" role="alert">
           The run does not wait for this value any more.
         </p>
       ) : (
         <p>
-          {verb === 'send' ? 'Only the first value counts.' : 'The run gets each value that you send, in order.'}{' '}
-          Millrace does not check its type, so see what the workflow does with the result of{' '}
-          <code>{verb === 'send' ? 'run.waitFor()' : 'run.receive()'}</code>.
+          Only the first value counts. Millrace does not check its type, so see what the workflow does with the result
+          of <code>{verb === 'send' ? 'run.waitFor()' : 'run.receive()'}</code>.
         </p>
       )}
     </>
   )
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
 }

@@ -2,8 +2,6 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { useAbout } from '../state/about.js'
-import { readAgain } from '../state/live.js'
-import { timeOfDay } from '../text/format.js'
 import { Icon, type IconName } from './icon.js'
 
 interface ButtonProps {
@@ -13,28 +11,36 @@ interface ButtonProps {
   children: ComponentChildren
 }
 
+/** A button that has made a change stays busy so long. Its label may be another one by then, as "Resume" after "Pause". */
+const SETTLE_MS = 1000
+
 /** Ignores clicks until the promise of the last one has settled. It is never `disabled`, which would drop the focus. */
-export function Button({ icon, look, onClick, children }: ButtonProps) {
+export function Button({ icon, look, onClick, children, isChange }: ButtonProps & { isChange?: true }) {
   const [isBusy, setBusy] = useState(false)
-  const press = async () => {
+  const press = async (event: MouseEvent) => {
+    if (isBusy || (isChange && isRepeat(event))) return
+    const work = onClick()
+    if (!(work instanceof Promise)) return
     setBusy(true)
-    try {
-      await onClick()
-    } finally {
-      setBusy(false)
-    }
+    await Promise.allSettled([work, isChange && new Promise((resolve) => setTimeout(resolve, SETTLE_MS))])
+    setBusy(false)
   }
   return (
-    <button type="button" class={`button ${look ?? ''}`} aria-disabled={isBusy} onClick={() => isBusy || void press()}>
+    <button type="button" class={`button ${look ?? ''}`} aria-disabled={isBusy} onClick={press}>
       {icon && <Icon name={icon} />}
       {children}
     </button>
   )
 }
 
-/** A button that changes the store. A read-only dashboard has none. */
+/** A button that changes the store, by a function of `state/actions.ts` or of a dialog. A read-only dashboard has none. */
 export function Action(props: ButtonProps) {
-  return useAbout().isReadOnly ? null : <Button {...props} />
+  return useAbout().isReadOnly ? null : <Button {...props} isChange />
+}
+
+/** The second click of a double click may meet another button, or a dialog that the first has opened. */
+export function isRepeat({ detail }: MouseEvent): boolean {
+  return detail > 1
 }
 
 export function IconButton({ icon, label, onClick }: { icon: IconName; label: string; onClick: () => void }) {
@@ -51,18 +57,6 @@ export function LinkButton({ href, children }: { href: string; children: Compone
       {children}
       <Icon name="arrow" />
     </a>
-  )
-}
-
-/** Stands beside an answer that the dashboard does not poll. */
-export function Refresh({ at }: { at: number | undefined }) {
-  return (
-    <span class="row">
-      {at !== undefined && <span class="hint">As of {timeOfDay(at)}</span>}
-      <Button icon="retry" look="quiet" onClick={readAgain}>
-        Refresh
-      </Button>
-    </span>
   )
 }
 
@@ -100,7 +94,7 @@ export function SearchField({ label, value = '', button, onSearch }: SearchProps
     if (!button || (typed === '' && value !== '')) onSearch(typed)
   }
   return (
-    <form class="search" onSubmit={submitting(() => onSearch(text))}>
+    <form class="search" onSubmit={submitting(() => onSearch(text.trim()))}>
       <Icon name="search" />
       <input
         type="search"

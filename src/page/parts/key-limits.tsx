@@ -17,7 +17,7 @@ const TITLE = 'Limits of single keys'
 
 export function KeyLimitsCard({ path }: { path: readonly string[] }): JSX.Element | null {
   const [key, setKey] = useState('')
-  const { data } = useAnswer<KeyLimitsPage>(urlOf(path, { limit: String(ROWS) }), 'slow')
+  const { data } = useAnswer<KeyLimitsPage>(urlOf(path, { limit: String(ROWS) }), 'scan')
   if (!data?.items.length) return null
   return (
     <Card
@@ -32,7 +32,7 @@ export function KeyLimitsCard({ path }: { path: readonly string[] }): JSX.Elemen
 
 function OneKey({ url }: { url: string }): JSX.Element {
   return (
-    <Loaded answer={useAnswer<KeyLimitsPage>(url, 'slow')}>
+    <Loaded answer={useAnswer<KeyLimitsPage>(url, 'scan')}>
       {(page) =>
         page.items.length > 0 ? <Rows {...page} /> : <Empty icon="search" title="This key has no limits of its own" />
       }

@@ -40,13 +40,14 @@ interface LoadedProps<T> {
 }
 
 /** Shows an answer, or why there is none. During an outage it keeps the last answer, and marks it as old. */
-export function Loaded<T>({ answer: { data, steady, at, error }, isPart, children }: LoadedProps<T>) {
+export function Loaded<T>({ answer: { data, steady, at, error, isStale }, isPart, children }: LoadedProps<T>) {
   if (data === undefined) {
     return <div class={isPart ? undefined : 'card'}>{error ? <Problem error={error} /> : <Loading />}</div>
   }
   return (
     <>
       {error && <OldData error={error} at={at ?? 0} isPart={isPart === true} />}
+      {isStale && !error && <Stale at={at ?? 0} />}
       <div key="data" class={`${isPart ? 'part' : 'stack'} ${error ? 'old' : ''}`}>
         {children(data, steady ?? data)}
       </div>
@@ -62,6 +63,14 @@ function Loading() {
       <i />
       <i />
     </div>
+  )
+}
+
+function Stale({ at }: { at: number }) {
+  return (
+    <p class="card-note stale" role="status">
+      Out of date: the store has changed since {timeOfDay(at)}. This is costly to read, so it follows late.
+    </p>
   )
 }
 

@@ -2,7 +2,7 @@ import type { About } from '../../http/dashboard/answers.js'
 import { confirmForgetKey } from '../dialogs/confirm.js'
 import { IconButton } from '../parts/controls.js'
 import { Icon } from '../parts/icon.js'
-import { isPaused, outages, pausedAt, togglePause } from '../state/live.js'
+import { isPaused, outages, pausedAt, staleAnswers, togglePause } from '../state/live.js'
 import { key } from '../state/navigation.js'
 import { isDark, toggleTheme } from '../state/theme.js'
 import { links } from '../text/address.js'
@@ -68,7 +68,8 @@ function Store({ store, isReadOnly }: About) {
 function LiveSwitch() {
   const paused = isPaused.value
   const at = pausedAt.value
-  const [tone, word] = outages.value > 0 ? ['alarm', 'Offline'] : ['good', 'Live']
+  const [tone, word] =
+    outages.value > 0 ? ['alarm', 'Offline'] : staleAnswers.value > 0 ? ['warning', 'Out of date'] : ['good', 'Live']
   const action = paused ? 'Resume live updates' : 'Pause live updates'
   return (
     <button type="button" class={`button live ${paused ? 'warning' : tone}`} title={action} onClick={togglePause}>

@@ -1,5 +1,6 @@
 /** Requests to the server. Their URLs are relative to this script, so the dashboard works under any path. */
-import { key } from './navigation.js'
+import { inPlainWords } from '../text/results.js'
+import { key, offeredKey } from './navigation.js'
 
 /** A server that says nothing for so long counts as down. */
 export const QUICK_MS = 10_000
@@ -51,10 +52,15 @@ export function post<T>(url: string, body: object | string): Promise<T> {
   return request(url, { method: 'POST', body: text, headers, signal: AbortSignal.timeout(SLOW_MS) })
 }
 
-async function request<T>(url: string, init: RequestInit): Promise<T> {
+// A link may be older than the stored key, so its key must prove itself first.
+offeredKey.subscribe(async (offered) => {
+  if (offered && (await request('about', {}, offered).catch(() => false))) key.value = offered
+})
+
+async function request<T>(url: string, init: RequestInit, bearer = key.value): Promise<T> {
   const headers = new Headers(init.headers)
-  if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key must have only ASCII characters')
-  if (key.value) headers.set('authorization', `Bearer ${key.value}`)
+  if (/[^ -~]/.test(bearer)) throw new RequestError(401, 'a key must have only ASCII characters')
+  if (bearer) headers.set('authorization', `Bearer ${bearer}`)
   const response = await fetch(new URL(url, import.meta.url), { ...init, headers, cache: 'no-store' }).catch(noAnswer)
   const skew = Date.parse(response.headers.get('date') ?? '') + 500 - Date.now()
   skewMs = Math.abs(skew) > MIN_SKEW_MS ? skew : 0
@@ -64,7 +70,7 @@ async function request<T>(url: string, init: RequestInit): Promise<T> {
   if (response.ok) throw new RequestError(401, 'the server has answered with a page, so you may have to sign in again')
   throw new RequestError(
     response.status,
-    String(body?.message ?? `the server has answered with status ${response.status}`),
+    inPlainWords(String(body?.message ?? `the server has answered with status ${response.status}`)),
     body?.code,
   )
 }

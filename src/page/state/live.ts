@@ -15,6 +15,10 @@ export const changes = signal(0)
 export const refusals = signal(0)
 /** How many of the answers on the screen have failed to load. */
 export const outages = signal(0)
+/** How many of the answers on the screen are older than the store. */
+export const staleAnswers = signal(0)
+/** How many edits and long changes a reload would end. */
+export const unfinished = signal(0)
 /** True while the user is about to press a row, a link or a button. */
 export const isAiming = signal(false)
 /** Ticks while updates are live, so that `3 s ago` stays true. */
@@ -42,6 +46,7 @@ function aimAt(target: EventTarget | null): void {
 
 addEventListener('pointermove', ({ target }) => aimAt(target))
 addEventListener('keyup', ({ key, target }) => key === 'Tab' && aimAt(target))
+addEventListener('beforeunload', (event) => unfinished.value > 0 && event.preventDefault())
 addEventListener('hashchange', () => aimAt(null))
 document.documentElement.addEventListener('pointerleave', () => aimAt(null))
 document.addEventListener('visibilitychange', () => {

@@ -5,6 +5,8 @@ import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.js'
 import { storedSignal } from './stored-signal.js'
 
 export const key = storedSignal('key')
+/** The key of a link that differs from the stored key. */
+export const offeredKey = signal('')
 export const address = signal(readAddress())
 
 addEventListener('hashchange', () => {
@@ -15,7 +17,8 @@ addEventListener('hashchange', () => {
 function readAddress() {
   const found = keyIn(location.hash)
   if (found !== undefined) {
-    key.value = found
+    if (key.value === '') key.value = found
+    else if (key.value !== found) offeredKey.value = found
     history.replaceState(null, '', '#/')
   }
   return parseAddress(location.hash)

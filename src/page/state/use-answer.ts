@@ -1,15 +1,16 @@
 /**
- * Reads one URL for a view, and keeps it fresh.
+ * Reads one URL for a view, and polls it. Each view follows the store in this way. The server bounds the cost: it keeps a costly answer
+ * for a while, and marks it as stale when the store's counts have changed.
  *
  * The next request begins only after the last has ended, so requests never pile up. An answer carries its URL and its key,
  * and a view that leaves aborts its request. So no answer shows under another view, or after the key is gone.
  */
+import type { Signal } from '@preact/signals'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { Kept } from '../../http/dashboard/answers.js'
 import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
-import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals } from './live.js'
+import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals, staleAnswers } from './live.js'
 import { key } from './navigation.js'
-
-const SLOW_POLL_MS = 10_000
 
 export interface Answer<T> {
   /** After an outage this is the last good answer, from the instant `at`. */
@@ -17,6 +18,8 @@ export interface Answer<T> {
   /** As `data`, but it stays the same while the user aims at a row. Take the order of rows from it. */
   readonly steady?: T
   readonly at?: number
+  /** The store has changed since the instant `at`. */
+  readonly isStale?: boolean
   readonly error?: RequestError
 }
 
@@ -28,10 +31,10 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
 }
 
 /**
- * `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or when `reloads` rises. `'slow'` is for
- * a scan in a live view: it polls rarely, and not after a refusal.
+ * A `'scan'` gets more time for its answer, and ends at a refusal. `'once'` does not poll: it reads again only after a change, after an
+ * outage, or when `reloads` rises.
  */
-export function useAnswer<T>(url: string, mode: 'live' | 'slow' | 'once' = 'live', reloads = 0): Answer<T> {
+export function useAnswer<T>(url: string, mode: 'live' | 'scan' | 'once' = 'live', reloads = 0): Answer<T> {
   const source = `${key.value} ${url}`
   const [last, setLast] = useState<Reading<T>>({ source })
   const change = changes.value
@@ -43,15 +46,16 @@ export function useAnswer<T>(url: string, mode: 'live' | 'slow' | 'once' = 'live
       if (left.signal.aborted) return
       const isOutage = reading.error?.isOutage
       setLast((before) => (isOutage && before.source === source ? { ...before, ...reading } : reading))
-      if (mode === 'live' || isOutage) afterInterval(() => void read(), POLL_MS, left.signal)
-      else if (mode === 'slow' && !reading.error?.isRefusal) afterInterval(() => void read(), SLOW_POLL_MS, left.signal)
+      const polls = mode === 'live' || (mode === 'scan' && !reading.error?.isRefusal)
+      if (polls || isOutage) afterInterval(() => void read(), POLL_MS, left.signal)
     }
     void read()
     return () => left.abort()
   }, [source, mode, change, reloads])
 
   const reading = last.source === source ? last : { source }
-  useOutage(reading.error?.isOutage === true)
+  useTally(outages, reading.error?.isOutage === true)
+  useTally(staleAnswers, reading.isStale === true)
   const { data: steady } = useSteady(reading)
   return steady === undefined ? reading : { ...reading, steady }
 }
@@ -60,7 +64,8 @@ async function load<T>(url: string, signal: AbortSignal, timeoutMs: number): Pro
   try {
     const data = await get<T>(url, signal, timeoutMs)
     if (isPaused.value) pausedAt.value = serverNow()
-    return { data, at: serverNow() }
+    const { staleFrom } = data as Kept
+    return { data, at: staleFrom ?? serverNow(), isStale: staleFrom !== undefined }
   } catch (thrown) {
     const error = thrown as RequestError
     if (error.isRefusal && url !== 'about') refusals.value++
@@ -98,10 +103,11 @@ function useSteady<T>(reading: Reading<T>): Reading<T> {
   return held.current
 }
 
-function useOutage(isOut: boolean): void {
+/** Adds one to the tally while `isCounted`. */
+export function useTally(tally: Signal<number>, isCounted: boolean): void {
   useLayoutEffect(() => {
-    if (!isOut) return
-    outages.value++
-    return () => void outages.value--
-  }, [isOut])
+    if (!isCounted) return
+    tally.value++
+    return () => void tally.value--
+  }, [isCounted])
 }

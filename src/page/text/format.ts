@@ -4,7 +4,7 @@ import * as words from '../../diagnosis/words.js'
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const SHORT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
 const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
-const DATE = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' })
+const DATE = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'long' })
 
 const UNITS = [
   ['d', 86_400_000],
@@ -17,6 +17,7 @@ export const count = (value: number) => WHOLE.format(value)
 export const shortCount = (value: number) => SHORT.format(value)
 export const rate = (perSecond: number) => `${words.amount(perSecond)}/s`
 export const timeOfDay = (at: number) => TIME.format(at)
+/** In the browser's time zone, which it names. */
 export const dateAndTime = (at: number) => (isDate(at) ? DATE.format(at) : 'never')
 
 /** A delay may end behind the last day that a `Date` holds. */

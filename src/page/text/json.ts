@@ -1,4 +1,5 @@
 /** Lays JSON out from its text. `JSON.parse` would round long numbers, and would fail on a payload that was cut. */
+import { sentence } from './format.js'
 
 export interface Token {
   readonly kind: 'name' | 'string' | 'literal' | 'mark'
@@ -25,4 +26,19 @@ export function layOut(json: string): Token[] {
     if (text.startsWith('"')) return { kind: parts[index + 1] === ':' ? 'name' : 'string', text }
     return /^[{}[\],:]/.test(text) ? { kind: 'mark', text: spaced(text) } : { kind: 'literal', text }
   })
+}
+
+/** Says why a text is not JSON. Returns `undefined` if it is. */
+export function findMistake(json: string): string | undefined {
+  try {
+    JSON.parse(json)
+    return undefined
+  } catch (error) {
+    return `This is not valid JSON. ${sentence((error as Error).message)}`
+  }
+}
+
+/** Makes a body whose last field is JSON as the user has typed it, so that no number is rounded. */
+export function withJson(fields: object, name: string, json: string): string {
+  return `${JSON.stringify({ ...fields, [name]: 0 }).slice(0, -2)}${json}}`
 }

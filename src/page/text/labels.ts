@@ -44,8 +44,9 @@ export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {
   cancelled: ['Cancelled', 'note'],
 }
 
-export function labelOfRun({ state, queued, outage }: RunSummary, isWorkflowPaused = false): Label {
+export function labelOfRun({ state, queued, outage, blocked, end }: RunSummary, isWorkflowPaused = false): Label {
+  if (blocked && !end) return ['Blocked', 'alarm']
+  if (isWorkflowPaused && !end && !queued) return MESSAGE_STATES.paused
   if (outage && state === 'running') return RUN_STATES.outage
-  if (isWorkflowPaused && state === 'running' && !queued) return MESSAGE_STATES.paused
   return RUN_STATES[queued ? 'queued' : state]
 }

@@ -2,7 +2,7 @@
 import type { CancelReply, RetryReply } from '../../contract/driver.js'
 import type { DeadStep } from '../../http/dashboard/answers.js'
 import type { Workflow } from '../../workflow/index.js'
-import { counted } from './format.js'
+import { counted, size } from './format.js'
 import type { Label } from './labels.js'
 
 type ReplyOf<Verb extends 'send' | 'cancel'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
@@ -12,24 +12,25 @@ export const retried = (subject: string): Record<RetryReply, Label> => ({
   promoted: [`${subject} is no longer delayed, and is ready now.`, 'good'],
   requeued: [`${subject} is requeued, and begins anew with attempt 1.`, 'good'],
   reclaimed: [`${subject} was taken from its handler, and is ready again. No attempt was counted.`, 'good'],
-  changed: [`${subject} is no longer as this page showed it. Nothing changed.`, 'warning'],
+  changed: [`${subject} has moved on since this page showed it. Nothing changed.`, 'warning'],
   ...missing(subject),
 })
 
 export const cancelled = (subject: string): Record<CancelReply, Label> => ({
   cancelled: [`${subject} is cancelled.`, 'good'],
-  cancelling: [`${subject} is being cancelled. It ends when its handler stops.`, 'good'],
+  cancelling: [`${subject} is being cancelled. The signal of its handler aborts.`, 'good'],
   ...missing(subject),
 })
 
-export const runCancelled = (subject: string): Record<ReplyOf<'cancel'>, Label> => ({
+export const runCancelled = (subject: string): Record<ReplyOf<'cancel'> | 'blocked', Label> => ({
+  blocked: [`${subject} was cancelled before, and is blocked. Nothing changed.`, 'warning'],
   cancelling: [`${subject} is being cancelled. A worker stops its steps and runs its undos.`, 'good'],
   ...missing(subject),
 })
 
-export const sent = (subject: string): Record<ReplyOf<'send'>, Label> => ({
-  sent: [`${subject} has received the value.`, 'good'],
-  duplicate: [`${subject} has such a value already, and the first one counts. Nothing changed.`, 'warning'],
+export const sent = (subject: string, name: string): Record<ReplyOf<'send'>, Label> => ({
+  sent: [`${subject} has the value ${name} now.`, 'good'],
+  duplicate: [`${subject} has a value for this step already, and the first one counts. Nothing changed.`, 'warning'],
   finished: [`${subject} does not wait for this value any more. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,
 })
@@ -44,6 +45,13 @@ export function describeLeft(left: Left): string {
   return [...causes.values()]
     .map(({ count, sentence }) => `${counted(count, 'letter')} stayed, because ${sentence}.`)
     .join(' ')
+}
+
+/** The server's errors name options of the API, which the user of the page cannot pass. */
+export function inPlainWords(message: string): string {
+  const [, limit, given] = /^max\w*Bytes is (\d+), but this request has (\d+)/.exec(message) ?? []
+  if (limit) return `this has ${size(Number(given))}, but the limit is ${size(Number(limit))}`
+  return message.replace('The option force deletes them too', 'To delete them too, tick the box in the dialog')
 }
 
 function missing(subject: string): Record<'finished' | 'unknown', Label> {

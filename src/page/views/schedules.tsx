@@ -1,7 +1,7 @@
 /** The schedules of the store, with their last and next run. */
 import { isTopic, WORKFLOW } from '../../contract/names.js'
 import type { ScheduleList } from '../../http/dashboard/answers.js'
-import { Action, Refresh, SearchField } from '../parts/controls.js'
+import { Action, SearchField } from '../parts/controls.js'
 import { Heading } from '../parts/layout.js'
 import { Empty, Loaded } from '../parts/states.js'
 import { Table } from '../parts/table.js'
@@ -20,12 +20,11 @@ const OVERDUE_MS = 10_000
 export type Schedule = ScheduleList['schedules'][number]
 
 export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
-  const answer = useAnswer<ScheduleList>('schedules', 'once')
+  const answer = useAnswer<ScheduleList>('schedules', 'scan')
   const matches = (schedule: Schedule) => isMatch(schedule, filter)
   return (
     <>
       <Heading title="Schedules" summary="Messages and runs that start at set times.">
-        <Refresh at={answer.at} />
         <SearchField label="Filter by name" value={filter} onSearch={(filter) => setFilters({ filter })} />
       </Heading>
       <Loaded answer={answer}>
@@ -88,7 +87,7 @@ export function Schedules({ rows, now, isBrief }: SchedulesProps) {
   )
 }
 
-function Actions({ owner, name, nextAt, pausedAt }: Schedule) {
+function Actions({ owner, name, nextAt, pausedAt, manual }: Schedule) {
   const isPaused = pausedAt !== undefined
   return (
     <>
@@ -97,7 +96,7 @@ function Actions({ owner, name, nextAt, pausedAt }: Schedule) {
           {isPaused ? 'Resume' : 'Pause'}
         </Action>
       )}{' '}
-      <Action onClick={() => runNow(owner, name)}>Run now</Action>
+      <Action onClick={() => runNow(owner, name, manual?.at ?? 0)}>Run now</Action>
     </>
   )
 }

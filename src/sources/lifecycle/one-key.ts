@@ -3,18 +3,19 @@
  *
  * No store finds delayed, claimed or dead messages by their key. Such an index would slow down each message for a rare request.
  */
-import type { ChangedPage, Page } from '../../contract/driver.js'
+import type { ChangedPage, Page, PurgePage } from '../../contract/driver.js'
 import { startOf } from './administration.js'
 import { promoteFollowUp } from './follow-ups.js'
-import type { Message } from './message.js'
+import { type Message, NEVER } from './message.js'
 import { type Listed, positionIn } from './order.js'
 import { isDelayedByOutage } from './outages.js'
 import type { QueueStore } from './queue-store.js'
 import { endDelay } from './retrying.js'
 
-export function purgeKey(queue: QueueStore, key: string, state: Listed, page: Page): ChangedPage {
+export function purgeKey(queue: QueueStore, key: string, state: Listed, page: PurgePage): ChangedPage {
+  const { enqueuedUntil = NEVER } = page
   return changePage(queue, state, page, (message) => {
-    if (message.key !== key) return false
+    if (message.key !== key || message.enqueuedAt > enqueuedUntil) return false
     queue.drop(message, 'purged')
     if (state === 'claimed') promoteFollowUp(queue, message.id)
     return true

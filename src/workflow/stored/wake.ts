@@ -7,10 +7,15 @@ import { messageForRun } from './record.js'
 import { postponementOf, type Step } from './step.js'
 
 export const WAKES = `${RUN}wake/`
+/** Names the wait by its end, so a late message leaves the step's next wait alone. Version 0.15.0 neither writes nor reads it. */
+export const DUE_HEADER = 'millrace-due'
 
 /** One message for each step that waits out an outage or a `RetryAfter`. Its payload is the name of the step. */
 export function wakeMessages(run: string, steps: readonly Step[]): NewMessage[] {
   return steps
     .filter((step) => postponementOf(step) && !step.running)
-    .map(({ name, index }) => messageForRun(run, `${WAKES}${escapePart(run)}/${index}`, name))
+    .map(({ name, index, dueAt }) => ({
+      ...messageForRun(run, `${WAKES}${escapePart(run)}/${index}`, name),
+      headers: { [DUE_HEADER]: String(dueAt) },
+    }))
 }

@@ -123,7 +123,7 @@ it('the remedy for one key resumes only that key, and a full queue is not advise
       await pass(MINUTE)
       const findings = await queue.diagnose()
       const remedyOf = (code: string) => findings.find((each) => each.code === code).remedy
-      const resume = { verb: 'resume', queue: 'orders', key: 'anna' }
+      const resume = { verb: 'resume', queue: 'orders', key: 'anna', keepPause: true }
       expect([remedyOf('failing').action, (await why('m899')).remedy.action]).toEqual([resume, resume])
       expect(remedyOf('nearly-full').text).toContain('more workers will not help')
     },

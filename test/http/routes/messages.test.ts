@@ -57,6 +57,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await ask('/queues/q/message?id=none')).toEqual({
       explanation: { state: 'unknown' },
       advice: expect.anything(),
+      takesJson: true,
     })
   })
 

@@ -81,6 +81,7 @@ export class Tab {
     page.on('pageerror', (error) => this.#faults.push(String(error)))
     page.on('console', (message) => message.type() === 'error' && this.#faults.push(message.text()))
     page.on('dialog', (dialog) => {
+      if (dialog.type() === 'beforeunload') return dialog.accept()
       this.#faults.push(`a script has opened a dialog: ${dialog.message()}`)
       return dialog.dismiss()
     })

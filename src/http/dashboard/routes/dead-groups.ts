@@ -7,11 +7,11 @@ import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import type { DeadGroups, Message } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { MAX_ROWS, shareScan, statsOf } from './messages.js'
-import type { Stored } from './scan.js'
-import { showListed } from './show.js'
+import type { Scan, Stored } from './scan.js'
+import { showListed, type View } from './show.js'
 
 export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): Promise<DeadGroups> {
-  return shareScan(context, ['dead-groups', text], async (scan, view) => {
+  const read = async (scan: Scan, view: View): Promise<DeadGroups> => {
     const stats = await statsOf(scan)
     const own = new LetterGroups<Message>()
     const routed = new RoutedGroups<Message>(MAX_ROWS)
@@ -34,7 +34,8 @@ export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): 
     })
     const total = Math.max(stats.dead, searched)
     return { ...largestOf(own), searched, total, ...(homes.length > 0 && { routed: homes }) }
-  })
+  }
+  return shareScan(context, ['dead-groups', text], read, ({ routed }) => (routed ? undefined : ['dead']))
 }
 
 function largestOf(letters: LetterGroups<Message>): Pick<DeadGroups, 'groups' | 'ungrouped'> {

@@ -5,14 +5,16 @@ import type { QueueStats } from '../../../contract/driver.js'
 import { describeValue } from '../../../contract/errors.js'
 import type { Enqueued } from '../../../contract/queue.js'
 import { adviseOnMessage } from '../../../diagnosis/advice.js'
+import { isMovedInStore } from '../../../diagnosis/dead/routed.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
+import { rerun } from '../../../queue/history.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
-import type { KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
+import type { Kept, KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { Scan } from './scan.js'
-import { readsOf } from './shared-reads.js'
+import { noteCounts, readsOf } from './shared-reads.js'
 import { showListed, showWhole, type View } from './show.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
@@ -56,13 +58,19 @@ export function countKey(context: RouteContext, { key, state = 'ready', after }:
   const listing = [context.name, 'count-key', state, key]
   let next = after === undefined ? undefined : decodeCursor<string>(listing, after)
   return shareScan(context, [listing, after], async (scan) => {
-    let count = 0
+    let [count, lastEnqueuedAt] = [0, 0]
     do {
       const page = await scan.read(state, { after: next, key })
-      count += page.items.filter((message) => message.key === key).length
+      const found = page.items.filter((message) => message.key === key)
+      count += found.length
+      lastEnqueuedAt = Math.max(lastEnqueuedAt, ...found.map(({ enqueuedAt }) => enqueuedAt))
       next = page.next
     } while (next !== undefined && !scan.isSpent)
-    return { count, ...(next !== undefined && { next: encodeCursor(listing, next) }) }
+    return {
+      count,
+      ...(count > 0 && { lastEnqueuedAt }),
+      ...(next !== undefined && { next: encodeCursor(listing, next) }),
+    }
   })
 }
 
@@ -81,23 +89,49 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
     message = finished,
   } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, number })
   const { progress: _, cursor: __, ...shown } = { progress: undefined, cursor: undefined, ...explanation }
+  const whole = message && showWhole(message, view)
+  const home = whole?.origin?.part === undefined ? whole?.origin?.queue : undefined
+  const isMoved = explanation.state === 'dead-elsewhere' && (await isMovedInStore(backend, name, id))
   return {
     explanation: shown,
     advice,
-    ...(message && { message: showWhole(message, view) }),
+    ...(whole && { message: whole }),
+    ...(isMoved && explanation.movedTo !== undefined && { holder: explanation.movedTo }),
+    takesJson: home === undefined ? view.isJson : await takesJson(context, home),
   }
 }
 
-export async function rerun(context: RouteContext, { id, number }: MessageQuery): Promise<Enqueued> {
-  const copy = await (await context.queue()).rerun(id, { number })
+/** The name comes from a header, so the store may not have that queue. */
+function takesJson(context: RouteContext, queue: string): Promise<boolean> {
+  return context.queue(queue).then(
+    (home) => insideOf(home).codec?.name === 'json',
+    () => false,
+  )
+}
+
+export async function rerunMessage(
+  context: RouteContext,
+  { id, number, once }: MessageQuery & { once?: boolean },
+): Promise<Enqueued> {
+  const copy = await rerun(insideOf(await context.queue()), id, number, once ? 'once' : undefined)
   if (!copy) throw new Refusal('NOT_FOUND', `the history has no message ${describeValue(id)}`)
   return copy
 }
 
-export async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {
+/** `countsOf` names the counts on which an answer depends. Default: all. */
+export async function shareScan<R extends object>(
+  context: RouteContext,
+  key: unknown,
+  read: (scan: Scan, view: View) => Promise<R>,
+  countsOf?: (answer: R) => readonly (keyof QueueStats)[] | undefined,
+): Promise<R & Kept> {
   const open = insideOf(await context.queue())
   const view = viewOf(open, context)
-  return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal, view.hidePayloads), view))
+  return readsOf(context).follow(context, key, async (signal) => {
+    const haveChanged = await noteCounts(context, open.name)
+    const answer = await read(new Scan(open, signal, view.hidePayloads), view)
+    return { answer, hasChanged: () => haveChanged(countsOf?.(answer)) }
+  })
 }
 
 function viewOf({ name, codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): View {

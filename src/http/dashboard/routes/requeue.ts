@@ -1,12 +1,13 @@
 /**
- * The routes `count-dead` and `requeue-dead`. With `from` they work on the letters that have moved to another queue,
- * and with `payload` they repair one letter. `dead-steps.ts` does the rest.
+ * The routes `count-dead`, `requeue-dead` and `purge-dead`. With `from` they work on the letters that have moved to another
+ * queue, and with `payload` they repair one letter. `dead-steps.ts` does the rest.
  */
 import { describeValue } from '../../../contract/errors.js'
 import { withoutQuotes } from '../../../contract/hidden-quotes.js'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
 import { fitsError } from '../../../diagnosis/matching.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
+import { changeLetters } from '../../../queue/dead-scan.js'
 import { encodePayload, repairOwn } from '../../../queue/repair.js'
 import { type RoutedLetter, routedLetterOf } from '../../../queue/routed-letters.js'
 import { SendBack } from '../../../queue/send-back.js'
@@ -22,7 +23,7 @@ import { type Position, startOf, Walk } from './walk.js'
 
 /** The work of one step on the letters of the queue `holder`. */
 interface Job {
-  readonly verb: 'count' | 'requeue'
+  readonly verb: 'count' | 'requeue' | 'purge'
   readonly holder: OpenQueue<unknown>
   take(letters: readonly RoutedLetter[]): unknown
   hasChanged(): boolean
@@ -42,6 +43,29 @@ export async function countDead(context: RouteContext, selection: RoutedSelectio
   return { count, ...(count > 0 && { lastDeadAt }), ...rest }
 }
 
+export async function purgeDead(context: RouteContext, selection: RoutedSelection): Promise<DeadStep> {
+  const { from } = selection
+  if (from === undefined) return takeStep(context, selection, 'purgeDead')
+  await context.authorize('purge-dead', from)
+  const holder = insideOf(await context.queue(from))
+  let count = 0
+  const take = async (letters: readonly RoutedLetter[]): Promise<void> => {
+    const purged = await Promise.all(letters.map((letter) => purgeLetter(holder, letter)))
+    count += purged.filter(Boolean).length
+  }
+  const job = { verb: 'purge', holder, take, hasChanged: () => count > 0 } as const
+  const rest = await changeHeld(context, selection, job)
+  return { count, ...rest }
+}
+
+/** Leaves a row, as the count does, and a letter on which a handler works. */
+async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Promise<boolean> {
+  const { id, origin } = letter
+  if (origin.part !== undefined || letter.state === 'claimed') return false
+  if (letter.state === 'dead') return (await changeLetters(holder, 'purgeDead', [id], letter.deadAt)) > 0
+  return (await holder.calls.change((driver, token) => driver.cancel(id, token))) === 'cancelled'
+}
+
 export async function requeueDead(context: RouteContext, request: DeadRequeue): Promise<DeadStep> {
   const { from, payload, ids: [id = ''] = [] } = request
   if (from === undefined && payload === undefined) return takeStep(context, request, 'requeueDead')
@@ -49,7 +73,7 @@ export async function requeueDead(context: RouteContext, request: DeadRequeue): 
   await context.authorize('push')
   if (from !== undefined) return sendBack(context, request, from)
   const bytes = await encodeRepair(context, request)
-  return { count: Number(await repairOwn(insideOf(await context.queue()), id, bytes)), isDone: true }
+  return { count: Number(await repairOwn(insideOf(await context.queue()), id, bytes, request.diedUntil)), isDone: true }
 }
 
 async function sendBack(context: RouteContext, request: DeadRequeue, from: string): Promise<DeadStep> {
@@ -58,19 +82,25 @@ async function sendBack(context: RouteContext, request: DeadRequeue, from: strin
   const holder = insideOf(await context.queue(from))
   const back = new SendBack(insideOf(await context.queue()), holder)
   const take = (letters: readonly RoutedLetter[]) => back.send(letters, bytes)
-  try {
-    const job = { verb: 'requeue', holder, take, hasChanged: () => back.report.requeued > 0 } as const
-    const rest = await stepThrough(context, { limit: MAX_STEP_LETTERS, ...request }, job)
-    return {
-      count: back.report.requeued,
-      left: back.report.left,
-      ...(back.warning && { warning: back.warning }),
-      ...rest,
-    }
-  } finally {
-    readsOf(context).invalidate(holder.name)
-    context.monitor.invalidate(holder.name)
+  const job = { verb: 'requeue', holder, take, hasChanged: () => back.report.requeued > 0 } as const
+  const rest = await changeHeld(context, request, job)
+  return {
+    count: back.report.requeued,
+    left: back.report.left,
+    ...(back.warning && { warning: back.warning }),
+    ...rest,
   }
+}
+
+function changeHeld(
+  context: RouteContext,
+  selection: RoutedSelection,
+  job: Job,
+): Promise<Pick<DeadStep, 'after' | 'isDone'>> {
+  return stepThrough(context, { limit: MAX_STEP_LETTERS, ...selection }, job).finally(() => {
+    readsOf(context).invalidate(job.holder.name)
+    context.monitor.invalidate(job.holder.name)
+  })
 }
 
 async function encodeRepair(context: RouteContext, { ids, payload }: DeadRequeue): Promise<Uint8Array> {

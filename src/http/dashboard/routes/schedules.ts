@@ -2,13 +2,14 @@
  * Lists the schedules of a store, pauses and resumes one, and runs one now.
  */
 import { describeValue, InvalidOptionError } from '../../../contract/errors.js'
+import { SCHEDULES } from '../../../contract/names.js'
 import type { Enqueued } from '../../../contract/queue.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
 import { Refusal } from '../../errors.js'
 import type { ScheduleList } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'
-import { readsOf } from './shared-reads.js'
+import { noteCounts, readsOf } from './shared-reads.js'
 
 type Row = ScheduleList['schedules'][number]
 
@@ -17,17 +18,22 @@ const MAX_SCHEDULES = 1_000
 const MAX_OWNERS = 100
 
 export function listSchedules(context: RouteContext): Promise<ScheduleList> {
-  return readsOf(context).share(context, 'schedules', async (signal) => {
+  return readsOf(context).follow(context, 'schedules', async (signal) => {
     const owners = await Schedules.names(context.backend)
     const schedules: Row[] = []
+    const checks: (() => Promise<boolean>)[] = []
     for (const owner of owners.slice(0, MAX_OWNERS)) {
       const limit = MAX_SCHEDULES + 1 - schedules.length
       if (limit === 0) break
+      checks.push(await noteCounts(context, SCHEDULES + owner))
       const listed = await onSchedules({ ...context, signal }, owner, (each) => each.list({ limit }))
       schedules.push(...listed.map((schedule) => ({ owner, ...shortened(schedule) })))
     }
     const hasMore = schedules.length > MAX_SCHEDULES || owners.length > MAX_OWNERS
-    return { schedules: schedules.slice(0, MAX_SCHEDULES), ...(hasMore && { hasMore }) }
+    return {
+      answer: { schedules: schedules.slice(0, MAX_SCHEDULES), ...(hasMore && { hasMore }) },
+      hasChanged: async () => (await Promise.all(checks.map((check) => check()))).includes(true),
+    }
   })
 }
 
@@ -41,8 +47,8 @@ function shortened({
   return { ...schedule, options, nextAt, lastError: lastError && headlineOf(lastError) }
 }
 
-export function runNow(context: RouteContext, { name }: { name: string }): Promise<Enqueued> {
-  return change(context, name, (schedules) => schedules.runNow(name))
+export function runNow(context: RouteContext, { name, after }: { name: string; after?: number }): Promise<Enqueued> {
+  return change(context, name, (schedules) => schedules.runNow(name, { after }))
 }
 
 export function setSchedulePaused(verb: 'pause' | 'resume'): Route['run'] {

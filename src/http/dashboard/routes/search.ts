@@ -40,12 +40,19 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
     const messages: Message[] = []
     const fits = (stored: Stored) => hasFailedSo(stored, query) && (!text || mentions(stored, text, view.hidePayloads))
     const take = (found: readonly Stored[]) => messages.push(...found.map((stored) => showListed(stored, view)))
-    const walk = new Walk(scan, { limit: MAX_ROWS, key, fits, take }, given ?? startOf(states))
+    const exact = (await scan.find(text)).filter((stored) => states.includes(stored.state) && fits(stored))
+    if (!given) take(exact)
+    const isOther = (stored: Stored) => fits(stored) && (stored.id !== exact[0]?.id || 'endedAt' in stored)
+    const walk = new Walk(
+      scan,
+      { limit: MAX_ROWS - messages.length, key, fits: isOther, take },
+      given ?? startOf(states),
+    )
     await walk.run()
     const { isDone, position } = walk
     const unread = given ? 0 : unreadDeadLetters(position, counts.dead)
     const newest = await scan.newestDeadLetters(Math.min(unread, MAX_ROWS - messages.length))
-    take(newest.filter(fits))
+    take(newest.filter(isOther))
     const searched = position.searched + newest.length
     const counted = states.reduce((sum, each) => sum + counts[each], 0)
     // No store counts the messages of one key.

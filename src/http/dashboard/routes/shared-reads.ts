@@ -2,9 +2,13 @@
  * Lets requests share a costly read, so that ten tabs cost the store what one does.
  *
  * An answer is kept ten times as long as its read took. So one scan keeps the store busy for a tenth of the time at most.
+ * The dashboard polls each view, so a quick one follows the store. A kept answer is marked as stale when the store's counts have changed.
  */
 import { abortable } from 'abort-controller-x'
+import type { QueueStats } from '../../../contract/driver.js'
+import { onDriver } from '../../../diagnosis/open.js'
 import { Refusal } from '../../errors.js'
+import type { Kept } from '../answers.js'
 import type { RouteContext } from '../route.js'
 
 /**
@@ -15,6 +19,16 @@ const MAX_RUNNING_READS = 16
 const MAX_KEPT_ANSWERS = 32
 const MIN_KEEP_MS = 1_000
 const MAX_KEEP_MS = 20_000
+const ALL_COUNTS = ['ready', 'delayed', 'claimed', 'dead', 'enqueuedTotal'] as const
+
+/** The dashboard asks again after this time, so a younger answer counts as live. */
+const LIVE_MS = 2_000
+
+/** `hasChanged` compares cheap counts with those from before the read. */
+interface Followed<R> {
+  readonly answer: R
+  hasChanged(): Promise<boolean>
+}
 
 type ReadStore<R> = (signal: AbortSignal) => Promise<R>
 
@@ -54,6 +68,16 @@ class SharedReads {
     }
   }
 
+  /** As `share`, for the answer of a view. */
+  async follow<R extends object>(context: RouteContext, key: unknown, read: ReadStore<Followed<R>>): Promise<R & Kept> {
+    const { answer, hasChanged, at, endedAt } = await this.share(context, key, async (signal) => {
+      const at = Date.now()
+      return { ...(await read(signal)), at, endedAt: performance.now() }
+    })
+    const isStale = performance.now() - endedAt > LIVE_MS && (await hasChanged())
+    return isStale ? { ...answer, staleFrom: at } : answer
+  }
+
   /** Runs a scan, shared or not. Throws a `Refusal` at once if too many are running. */
   admit<R>(scan: () => Promise<R>): Promise<R> {
     if (this.#running >= MAX_RUNNING_READS)
@@ -86,6 +110,19 @@ class SharedReads {
       if (keptUntil === undefined) continue
       if (keptUntil <= performance.now() || this.#reads.size > MAX_KEPT_ANSWERS) this.#reads.delete(id)
     }
+  }
+}
+
+/** Reads the counts of a queue. Resolves to a function that says whether the `named` ones have changed since. */
+export async function noteCounts(
+  { backend }: RouteContext,
+  queue: string,
+): Promise<(named?: readonly (keyof QueueStats)[]) => Promise<boolean>> {
+  const read = () => onDriver(backend, queue, (driver) => driver.stats())
+  const before = await read()
+  return async (named = ALL_COUNTS) => {
+    const now = await read()
+    return named.some((name) => now[name] !== before[name])
   }
 }
 

@@ -3,7 +3,7 @@
  * `search`, the letters that contain a text.
  */
 import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.js'
-import { LinkButton, Refresh, SearchField } from '../../parts/controls.js'
+import { LinkButton, SearchField } from '../../parts/controls.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
@@ -14,15 +14,15 @@ import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from '../messages/found.js'
-import { BulkButtons, Group, SendBackButton, selectionOf } from './group.js'
+import { BulkButtons, Group, selectionOf } from './group.js'
 import { HeldCard, RoutedCard } from './routed.js'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {
   const { error, origin, search } = query
   const showsAll = !error && !search
   const text = (showsAll && query['text']) || undefined
-  const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'once')
-  const holders = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'slow').data?.routedTo ?? []
+  const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'scan')
+  const holders = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data?.routedTo ?? []
   const label = useAbout().hidesPayloads ? 'Id or key' : 'Payload, id or key'
   const show = (query: Query) => goTo(links.deadLetters(queue, query))
   const bodyOf = (found: DeadGroups) => {
@@ -51,12 +51,11 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
         {!showsAll && <LinkButton href={links.deadLetters(queue)}>Show all errors</LinkButton>}
       </Heading>
       {showsAll && (
-        <div class="row apart">
+        <div class="row">
           <SearchField label="Filter by error" button="Filter" value={text} onSearch={(text) => show({ text })} />
-          <Refresh at={answer.at} />
         </div>
       )}
-      <Loaded answer={answer}>{bodyOf}</Loaded>
+      <Loaded answer={answer}>{(_, steady) => bodyOf(steady)}</Loaded>
     </>
   )
 }
@@ -158,7 +157,7 @@ function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
   const group = lists.flatMap(({ groups }) => groups).find((each) => each.error === error)
   const mayHaveMore = lists.some(({ isCut, ungrouped }) => isCut || ungrouped)
   const buttons = origin ? (
-    <SendBackButton queue={origin} selection={{ error, from: queue }} />
+    <BulkButtons queue={origin} selection={{ error, from: queue }} />
   ) : (
     <BulkButtons queue={queue} selection={{ error }} others={holders} />
   )

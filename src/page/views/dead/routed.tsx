@@ -6,7 +6,7 @@ import { useAnswer } from '../../state/use-answer.js'
 import { urlOf } from '../../text/address.js'
 import { counted } from '../../text/format.js'
 import { queueTitle, quoted } from '../../text/names.js'
-import { Group, SendBackButton, selectionOf } from './group.js'
+import { BulkButtons, Group, selectionOf } from './group.js'
 
 interface RoutedCardProps {
   title: string
@@ -25,14 +25,14 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
       title={title}
       hint={`${isCut ? 'at least ' : ''}${counted(count, areRows ? 'row' : 'dead letter')}`}
       tools={
-        !areRows && <SendBackButton queue={origin} selection={{ ...selectionOf(text), from: holder }} others={others} />
+        !areRows && <BulkButtons queue={origin} selection={{ ...selectionOf(text), from: holder }} others={others} />
       }
     >
       {areRows && <p class="card-note">A row is only a part of its message, so it cannot go back. Import it again.</p>}
       <ul class="groups">
         {groups.map((group) => (
           <Group key={group.error} queue={holder} origin={origin} group={group}>
-            {!areRows && !text && <SendBackButton queue={origin} selection={{ error: group.error, from: holder }} />}
+            {!areRows && !text && <BulkButtons queue={origin} selection={{ error: group.error, from: holder }} />}
           </Group>
         ))}
       </ul>
@@ -46,10 +46,15 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
 /** Shows the letters of `queue` that `holder` has. */
 export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCardProps, 'title' | 'letters'>) {
   const { holder, text } = card
-  const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text }), 'once')
-  const letters = answer.data?.routed?.find(({ origin, areRows }) => origin === queue && !areRows)
+  const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text }), 'scan')
+  const letters = answer.steady?.routed?.find(({ origin, areRows }) => origin === queue && !areRows)
   const title = `In ${quoted(queueTitle(holder))}`
-  if (letters) return <RoutedCard {...card} title={title} letters={letters} />
+  if (letters)
+    return (
+      <Loaded answer={answer} isPart>
+        {() => <RoutedCard {...card} title={title} letters={letters} />}
+      </Loaded>
+    )
   return (
     <Card title={title}>
       <Loaded answer={answer} isPart>

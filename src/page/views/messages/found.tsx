@@ -1,10 +1,13 @@
-/** The messages that a search has found. One request reads a bounded number, and a button lets the search go on. */
-import { useLayoutEffect, useState } from 'preact/hooks'
-import type { MessageState, SearchResult } from '../../../http/dashboard/answers.js'
-import { Button, Refresh } from '../../parts/controls.js'
+/**
+ * The messages that a search has found. One request reads a bounded number, and a button lets the search go on. A search of
+ * several requests is too costly to poll, so it only says when the queue has changed.
+ */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.js'
+import { Button } from '../../parts/controls.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { changes } from '../../state/live.js'
-import { useAnswer } from '../../state/use-answer.js'
+import { changes, readAgain, staleAnswers } from '../../state/live.js'
+import { useAnswer, useTally } from '../../state/use-answer.js'
 import { urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
 import { MessageTable, rowKeyOf } from './table.js'
@@ -12,7 +15,7 @@ import { MessageTable, rowKeyOf } from './table.js'
 interface FoundProps {
   queue: string
   state: MessageState | undefined
-  text?: string
+  text?: string | undefined
   ofKey?: string | undefined
   /** The text of a group of dead letters. */
   error?: string
@@ -31,23 +34,23 @@ export function Found({ queue, state, text, error, origin, originId, ofKey: key,
   const search = `${changes.value} ${urlAfter()}`
   const [steps, setSteps] = useState<{ search: string; sum: SearchResult }>()
   const earlier = steps?.search === search ? steps.sum : undefined
-  const answer = useAnswer<SearchResult>(urlAfter(earlier?.next), 'once')
-  const sum = answer.data ? joinSteps(earlier, answer.data) : earlier
+  const answer = useAnswer<SearchResult>(urlAfter(earlier?.next), earlier ? 'once' : 'scan')
+  const sum = answer.steady ? joinSteps(earlier, answer.steady) : earlier
   const goOn = () => sum && setSteps({ search, sum })
   // One press searches until the next match.
   const isSearching = sum?.next !== undefined && sum.messages.length === earlier?.messages.length
   useLayoutEffect(() => {
-    if (!answer.data || !sum) return
+    if (!answer.steady || !sum) return
     onResult?.(sum)
     if (isSearching) goOn()
-  }, [answer.data])
+  }, [answer.steady])
   return (
     <Loaded answer={sum && !answer.error ? { ...answer, data: sum, steady: sum } : answer} isPart>
       {(result) => (
         <>
           <div class="card-note row apart">
             <span role="status">{describeSearch(result)}</span>
-            <Refresh at={answer.at} />
+            {earlier && <IfChanged queue={queue} />}
           </div>
           {result.messages.length > 0 ? (
             <MessageTable queue={queue} messages={result.messages} state={state} />
@@ -64,6 +67,27 @@ export function Found({ queue, state, text, error, origin, originId, ofKey: key,
         </>
       )}
     </Loaded>
+  )
+}
+
+/** Compares the counts of the queue with those that it had when this component appeared. */
+function IfChanged({ queue }: { queue: string }) {
+  const stats = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data?.stats
+  const counts = stats && [stats.ready, stats.delayed, stats.claimed, stats.dead, stats.enqueuedTotal].join()
+  const first = useRef(counts)
+  first.current ??= counts
+  const isStale = counts !== first.current
+  useTally(staleAnswers, isStale)
+  if (!isStale) return null
+  return (
+    <span class="row">
+      <span class="stale" role="status">
+        Out of date: the queue has changed.
+      </span>
+      <Button icon="retry" onClick={readAgain}>
+        Search again
+      </Button>
+    </span>
   )
 }
 

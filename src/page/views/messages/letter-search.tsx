@@ -12,16 +12,19 @@ interface LetterSearchProps {
   id: string
   /** The view has nothing else to show, so the only letter with this id takes its place. */
   mayOpen: boolean
-  onFound: () => void
+  /** The queue to which the message has moved, if that is known. */
+  holder: string | undefined
+  /** `'gone'`: that queue no longer has the letter. */
+  onResult: (result: 'found' | 'gone') => void
 }
 
-export function LetterSearch({ queue, id, mayOpen, onFound }: LetterSearchProps) {
-  const { routedFrom, routedTo = [] } = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'once').data ?? {}
-  const holders = routedFrom ? [queue, ...routedTo] : routedTo
+export function LetterSearch({ queue, id, mayOpen, holder: known, onResult: report }: LetterSearchProps) {
+  const { routedFrom, routedTo = [] } = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data ?? {}
+  const holders = known ? [known] : [...(routedFrom ? [queue] : []), ...routedTo]
   return holders.map((holder) => {
     const onResult = ({ messages: [letter, another], next }: SearchResult) => {
-      if (!letter) return
-      onFound()
+      if (!letter) return known && !next && report('gone')
+      report('found')
       if (mayOpen && holders.length === 1 && !another && !next) location.replace(links.message(holder, letter.id))
     }
     return (

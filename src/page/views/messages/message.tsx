@@ -3,10 +3,12 @@
 import { useRef, useState } from 'preact/hooks'
 import type { LogLine } from '../../../contract/driver.js'
 import type { Advice } from '../../../contract/finding.js'
-import { STEP } from '../../../contract/names.js'
+import { FOLLOW_UP, STEP } from '../../../contract/names.js'
 import { isPartsProgress } from '../../../contract/parts-progress.js'
+import { adviseOnGoneLetter } from '../../../diagnosis/dead/advice.js'
+import { seenOf } from '../../../diagnosis/seen.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
-import { confirmCancel, confirmPurge, confirmRerun } from '../../dialogs/confirm.js'
+import { confirmCancel, confirmPurge, confirmRerun, confirmRetry } from '../../dialogs/confirm.js'
 import { confirmLetter } from '../../dialogs/letter.js'
 import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
 import { Action, LinkButton } from '../../parts/controls.js'
@@ -14,7 +16,6 @@ import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Badge, Instant, NameLink, withLines } from '../../parts/text.js'
-import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, trailTo, urlOf } from '../../text/address.js'
 import { count, dateAndTime, duration, timeOfDay } from '../../text/format.js'
@@ -26,22 +27,25 @@ import { ProgressBar } from './progress.js'
 
 const RETRY_VERBS: Partial<Record<Message['state'], string>> = { delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
+const GONE: Label = ['Dead, letter gone', 'note']
+
 export function MessageView({ queue, id, number }: { queue: string; id: string; number: string | undefined }) {
   const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id, number }))
   const fresh = answer.error ? undefined : answer.steady
   const state = number === undefined ? fresh?.explanation.state : undefined
   const lastName = useRef<string>()
   if (fresh?.message) lastName.current = nameOfMessage(fresh.message)
-  const [hasLetters, setHasLetters] = useState(false)
-  const isOtherId = state === 'unknown' && hasLetters
+  const [letter, setLetter] = useState<'found' | 'gone'>()
+  const isOtherId = state === 'unknown' && letter === 'found'
+  const isGone = state === 'dead-elsewhere' && letter === 'gone'
   return (
     <>
       <Heading
         title={lastName.current ?? id}
         trail={trailTo(queue)}
-        badge={fresh && !isOtherId && <Badge label={labelOf(fresh)} />}
+        badge={fresh && !isOtherId && <Badge label={isGone ? GONE : labelOf(fresh)} />}
       >
-        {fresh?.message && <Actions queue={queue} message={fresh.message} />}
+        {fresh?.message && <Actions queue={queue} message={fresh.message} takesJson={fresh.takesJson} />}
         {state === 'unknown' && !isOtherId && (
           <LinkButton href={links.deadLetters(queue, { search: id })}>Search dead letters</LinkButton>
         )}
@@ -49,9 +53,14 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
       <Loaded answer={answer}>
         {(_, detail) => (
           <>
-            {!isOtherId && <Reason {...detail} />}
+            {!isOtherId && (isGone ? <Gone {...detail} /> : <Reason {...detail} />)}
             {(state === 'unknown' || state === 'dead-elsewhere') && (
-              <LetterSearch {...{ queue, id }} mayOpen={!lastName.current} onFound={() => setHasLetters(true)} />
+              <LetterSearch
+                {...{ queue, id }}
+                mayOpen={!lastName.current}
+                holder={detail.holder}
+                onResult={setLetter}
+              />
             )}
             {detail.message && <Body queue={queue} stored={detail.message} />}
           </>
@@ -61,7 +70,14 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
   )
 }
 
+function Gone({ explanation, holder = '' }: MessageDetail) {
+  if (explanation.state !== 'dead-elsewhere') return null
+  const advice = adviseOnGoneLetter(explanation.reason, holder, explanation.endedAt)
+  return <Why subject="This message" advice={advice} tone={GONE[1]} />
+}
+
 function labelOf({ explanation, message }: MessageDetail): Label {
+  if ('cancelRequested' in explanation) return ['Cancelling', 'warning']
   return MESSAGE_STATES[message?.origin && asShown(message).state === 'dead' ? 'dead' : explanation.state]
 }
 
@@ -85,8 +101,16 @@ function withoutKeyNote(advice: Advice): Advice {
   }
 }
 
-function Actions({ queue, message }: { queue: string; message: Message }) {
+interface ActionsProps {
+  queue: string
+  message: Message
+  takesJson: boolean
+}
+
+function Actions({ queue, message, takesJson }: ActionsProps) {
   const { id, state, number, origin } = message
+  // A follow-up waits for the end of a claim, and not for a time.
+  const seen = id.startsWith(FOLLOW_UP) ? undefined : seenOf(message)
   if (number !== undefined)
     return id.startsWith(STEP) ? null : (
       <Action icon="retry" onClick={() => confirmRerun(queue, id, number)}>
@@ -104,12 +128,12 @@ function Actions({ queue, message }: { queue: string; message: Message }) {
           Cancel
         </Action>
       )}
-      <LetterActions queue={queue} message={message} />
-      {RETRY_VERBS[state] && (
+      <LetterActions {...{ queue, message, takesJson }} />
+      {seen && (
         <Action
           icon={state === 'delayed' ? 'play' : 'retry'}
           look="primary"
-          onClick={() => retry(queue, id, nameOfMessage(message))}
+          onClick={() => confirmRetry(queue, id, seen, nameOfMessage(message))}
         >
           {RETRY_VERBS[state]}
           {origin && ' here'}
@@ -120,20 +144,22 @@ function Actions({ queue, message }: { queue: string; message: Message }) {
 }
 
 /** A routed letter goes back to its first queue. A row cannot, so only a dead row can be repaired, where it is. */
-function LetterActions({ queue, message }: { queue: string; message: Message }) {
+function LetterActions({ queue, message, takesJson }: ActionsProps) {
   const { id, state, payload, headers } = message
   const origin = message.origin?.part === undefined && state !== 'claimed' ? message.origin : undefined
-  const isEditable = payload && payload.format !== 'base64' && !payload.isCut && (origin || state === 'dead')
+  const diedUntil = origin ? message.enqueuedAt : message.deadAt
+  const isEditable =
+    takesJson && payload && payload.format !== 'base64' && !payload.isCut && (origin || state === 'dead')
   return (
     <>
       {isEditable && (
-        <Action onClick={() => confirmLetter({ queue, id, origin, payload, headers })}>Edit payload</Action>
+        <Action onClick={() => confirmLetter({ queue, id, origin, payload, headers, diedUntil })}>Edit payload</Action>
       )}
       {origin && (
         <Action
           icon="retry"
           look={RETRY_VERBS[state] ? undefined : 'primary'}
-          onClick={() => confirmLetter({ queue, id, origin })}
+          onClick={() => confirmLetter({ queue, id, origin, diedUntil })}
         >
           Send back
         </Action>

@@ -1,4 +1,5 @@
 /** The messages of a queue: by state and page, or as a search has found them. */
+import { Fragment } from 'preact'
 import type { QueueStats } from '../../../contract/driver.js'
 import type { MessagePage, MessageState } from '../../../http/dashboard/answers.js'
 import { LinkButton, SearchField, Tabs } from '../../parts/controls.js'
@@ -11,7 +12,8 @@ import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { count } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
-import { listOfQueues } from '../../text/letters.js'
+import type { deadOf } from '../../text/letters.js'
+import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from './found.js'
 import { MessageTable } from './table.js'
 
@@ -28,13 +30,15 @@ const STATES = Object.keys(NO_MESSAGES) as MessageState[]
 interface QueueMessagesProps {
   queue: string
   stats: QueueStats
+  /** The dead letters of the queue, wherever they lie. */
+  dead: ReturnType<typeof deadOf>
   hasHistory: boolean
   /** The other queues that hold dead letters of this queue. */
   holders: readonly string[]
   query: Query
 }
 
-export function QueueMessages({ queue, stats, hasHistory, holders, query }: QueueMessagesProps) {
+export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }: QueueMessagesProps) {
   const { search, after } = query
   const states = STATES.filter((state) => hasHistory || state !== 'finished')
   const chosen = states.find((state) => state === query['state'])
@@ -49,10 +53,16 @@ export function QueueMessages({ queue, stats, hasHistory, holders, query }: Queu
         'Finished'
       ) : (
         <>
-          {MESSAGE_STATES[each][0]} {!search && <span class="tally">{count(stats[each])}</span>}
+          {MESSAGE_STATES[each][0]}{' '}
+          {!search && (
+            <span class="tally">
+              {each === 'dead' ? count(dead.value) + (dead.isCut ? '+' : '') : count(stats[each])}
+            </span>
+          )}
         </>
       ),
   }))
+  const held = state === 'dead' ? holders : []
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
   const onSearch = (text: string) => goTo(links.queue(queue, { ...inHistory, search: text }))
   const onKey = (key: string) => goTo(links.queue(queue, { state, key, search }))
@@ -68,15 +78,20 @@ export function QueueMessages({ queue, stats, hasHistory, holders, query }: Queu
       {search ? (
         <Found queue={queue} state={state} text={search} ofKey={inHistory?.key} />
       ) : (
-        <Page queue={queue} state={state ?? 'ready'} after={after} ofKey={inHistory?.key} />
+        (held.length === 0 || stats.dead > 0) && (
+          <Page queue={queue} state={state ?? 'ready'} after={after} ofKey={inHistory?.key} />
+        )
       )}
-      {state === 'dead' && holders.length > 0 && (
-        <div class="card-foot">
-          <a href={links.deadLetters(queue, { search })}>
-            <Text>{`Show the dead letters in ${listOfQueues(holders)} too`}</Text>
-          </a>
-        </div>
-      )}
+      {held.map((holder) => (
+        <Fragment key={holder}>
+          <div class="card-foot">
+            <a href={links.deadLetters(queue, { search })}>
+              <Text>{`In ${quoted(queueTitle(holder))}: group by error, send back or purge`}</Text>
+            </a>
+          </div>
+          <Found queue={holder} state={undefined} origin={queue} text={search} />
+        </Fragment>
+      ))}
     </Card>
   )
 }

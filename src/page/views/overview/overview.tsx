@@ -23,7 +23,7 @@ const ROWS = 100
 export function OverviewView({ query }: { query: Query }) {
   const answer = useAnswer<Overview>('queues')
   // A request of its own, because `authorize` may allow the queues and refuse the schedules.
-  const schedules = useAnswer<ScheduleList>('schedules', 'slow')
+  const schedules = useAnswer<ScheduleList>('schedules', 'scan')
   const summary = answer.data ? summaryOf(answer.data, countsOf(schedules)) : 'Reading the store…'
   return (
     <>

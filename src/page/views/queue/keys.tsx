@@ -1,38 +1,79 @@
+import { useState } from 'preact/hooks'
 import type { QueueStats } from '../../../contract/driver.js'
 import type { FailingKeyList } from '../../../diagnosis/failing-keys.js'
 import { describeKeyList } from '../../../diagnosis/words.js'
 import { confirmPurgeKey } from '../../dialogs/purge-key.js'
-import { Action } from '../../parts/controls.js'
+import { Action, SearchField } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
 import { Table } from '../../parts/table.js'
-import { Count, Snippet, When } from '../../parts/text.js'
-import { resume } from '../../state/actions.js'
+import { Count, None, Snippet, When } from '../../parts/text.js'
+import { useAbout } from '../../state/about.js'
+import { pause, probe, resume } from '../../state/actions.js'
 
-/** Shows which keys have the backlog of a queue. Shows nothing if no key has one. */
-export function LargestKeys({ stats: { largestKeys, ready: total } }: { stats: QueueStats }) {
-  if (!largestKeys) return null
+interface KeysProps {
+  queue: string
+  stats: QueueStats
+  canPause: boolean
+}
+
+/** Shows which keys have the backlog of a queue, and steers these or any other key. */
+export function Keys({ queue, stats: { largestKeys = [], ready: total }, canPause }: KeysProps) {
+  const [named, setNamed] = useState('')
+  const { isReadOnly } = useAbout()
+  if (isReadOnly && largestKeys.length === 0) return null
+  const rows: readonly { key: string; ready?: number }[] = named
+    ? [largestKeys.find(({ key }) => key === named) ?? { key: named }]
+    : largestKeys
+  const hint =
+    largestKeys.length > 0
+      ? 'Those with the most ready messages'
+      : `Name a key to ${canPause ? 'pause or ' : ''}purge it`
   return (
-    <Card title="Largest backlogs" hint="The keys with the most ready messages">
-      <Table
-        label="Largest backlogs"
-        rows={largestKeys}
-        keyOf={({ key }) => key}
-        columns={[
-          { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
-          { title: 'Ready', width: 'medium', look: 'number', cell: ({ ready }) => <Count value={ready} /> },
-          {
-            title: 'Share',
-            width: 'narrow',
-            look: 'number',
-            cell: ({ ready }) => `${Math.round((100 * ready) / total)} %`,
-          },
-        ]}
-      />
+    <Card
+      title="Keys"
+      hint={!named && hint}
+      tools={!isReadOnly && <SearchField label="Any key" button="Choose" value={named} onSearch={setNamed} />}
+    >
+      {rows.length > 0 && (
+        <Table
+          label="Keys"
+          rows={rows}
+          keyOf={({ key }) => key}
+          columns={[
+            { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
+            {
+              title: 'Ready',
+              width: 'medium',
+              look: 'number',
+              cell: ({ ready }) => (ready ? <Count value={ready} /> : <None />),
+            },
+            {
+              title: 'Share',
+              width: 'narrow',
+              look: 'number',
+              cell: ({ ready }) => (ready ? `${Math.round((100 * ready) / total)} %` : <None />),
+            },
+            !isReadOnly && {
+              title: 'Actions',
+              width: 'widest',
+              look: 'actions',
+              // A store tells no pause from a cooldown, so the row has both buttons. Each is harmless the second time.
+              cell: ({ key }) => (
+                <>
+                  {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}
+                  {canPause && <Action onClick={() => resume(queue, key)}>Resume</Action>}{' '}
+                  <Action onClick={() => confirmPurgeKey(queue, key)}>Purge</Action>
+                </>
+              ),
+            },
+          ]}
+        />
+      )}
     </Card>
   )
 }
 
-export function FailingKeys({ queue, list, canResume }: { queue: string; canResume: boolean; list: FailingKeyList }) {
+export function FailingKeys({ queue, list, canProbe }: { queue: string; canProbe: boolean; list: FailingKeyList }) {
   return (
     <Card title="Failing keys" hint={describeKeyList(list)}>
       <Table
@@ -50,7 +91,7 @@ export function FailingKeys({ queue, list, canResume }: { queue: string; canResu
             look: 'actions',
             cell: ({ key }) => (
               <>
-                {canResume && <Action onClick={() => resume(queue, key)}>Resume</Action>}{' '}
+                {canProbe && <Action onClick={() => probe(queue, key)}>Probe now</Action>}{' '}
                 <Action onClick={() => confirmPurgeKey(queue, key)}>Purge</Action>
               </>
             ),

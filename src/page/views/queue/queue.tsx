@@ -1,8 +1,10 @@
 /** One queue: its findings, counters, pipelines, charts, claims, settings and messages. */
 
+import { isGroup } from '../../../contract/names.js'
 import { bannersOf } from '../../../diagnosis/banners.js'
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
+import { askForMessage } from '../../dialogs/enqueue.js'
 import { Action, SearchField } from '../../parts/controls.js'
 import { AllClear, Findings, labelOf } from '../../parts/findings.js'
 import { KeyLimitsCard } from '../../parts/key-limits.js'
@@ -18,7 +20,7 @@ import { queueTitle } from '../../text/names.js'
 import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
-import { FailingKeys, LargestKeys } from './keys.js'
+import { FailingKeys, Keys } from './keys.js'
 import { Pipelines } from './pipeline.js'
 import { Settings } from './settings.js'
 
@@ -27,9 +29,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
   const fresh = answer.error ? undefined : answer.steady
   const [gravest] = bannersOf(fresh?.findings ?? [])
   const isPaused = fresh?.stats.paused
-  const isOffered = fresh?.findings.some(({ remedy }) =>
-    isPaused ? remedy.action?.verb === 'resume' : remedy.pauseFirst,
-  )
+  const isOffered = fresh?.findings.some(({ code, remedy }) => (isPaused ? code === 'paused' : remedy.pauseFirst))
   return (
     <>
       <Heading
@@ -39,6 +39,11 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
       >
         {answer.data && (
           <SearchField label="Find by id" button="Find" onSearch={(id) => id && goTo(links.message(queue, id))} />
+        )}
+        {fresh?.settings.codec === 'json' && !isGroup(queue) && (
+          <Action icon="send" onClick={() => askForMessage(queue)}>
+            Send message
+          </Action>
         )}
         {fresh && !isOffered && (
           <Action icon={isPaused ? 'play' : 'pause'} onClick={() => (isPaused ? resume(queue) : pause(queue))}>
@@ -58,18 +63,23 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             <Counters queue={queue} history={history} />
             <Pipelines {...history} />
             {steady.failingKeys && (
-              <FailingKeys queue={queue} list={steady.failingKeys} canResume={!!steady.settings.perKey} />
+              <FailingKeys queue={queue} list={steady.failingKeys} canProbe={!!steady.settings.perKey} />
             )}
             <Charts series={history.series} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
               <Settings settings={history.settings} trimmed={history.stats.trimmedTotal} />
             </div>
-            <LargestKeys stats={history.stats} />
+            <Keys
+              queue={queue}
+              stats={steady.stats}
+              canPause={!!(steady.settings.perKey || steady.settings.rate?.perKey)}
+            />
             <KeyLimitsCard key={queue} path={['queues', queue, 'key-limits']} />
             <QueueMessages
               queue={queue}
               stats={history.stats}
+              dead={deadOf(history)}
               hasHistory={!!history.settings.history}
               holders={steady.routedTo ?? []}
               query={query}

@@ -1,12 +1,11 @@
 /** The failed runs of a workflow by error, each group with a button that retries it. */
 import type { JSX } from 'preact'
 import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.js'
-import { Dialog } from '../../dialogs/dialog.js'
-import { Action, Button, LinkButton } from '../../parts/controls.js'
+import { confirmRetryRuns } from '../../dialogs/confirm.js'
+import { Action, LinkButton } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
+import { Loaded } from '../../parts/states.js'
 import { NameLink, Text, When } from '../../parts/text.js'
-import { retryRuns } from '../../state/actions.js'
-import { closeDialog, dialog } from '../../state/overlays.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
@@ -28,7 +27,8 @@ export function FailedRuns(props: {
   isBrief: boolean
 }): JSX.Element | null {
   const { workflow, error, isBrief } = props
-  const { data } = useAnswer<FailedGroups>(urlOf(['workflows', workflow, 'failed-groups']), 'once')
+  const answer = useAnswer<FailedGroups>(urlOf(['workflows', workflow, 'failed-groups']), 'scan')
+  const data = answer.steady
   if (!data?.count) return null
   const { groups, hasMore } = data
   const shown = groups
@@ -38,17 +38,20 @@ export function FailedRuns(props: {
   const all = <LinkButton href={links.workflow(workflow, { state: 'failed' })}>All errors</LinkButton>
   return (
     <Card title="Failures" hint={hint} tools={(isBrief || error) && shown.length < groups.length && all}>
-      <ul class="groups">
-        {shown.map((group) => (
-          <Group key={group.error} workflow={workflow} group={group} hasMore={hasMore} />
-        ))}
-      </ul>
+      <Loaded answer={answer} isPart>
+        {() => (
+          <ul class="groups">
+            {shown.map((group) => (
+              <Group key={group.error} workflow={workflow} group={group} hasMore={hasMore} />
+            ))}
+          </ul>
+        )}
+      </Loaded>
     </Card>
   )
 }
 
-function Group(props: GroupProps): JSX.Element {
-  const { workflow, group, hasMore } = props
+function Group({ workflow, group, hasMore }: GroupProps): JSX.Element {
   const { error, id, firstFailedAt, lastFailedAt } = group
   const isOne = group.count === 1
   return (
@@ -75,42 +78,16 @@ function Group(props: GroupProps): JSX.Element {
             {isOne ? 'Run' : 'Newest'} <NameLink href={links.run(workflow, id)} name={id} isId />
           </span>
           {group.retryable < group.count && <span>{count(group.count - group.retryable)} cannot be retried</span>}
+          {group.undoFailed > 0 && <span>{count(group.undoFailed)} with a failed undo</span>}
         </p>
       </div>
       <div class="row">
         {(group.retryable > 0 || hasMore) && (
-          <Action icon="retry" look="primary" onClick={() => confirmRetry(props)}>
+          <Action icon="retry" look="primary" onClick={() => confirmRetryRuns(workflow, group, hasMore)}>
             Retry
           </Action>
         )}
       </div>
     </li>
-  )
-}
-
-function confirmRetry({ workflow, group, hasMore }: GroupProps): void {
-  const verb = `Retry ${hasMore ? 'at least ' : ''}${counted(group.retryable, 'run')}`
-  const buttons = (
-    <>
-      <Button onClick={closeDialog}>Close</Button>
-      <button type="submit" class="button primary">
-        {verb}
-      </button>
-    </>
-  )
-  const onSubmit = (): Promise<void> => {
-    closeDialog()
-    return retryRuns(workflow, group.error)
-  }
-  dialog.value = (
-    <Dialog title={`${verb}?`} buttons={buttons} onSubmit={onSubmit}>
-      <p class="quote">
-        <Text>{group.error}</Text>
-      </p>
-      <p>
-        Each run with this error goes on at its failed step, with fresh attempts. Fix the cause first, or the runs fail
-        again.
-      </p>
-    </Dialog>
   )
 }

@@ -30,8 +30,8 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
   ] as const
   return (
     <>
-      <Heading title={id} trail={trail} badge={fresh && <Badge label={labelOfRun(fresh)} />}>
-        {fresh?.state === 'running' && !fresh.isCancelPending && (
+      <Heading title={id} trail={trail} badge={fresh && <Badge label={labelOfRun(fresh, answer.steady?.isPaused)} />}>
+        {(fresh?.state === 'running' || fresh?.blocked) && !fresh.end && !fresh.isCancelPending && (
           <Action icon="close" onClick={() => confirmCancelRun(workflow, id)}>
             Cancel run
           </Action>
@@ -49,7 +49,7 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
   // With several open steps, each has its own remedy in the picture.
   const own = waits.length > 1 ? { ...advice, remedy: { text: '' } } : advice
   const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : own
-  const tone = status.blocked ? 'alarm' : labelOfRun(status)[1]
+  const tone = labelOfRun(status, run.isPaused)[1]
   return (
     <>
       <Why
@@ -69,7 +69,7 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
           hint="In the order in which they began"
           tools={status.steps.length < page.total && <PageButtons {...page} />}
         >
-          <Steps {...run} waits={only ? [] : waits} hasSendButtons={!only} />
+          <Steps {...run} hasAdvice={!only} />
         </Card>
         <div class="stack">
           <Details {...run} />

@@ -1,0 +1,59 @@
+/** Each button that starts or deletes work does so once: after a double click, beside a second operator, and on an old view. */
+import { describe, expect, it } from 'vitest'
+import { OTHER_SCENES } from '../support/page/scenes/others.js'
+import { QUEUE_SCENES } from '../support/page/scenes/queues.js'
+import type { Scene } from '../support/page/scenes/scene.js'
+import { onServer, onSqlite } from '../support/page/stores.js'
+import { serve, type Tab, useBrowser } from '../support/page/tab.system.js'
+
+const { newTab } = useBrowser()
+
+/** Goes up to the last button, and returns it. The view then stays as it is. */
+async function aim(tab: Tab, { view, buttons }: Scene) {
+  const find = async (name: string) =>
+    tab.get('button', name, (await tab.get('dialog').count()) ? tab.get('dialog') : tab.page)
+  await tab.load(view)
+  await tab
+    .get(
+      'button',
+      buttons.find((each) => typeof each === 'string'),
+    )
+    .waitFor()
+  await tab.press(/Pause live updates/)
+  for (const step of buttons.slice(0, -1)) {
+    if (typeof step === 'string') await (await find(step)).click()
+    else if (step[1] === undefined) await tab.get('radio', step[0]).check()
+    else await tab.get('textbox', step[0]).or(tab.get('searchbox', step[0])).fill(step[1])
+  }
+  const last = await find(buttons.at(-1) as string)
+  await last.waitFor()
+  return last
+}
+
+const resultsOf = (tab: Tab) => tab.page.locator('.notice, dialog [role=alert]')
+
+describe.each([
+  ['SQLite', onSqlite],
+  ['Redis', () => onServer('Redis')],
+])('on %s', (_, openStore) => {
+  it.each(Object.entries({ ...QUEUE_SCENES, ...OTHER_SCENES }))('%s takes effect once', async (_, setUp) => {
+    const { backend, watched } = await openStore()
+    const scene = await setUp(backend)
+    const address = await serve(watched)
+    const [hasty, colleague, late] = await Promise.all([newTab(address), newTab(address), newTab(address)])
+    const [twice, beside, old] = await Promise.all([hasty, colleague, late].map((tab) => aim(tab, scene)))
+
+    await Promise.all([twice.dblclick(), beside.click()])
+    await Promise.all([hasty, colleague].map((tab) => resultsOf(tab).waitFor()))
+    await expect.poll(scene.effect).toEqual(scene.once)
+    expect(await resultsOf(hasty).count()).toBe(1)
+
+    await scene.refill?.()
+    await old.click()
+    await late.sees(
+      /Nothing changed|0 of 3 dead letters. The others have changed|Retrying 0 runs. Left out 3/,
+      resultsOf(late),
+    )
+    expect(await scene.effect()).toEqual(scene.spared ?? scene.once)
+  })
+})

@@ -29,7 +29,7 @@ export interface Day {
 }
 
 const WORKER = new URL('worker.ts', import.meta.url)
-/** Longer than the five attempts of a message take. */
+/** Longer than five attempts of a message take. */
 export const OUTAGE_MS = 20_000
 
 export async function playDay({

@@ -13,9 +13,8 @@ const { REDIS_URL = 'redis://127.0.0.1:6379', PORT = 3000 } = process.env
 const { GIVE_UP_MS = 6 * 3_600_000, REPORT_MS = 5_000 } = process.env
 
 const backend = redisBackend(REDIS_URL)
-// Many attempts give you time to notice a bad deploy.
-const hooks = new Queue<string>('hooks', { backend, perKey: {}, maxDeliveries: 25 })
-const checks = new Queue<string>('checks', { backend, perKey: { concurrency: 1 }, maxDeliveries: 25 })
+const hooks = new Queue<string>('hooks', { backend, perKey: {} })
+const checks = new Queue<string>('checks', { backend, perKey: { concurrency: 1 } })
 const database = new Redis(REDIS_URL).on('error', () => {}) // Millrace already warns while Redis is down.
 const endpoints = new Endpoints(database)
 const giveUp = new GiveUp(hooks, checks, endpoints, Number(GIVE_UP_MS))

@@ -39,7 +39,7 @@ describe('diagnose()', { tags: 'slow' }, () => {
     const [first] = await firstFindings([noProgram, taking(500), taking(500)], [5_100])
     expect(first).toMatchObject({ ...NAMED, code: 'failing', severity: 'alarm' })
     expect(first.remedy).toEqual({
-      text: expect.stringMatching(/^Stop that worker.*circuitBreaker.*one tenant/),
+      text: expect.stringMatching(/^Stop that worker, which loses no message/),
       action: { verb: 'dead', queue: 'videos' },
     })
   })

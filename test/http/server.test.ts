@@ -141,6 +141,18 @@ describe('actions', () => {
     outage.remove()
   })
 
+  it.each([
+    ['delayed', {}],
+    ['dead', { 'millrace-slot': '0' }],
+  ])('leave a message %s at its fifth failure, with the headers %j', async (state, headers) => {
+    const { queue } = memoryQueue()
+    await queue.enqueue('a', { id: 'm0', headers })
+    for (let attempt = 1; attempt < 5; attempt += 1) await (await queue.receive()).requeue()
+    const { call, receive } = await served(queue)
+    await call('fail', { token: (await receive()).token })
+    expect(await queue.explain('m0')).toMatchObject({ state })
+  })
+
   it('delay a failed message by the default backoff of its attempt', async () => {
     // Otherwise the server would ask the store for the attempt.
     const { queue } = memoryQueue({ advanceResetsAttempts: false })

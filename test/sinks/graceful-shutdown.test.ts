@@ -36,3 +36,17 @@ it.each([
 it('refuses a wrong drainMs', () => {
   expect(() => gracefulShutdown({ drainMs: -1 })).toThrow('gracefulShutdown.drainMs')
 })
+
+it.each([
+  ['the 5 s and 2 s of runWorker', {}, 7_000],
+  ['a graceMs that stands before it', { graceMs: 30_000 }, 35_000],
+])('a handler that ignores its signal gets %s', (_, given, ms) => {
+  const listening = vi.spyOn(process, 'on').mockReturnValue(process)
+  const shutdown = gracefulShutdown()
+  listening.mockRestore()
+  return marbles(async ({ testQueue, scheduler }) => {
+    const source = testQueue('a', undefined, { onWarning() {} }).source()
+    await consume(source, () => new Promise(() => {}), { ...given, ...shutdown, signal: stopAt(10) })
+    expect(scheduler.now()).toBe(10 + ms)
+  })
+})

@@ -79,7 +79,7 @@ it.each([
   ['timeoutMs', { timeoutMs }, 1],
   ['maxLeaseMs', { maxLeaseMs: 4 * HOUR_MS }, 1],
   ['timeoutMs and a shorter maxLeaseMs', { timeoutMs, maxLeaseMs: HOUR_MS }, 0],
-  ['the default maxLeaseMs if no time is given', {}, 0],
+  ['the default maxLeaseMs of a day if no time is given', {}, 1],
 ])('queue.runWorker obeys %s', { tags: 'slow' }, (_, options, acked) =>
   play(async ({ queue, job, ending }) => {
     expect(await queue.runWorker(job, { ...options, ...ending, handleSignals: false })).toMatchObject({ acked })

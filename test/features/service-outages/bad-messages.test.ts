@@ -128,7 +128,7 @@ it('restarts do not let a bad message outlive maxMs for long', { tags: 'slow' },
     const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
     const deaths = deathsOf(queue)
     for (const _ of upTo(9))
-      await runFor(10 * MINUTE, queue.source().pipe(outlastOutages({ maxMs: HOUR }), mergeMap(call, 1)))
+      await runFor(10 * MINUTE, queue.source().pipe(outlastOutages({ ...UNCLEAR, maxMs: HOUR }), mergeMap(call, 1)))
     expect(deaths.map((ms) => ms >= HOUR && ms < HOUR + 2 * MINUTE)).toEqual([true])
   }),
 )

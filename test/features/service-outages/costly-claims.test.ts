@@ -12,13 +12,19 @@ import {
   orders,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const DAILY = { limit: 400, perMs: 24 * HOUR }
 const BURST = { ...DAILY, burst: 400 }
 
 const work = (ms: number, source, call, ...limits) =>
-  runWorker(pipe(source, ...limits, mergeMap(call, 8)), { signal: stopAt(ms), handleSignals: false, ...quiet })
+  runWorker(pipe(source, ...limits, mergeMap(call, 8)), {
+    outlastOutages: UNCLEAR,
+    signal: stopAt(ms),
+    handleSignals: false,
+    ...quiet,
+  })
 
 describe.each(['refuses connections', 'answers 500'])('while the service %s', { tags: 'slow' }, (how) => {
   it.each([

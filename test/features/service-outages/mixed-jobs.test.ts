@@ -11,10 +11,17 @@ import {
   orders,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const work = (ms: number, queue, call) =>
-  queue.runWorker(call, { concurrency: 16, signal: stopAt(ms), handleSignals: false, ...quiet })
+  queue.runWorker(call, {
+    concurrency: 16,
+    outlastOutages: UNCLEAR,
+    signal: stopAt(ms),
+    handleSignals: false,
+    ...quiet,
+  })
 
 describe.each([
   ['without keys', {}, undefined],

@@ -15,11 +15,12 @@ import {
   runFor,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, ...steps) =>
-  runFor(ms, queue.source().pipe(outlastOutages(), ...steps), { isolateKeys: true })
+  runFor(ms, queue.source().pipe(outlastOutages(UNCLEAR), ...steps), { isolateKeys: true })
 
 describe('a stage upstream of the service rarely runs again', () => {
   it('while a waiting lane can probe for its key', { tags: 'slow' }, () =>

@@ -12,12 +12,13 @@ import {
   orders,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 async function runOnce(queue, call) {
   const began = now()
   const flow = pipe(queue.source({ until: 'empty' }), mergeMap(call, 8))
-  const summary = await runWorker(flow, { signal: stopAt(9 * MINUTE), ...quiet })
+  const summary = await runWorker(flow, { outlastOutages: UNCLEAR, signal: stopAt(9 * MINUTE), ...quiet })
   return { ...summary, ms: now() - began }
 }
 

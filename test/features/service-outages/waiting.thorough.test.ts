@@ -30,6 +30,7 @@ import {
   runFor,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 import { claimedAt } from '../../support/stages/calls.js'
 
@@ -52,7 +53,7 @@ describe.each(Object.entries(FAILURES))('a service that %s for three minutes cos
   ])('in %s', (_, stepsOf) =>
     inHours(async (helpers) => {
       const [{ queue }, call] = [await orders(helpers, 12), downUntil(3 * MINUTE, how)]
-      const summary = await runFor(4 * MINUTE, queue.source().pipe(outlastOutages(), ...stepsOf(call)))
+      const summary = await runFor(4 * MINUTE, queue.source().pipe(outlastOutages(UNCLEAR), ...stepsOf(call)))
       expect(summary).toMatchObject({ acked: 12, deadLettered: 0 })
     }),
   )
@@ -179,7 +180,7 @@ describe('a split', () => {
       const call = service(() => now() > 95 && now() < MINUTE, FAILURES['answers 500'])
       const flow = queue
         .source()
-        .pipe(outlastOutages(), rows(10, { resumable: true, setAside: { to: aside } }), mergeMap(call, 1))
+        .pipe(outlastOutages(UNCLEAR), rows(10, { resumable: true, setAside: { to: aside } }), mergeMap(call, 1))
       expect([(await runFor(2 * MINUTE, flow)).acked, call.doneAt.size]).toEqual([1, 10])
     }))
 
@@ -189,7 +190,7 @@ describe('a split', () => {
       const call = service(() => now() % MINUTE < 40 * SECOND && now() < 5 * MINUTE, FAILURES['answers 500'])
       const flow = queue
         .source()
-        .pipe(outlastOutages(), rows(30, { resumable: true, setAside: { to: aside } }), mergeMap(call, 4))
+        .pipe(outlastOutages(UNCLEAR), rows(30, { resumable: true, setAside: { to: aside } }), mergeMap(call, 4))
       expect([(await runFor(6 * MINUTE, flow)).acked, call.doneAt.size]).toEqual([2, 60])
     }))
 })

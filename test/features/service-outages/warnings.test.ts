@@ -1,15 +1,5 @@
 /** An outage has one warning, which no other warning contradicts or hides. */
-import {
-  batch,
-  circuitBreaker,
-  type FlowReport,
-  flatMapPayload,
-  mapPayload,
-  mergeMap,
-  pipe,
-  retryInPlace,
-  runWorker,
-} from 'millrace'
+import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'
 import {
@@ -116,24 +106,8 @@ describe('failures that cost attempts', () => {
     inHours(async (helpers) => {
       expect(failedOf(await play(helpers, 16 * SECOND, [mergeMap(reject, 8)]))).toEqual([
         expect.stringContaining('of key "a" failed on attempt 1'),
-        expect.stringMatching(/new messages have all failed in "handler".*pause the queue.*wrong password/),
+        expect.stringMatching(/new messages have all failed in "handler".*a deploy may have a bug.*wrong password/),
       ])
-    }),
-  )
-
-  it.each([
-    ['names the breaker, and its alternative for tenants', [], true],
-    [
-      'names no breaker to a worker that has one',
-      [{ failures: 999, windowMs: MINUTE, halfOpenAfterMs: MINUTE }],
-      false,
-    ],
-  ])('get a warning that %s', { tags: 'slow' }, (_, breakers, isNamed) =>
-    inHours(async (helpers) => {
-      const steps = [...breakers.map((each) => circuitBreaker(each)), mergeMap(reject, 8)]
-      const warning = failedOf(await play(helpers, 16 * SECOND, steps)).at(-1)
-      expect(warning).toContain('If only this host is broken, stop this worker')
-      expect(/circuitBreaker.*one tenant.*outlastOutages\.when/.test(warning)).toBe(isNamed)
     }),
   )
 

@@ -16,11 +16,12 @@ import {
   runFor,
   SECOND,
   service,
+  UNCLEAR,
 } from '../../support/service-outages/kit.js'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, call, upstream = []) =>
-  runFor(ms, queue.source().pipe(outlastOutages(), ...upstream, mergeMap(call, 16)), { isolateKeys: true })
+  runFor(ms, queue.source().pipe(outlastOutages(UNCLEAR), ...upstream, mergeMap(call, 16)), { isolateKeys: true })
 
 describe('a message', () => {
   it.each([

@@ -8,6 +8,7 @@ import { programOf } from '../../support/examples/recipes/excerpt.js'
 import { upTo, wait } from '../../support/pipelines.js'
 
 const MINUTE_MS = 60_000
+const HOUR_MS = 60 * MINUTE_MS
 const now = () => asyncScheduler.now()
 const never = () => new Promise<number>(() => {})
 
@@ -95,7 +96,7 @@ function play(program: Scene['program'], body: (scene: Scene) => Promise<void>):
     await scene.start()
     await body(scene).finally(() => scene.terminate())
   }
-  return marbles(whole, { maxFrames: 120 * MINUTE_MS })
+  return marbles(whole, { maxFrames: 65 * HOUR_MS })
 }
 
 const ended = (state: string, minMs: number, maxMs: number) => ({
@@ -152,12 +153,14 @@ describe.each([
       expect(await scene.queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
     }))
 
-  it('makes a dead letter after about 75 minutes of 400s, while a message that causes 500s waits on', () =>
+  it('makes a dead letter after more than two days of 400s, while a message that causes 500s waits on', () =>
     play(program, async (scene) => {
       scene.answer = Number
       await scene.send('500')
-      expect(await scene.finish('400')).toEqual(ended('dead', 74 * MINUTE_MS, 76 * MINUTE_MS))
-      await wait(10 * MINUTE_MS)
+      await scene.send('400')
+      await wait(50 * HOUR_MS)
+      expect(await scene.queue.stats()).toMatchObject({ delayed: 2, dead: 0 })
+      await wait(14 * HOUR_MS)
       expect(await scene.queue.stats()).toMatchObject({ delayed: 1, dead: 1 })
     }))
 

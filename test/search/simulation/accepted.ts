@@ -5,7 +5,6 @@
  */
 import { batchOf } from '../workload/pipelines/pipeline.js'
 import type { AdviceScenario } from './advice/scenario.js'
-import type { HostScenario } from './hosts/scenario.js'
 import type { IsolationScenario } from './isolation/recipe.js'
 import type { OutageScenario } from './outages/scenario.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
@@ -93,17 +92,6 @@ const ACCEPTED: readonly Kind[] = [
     rules: ['a troubled key delays no other'],
     fits: ({ isBroker, trouble, pipeline }: IsolationScenario, { delay }) =>
       isBroker === true && trouble === 'a backlog' && pipeline.targets !== undefined && Number(delay?.ms) < 4_000,
-  },
-  {
-    // That host goes on probing, and each job that fails there waits as in an outage. `docs/manual/outages.md` says so.
-    name: 'under outlastOutages.when, the jobs that fail slowly on one of two hosts come after their backlog',
-    families: ['hosts'],
-    rules: ['with the advice, the healthy workers keep 0.9 of their rate'],
-    fits: ({ advice, hosts, failMs }: HostScenario, { violations }) =>
-      advice === 'when' &&
-      hosts === 2 &&
-      failMs >= 1_000 &&
-      violations.every(({ detail }) => Number.parseFloat(detail) >= 0.8),
   },
 ]
 

@@ -6,6 +6,7 @@ import { wholeNumber } from '../workload/flags.js'
 import { printVerdicts } from './adaptive/judge.js'
 import { KIND_COUNT } from './adaptive/scenario.js'
 import { judge, printDraws } from './baseline/judge.js'
+import { judgeOpposites, printOpposites } from './opposites/judge.js'
 import { judgePairs, printPairs } from './pairs/judge.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { compare } from './releases/compare.js'
@@ -30,7 +31,8 @@ const FAMILIES = {
   imports: 'import a file through deploys, edits and other ordinary mistakes, and check its rows and counts',
   outages: 'play a pipeline under outlastOutages through outages, deploys and poison',
   workers: 'play a pipeline that has only runWorker through two troubles at once, and compare the other keys',
-  hosts: "follow the manual's advice beside a broken host and in a bad deploy, and check the jobs and the findings",
+  hosts:
+    'play a broken host, a bad deploy or failing tenants with default settings, and check the jobs and the findings',
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
@@ -97,6 +99,11 @@ command.addOption(
     .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'record']),
 )
 command.addOption(
+  new Option('--opposites [commit]', 'play a bad message wherever something waits for it (default: the working tree)')
+    .preset(TODAY)
+    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'pairs', 'record']),
+)
+command.addOption(
   new Option(
     '--record',
     'print a digest of the calls and their instants for each seed of the working tree, or all calls of one --seed',
@@ -118,6 +125,7 @@ else if (flags.scale) end(await printLoads(loadsNamed(flags.scale, seed)))
 else if (flags.incidents) end(await printIncidents(drawn))
 else if (flags.baseline) end(printDraws(await judge(drawn, flags.baseline)))
 else if (flags.pairs) end(printPairs(await judgePairs({ seeds: drawn }, flags.pairs)))
+else if (flags.opposites) end(printOpposites(await judgeOpposites(flags.opposites)))
 else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)

@@ -8,9 +8,18 @@ import { type Backend, BackendUnavailableError } from 'millrace'
 import type { BackendOwner, Hint, QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
+import { suspects } from '../../../src/engine/consumer/quarantine.js'
 import type { Random } from '../../support/random.js'
 import { note } from './record.js'
 import { type Process, world } from './world.js'
+
+// The library tells processes apart by their clock, but the simulated ones share theirs.
+const suspectOf = new WeakMap<Process, unknown>()
+Object.assign(suspects, {
+  get: () => suspectOf.get(world.current),
+  set: (_clock: unknown, suspect: unknown) => suspectOf.set(world.current, suspect),
+  delete: () => suspectOf.delete(world.current),
+})
 
 export interface Network {
   /** One connection keeps the order, as on Redis. Otherwise each request travels alone, as on etcd. */

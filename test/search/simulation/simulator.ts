@@ -15,7 +15,8 @@
  *   outages/           plays a pipeline under `outlastOutages` through outages, deploys and poison
  *   workers/           plays a pipeline that has only `runWorker` through two troubles at once
  *   shrinking.ts       makes the scenarios of these six smaller
- *   hosts/             plays the manual's advice for a broken host and a bad deploy
+ *   hosts/             plays a broken host, a bad deploy and failing tenants, with default settings
+ *   opposites/         plays a bad message wherever something waits for it
  *   advice/            applies the remedy of a pipeline's report, and compares the rates
  *   adaptive/          judges an adaptive concurrency against the best fixed one
  *   scale/             plays a large service for hours or days, with tenants that stay down

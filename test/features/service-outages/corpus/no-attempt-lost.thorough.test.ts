@@ -1,4 +1,4 @@
-/** Plays each recorded error through `runWorker`. A message has one attempt, so each counted failure makes a dead letter. */
+/** Plays each recorded error through `runWorker`. A message has two attempts, so an error that counts makes a dead letter within two seconds. */
 import { mergeMap, runWorker } from 'millrace'
 import { expect, it } from 'vitest'
 import { quiet, stopAt } from '../../../support/pipelines.js'
@@ -25,7 +25,7 @@ async function exceptions(entries: readonly Entry[], expected: 'acked' | 'deadLe
   const found: string[] = []
   for (const { client, what, error } of entries)
     await inHours(async (helpers) => {
-      const { queue } = await orders(helpers, 0)
+      const { queue } = await orders(helpers, 0, { maxDeliveries: 2 })
       await queue.enqueueAll(Array(MESSAGES).fill({ payload: PAYLOAD }))
       const call = downUntil(2 * SECOND, () => Promise.reject(error))
       const options = { signal: stopAt(MINUTE), handleSignals: false, publishReports: false, ...quiet }

@@ -157,7 +157,7 @@ runAsServices(server, {
   'one list has each open job': listing,
   'step 2 runs each job once': step2(fromBullMq.options('perKey: {}')),
   'so does step 2 with the options that keep step 1': step2(
-    fromBullMq.options('advanceResetsAttempts: false'),
+    {},
     Object.assign({}, ...KEEP_STEP_1.map((code) => fromBullMq.options(code))),
   ),
   'the hook hears once of each completed job': completedHook,

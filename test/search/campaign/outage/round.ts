@@ -37,8 +37,8 @@ export async function playOutage(store: BackendName, seed: number, program: stri
   const deployment = store === 'postgres' ? undefined : await DEPLOYMENTS[store](folder)
   const target: Target = deployment?.targetOf((port) => port) ?? { kind: 'postgres', url: server.url }
   const backend = backendOf(target)
-  const orders = new Queue<Order>('orders', { backend })
-  const files = new Queue<number[]>('files', { backend })
+  const orders = new Queue<Order>('orders', { backend, maxDeliveries: 5 })
+  const files = new Queue<number[]>('files', { backend, maxDeliveries: 5 })
   const stops = [1, 2, 3].map((number) =>
     startWorker(program, { target, url: server.url, notes: join(folder, `${number}.jsonl`), outlasts: plan.outlasts }),
   )

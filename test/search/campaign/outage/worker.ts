@@ -40,9 +40,9 @@ async function save(table: string, ids: readonly number[], seconds = 0.02): Prom
   }
 }
 
-const files = new Queue<number[]>('files', { backend }).source()
+const files = new Queue<number[]>('files', { backend, maxDeliveries: 5 }).source()
 await Promise.all([
-  new Queue<Order>('orders', { backend }).work(
+  new Queue<Order>('orders', { backend, maxDeliveries: 5 }).work(
     ({ payload }) => save('orders', [payload.id], payload.hangs ? 600 : 0.02),
     {
       ...options,

@@ -1,21 +1,24 @@
 /** Runs the hosts of one scenario until each good job has ended, while an operator reads the findings. */
-import { type Delivery, type Finding, Queue } from 'millrace'
+import { circuitBreaker, type Delivery, type Finding, mergeMap, pipe, Queue, runWorker } from 'millrace'
+import { upTo } from '../../../support/pipelines.js'
 import { Random } from '../../../support/random.js'
-import { follow, LANES } from '../../../support/service-outages/broken-host.js'
+import { LANES, WAYS } from '../../../support/service-outages/ways.js'
 import { sleep } from '../../workload/actor.js'
 import { Link, simulatedStore } from '../network.js'
 import { note } from '../record.js'
 import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
-import { HOUR, MINUTE, SECOND } from '../scale/load.js'
+import { DAY, MINUTE, SECOND } from '../scale/load.js'
 import { Process, world } from '../world.js'
 import type { HostScenario } from './scenario.js'
 
-const BAD_DEPLOY_MS = 10 * MINUTE
-const MAX_JOBS = 4_000
+/** In a long bad deploy each job runs twenty times, so that play has fewer jobs. */
+const [MAX_JOBS, MAX_JOBS_IN_DEPLOY] = [2_000, 200]
 /** Slow calls and thin trickles get fewer jobs, so that their work takes about this long. */
 const WORK_MS = 15 * MINUTE
 const TENANTS = 20
+const FAILING_TENANTS = 30
 const BAD_JOB = -1
+const BREAKER = { failures: 20, failureShare: 0.9, windowMs: 60_000, halfOpenAfterMs: 30_000 }
 
 export interface Look {
   readonly atMs: number
@@ -25,7 +28,7 @@ export interface Look {
 export interface Journal {
   readonly jobs: number
   /** When each good job has succeeded, in order. */
-  readonly doneAt: number[]
+  readonly doneAt: Map<number, number>
   /** When a job has failed its first call on a broken worker. */
   readonly firstFailuresAt: number[]
   readonly looks: Look[]
@@ -41,18 +44,18 @@ export class Fleet {
   readonly #gapMs: number
   #workers: Worker[] = []
 
-  /** With `firstHost` 1, the broken host is left out. */
+  /** A calm play lacks the broken host, and the failing tenants. */
   constructor(
     readonly scenario: HostScenario,
-    readonly firstHost = 0,
+    readonly kind: 'troubled' | 'calm',
   ) {
     world.reset()
-    const { seed, callMs, hosts, traffic } = scenario
+    const { seed, callMs, hosts, traffic, trouble } = scenario
     this.#random = new Random(seed)
     this.#queue = this.#connect(world.outside).queue
     this.#gapMs = callMs / (LANES * (hosts - 1)) / (traffic === 'backlog' ? 1 : traffic)
-    const jobs = Math.min(MAX_JOBS, Math.ceil(WORK_MS / this.#gapMs))
-    this.#journal = { jobs, doneAt: [], firstFailuresAt: [], looks: [], dead: 0 }
+    const jobs = Math.min(trouble === 'bad deploy' ? MAX_JOBS_IN_DEPLOY : MAX_JOBS, Math.ceil(WORK_MS / this.#gapMs))
+    this.#journal = { jobs, doneAt: new Map(), firstFailuresAt: [], looks: [], dead: 0 }
   }
 
   /** The workers never stop: the next play drops their timers. */
@@ -64,52 +67,62 @@ export class Fleet {
   }
 
   async #direct(): Promise<void> {
-    const { trouble, fromMs } = this.scenario
+    const { trouble, fromMs, deployMs } = this.scenario
     const journal = this.#journal
     this.#deploy(false)
     await sleep(fromMs)
     if (trouble === 'bad deploy') {
       this.#deploy(true)
-      setTimeout(() => this.#deploy(false), BAD_DEPLOY_MS)
+      setTimeout(() => this.#deploy(false), deployMs)
     }
     void this.#send(new Random(this.scenario.seed + 1))
 
-    while (journal.doneAt.length + journal.dead < journal.jobs && world.elapsedMs < 2 * HOUR) {
-      // Jobs die within seconds, so the operator looks most often at first.
-      await sleep(Math.min(MINUTE, SECOND + world.elapsedMs / 20))
+    while (journal.doneAt.size + journal.dead < journal.jobs && world.elapsedMs < 3 * DAY) {
+      // The operator looks most often at first.
+      await sleep(SECOND + world.elapsedMs / 20)
       journal.looks.push({ atMs: world.elapsedMs, findings: await this.#queue.diagnose() })
       journal.dead = 0
       for await (const { payload } of this.#queue.deadLetters) if (payload !== BAD_JOB) journal.dead += 1
     }
   }
 
-  /** A bad tenant sends its jobs in bursts. */
+  /** The failing tenants send their jobs in bursts. */
   async #send(random: Random): Promise<void> {
-    const { traffic, keys, advice } = this.scenario
-    const hasBadTenant = keys === 'tenants, of which one is bad' && advice !== 'breaker'
+    const { traffic, keys, trouble } = this.scenario
+    const hasBadTenants = trouble === 'thirty failing tenants' && this.kind === 'troubled'
+    const keyOf = (tenant: string) => (keys === 'none' ? {} : { key: tenant })
+    const badJob = (at: number) => ({ payload: BAD_JOB, ...keyOf(`failing-${at % FAILING_TENANTS}`) })
     for (let job = 0; job < this.#journal.jobs; job++) {
-      void this.#queue.enqueue(job, keys === 'none' ? {} : { key: `tenant-${job % TENANTS}` })
-      if (hasBadTenant && job % 500 === 20)
-        void this.#queue.enqueueAll(Array.from({ length: 30 }, () => ({ payload: BAD_JOB, key: 'bad' })))
+      void this.#queue.enqueue(job, keyOf(`tenant-${job % TENANTS}`))
+      if (hasBadTenants && job % 500 === 0) void this.#queue.enqueueAll(upTo(5 * FAILING_TENANTS).map(badJob))
       if (traffic !== 'backlog') await sleep(-Math.log(1 - random.next()) * this.#gapMs)
     }
   }
 
   #deploy(hasBug: boolean): void {
-    const { hosts, advice } = this.scenario
+    const { hosts, trouble } = this.scenario
     for (const worker of this.#workers) worker.stop()
     this.#workers = []
-    for (let host = this.firstHost; host < hosts; host++) {
+    for (let host = trouble === 'broken host' && this.kind === 'calm' ? 1 : 0; host < hosts; host++) {
       const process = new Process(workerName(host), this.#random.below(2 ** 30))
       const worker = startWorker(process, (signal) => {
         const { link, queue } = this.#connect(process)
         const convert = (delivery: Delivery<number>) => this.#convert(delivery, this.#errorOf(host, hasBug))
         // Real workers do not start, and so do not report, in the same instant.
         const started = sleep(process.random.below(SECOND))
-        return { link, ended: started.then(() => follow(advice, queue, convert, { signal, handleSignals: false })) }
+        return { link, ended: started.then(() => this.#work(queue, convert, signal)) }
       })
       this.#workers.push(worker)
     }
+  }
+
+  #work(queue: Queue<number>, convert: (delivery: Delivery<number>) => Promise<void>, signal: AbortSignal) {
+    const { way } = this.scenario
+    if (way !== 'breaker') return WAYS[way](queue, convert, { signal })
+    return runWorker(pipe(queue.source(), circuitBreaker(BREAKER), mergeMap(convert, LANES)), {
+      signal,
+      handleSignals: false,
+    })
   }
 
   #errorOf(host: number, hasBug: boolean): Error | undefined {
@@ -122,16 +135,17 @@ export class Fleet {
     const { callMs, failMs } = this.scenario
     note(() => `converts ${payload}`)
     if (!error && payload === BAD_JOB) throw new Error('the account is closed')
-    await sleep((error ? failMs : callMs) * (0.5 + Math.random()))
+    // A job takes equally long in both plays.
+    await sleep((error ? failMs : callMs) * (0.5 + ((payload * 37) % 100) / 100))
     signal.throwIfAborted()
     if (error && deliveryCount === 1) this.#journal.firstFailuresAt.push(world.elapsedMs)
     if (error) throw error
-    this.#journal.doneAt.push(world.elapsedMs)
+    this.#journal.doneAt.set(payload, world.elapsedMs)
   }
 
   #connect(process: Process) {
     const link = new Link(process, this.#store, NETWORK, this.#random.split())
-    const perKey = this.scenario.keys !== 'none' && { perKey: {} }
+    const perKey = this.scenario.keys === 'tenants with perKey' && { perKey: {} }
     return {
       link,
       queue: new Queue<number>('videos', { backend: link, consumer: process.name, onWarning() {}, ...perKey }),

@@ -1,9 +1,11 @@
 /**
- * Plays a broken host or a bad deploy, with and without the manual's advice.
+ * Plays a broken host, a bad deploy or failing tenants, under each way to run a flow, with default settings.
  *
  *   scenario.ts  draws the fleet, its traffic and its trouble
- *   fleet.ts     runs the manual's program on each host, and records the play
+ *   fleet.ts     runs a worker on each host, and records the play
  *   rules.ts     judges that record
+ *
+ * `../opposites` plays the messages that must not be retried for long.
  */
 import type { Played } from '../play.js'
 import { Fleet } from './fleet.js'
@@ -11,19 +13,24 @@ import { HOST_RULES, textOf } from './rules.js'
 import type { HostScenario } from './scenario.js'
 
 export async function playHosts(scenario: HostScenario): Promise<Played> {
-  const isAdvised = scenario.advice !== 'none'
-  const alone = isAdvised && scenario.trouble === 'broken host' ? await new Fleet(scenario, 1).record() : undefined
-  const journal = await new Fleet(scenario).record()
-  const how = isAdvised ? 'with advice' : 'without advice'
+  const { way, trouble } = scenario
+  const isCompared = trouble === 'thirty failing tenants' || (trouble === 'broken host' && way === 'breaker')
+  const calm = isCompared ? await new Fleet(scenario, 'calm').record() : undefined
+  const journal = await new Fleet(scenario, 'troubled').record()
   return {
     violations: Object.entries(HOST_RULES).flatMap(([rule, check]) =>
-      [...check(journal, scenario, alone)].slice(0, 3).map((detail) => ({ rule, detail })),
+      [...check(journal, scenario, calm)].slice(0, 3).map((detail) => ({ rule, detail })),
     ),
-    counts: { [`good jobs ${how}`]: journal.jobs, [`dead ${how}`]: journal.dead },
+    counts: {
+      'good jobs': journal.jobs,
+      'of them dead': journal.dead,
+      [`plays with ${trouble}`]: 1,
+      [`plays under ${way}`]: 1,
+    },
     lines: () => [
       JSON.stringify(scenario),
       ...journal.looks.map(textOf),
-      `of ${journal.jobs} good jobs, ${journal.doneAt.length} are done, and ${journal.dead} are dead`,
+      `of ${journal.jobs} good jobs, ${journal.doneAt.size} are done, and ${journal.dead} are dead`,
     ],
   }
 }

@@ -1,4 +1,4 @@
-/** What the manual promises for a broken host and a bad deploy. */
+/** What the manual promises for a broken host, a bad deploy and failing tenants. */
 import { workerName } from '../scale/fleet.js'
 import { SECOND } from '../scale/load.js'
 import type { Journal, Look } from './fleet.js'
@@ -9,20 +9,30 @@ const MANY = 20
 /** Within this time, each worker has published a report that covers no earlier call. */
 const TWO_REPORTS_MS = 11 * SECOND
 
-/** `alone` is the same play without the broken host. */
-type Rule = (journal: Journal, scenario: HostScenario, alone: Journal | undefined) => Iterable<string>
+/** `calm` is the same play without the broken host, or without the failing tenants. */
+type Rule = (journal: Journal, scenario: HostScenario, calm: Journal | undefined) => Iterable<string>
 
 export const HOST_RULES: Record<string, Rule> = {
-  *'with the advice, each good job gets done'({ jobs, doneAt, dead }, { advice }) {
-    if (advice !== 'none' && doneAt.length < jobs) yield `${doneAt.length} of ${jobs} are done, and ${dead} are dead`
+  *'each good job gets done'({ jobs, doneAt, dead }) {
+    if (doneAt.size < jobs) yield `${doneAt.size} of ${jobs} are done, and ${dead} are dead`
   },
 
-  *'with the advice, the healthy workers keep 0.9 of their rate'({ doneAt }, _, alone) {
-    const endMs = alone?.doneAt.at(-1) ?? 0
-    const done = doneAt.filter((atMs) => atMs <= endMs).length
+  *'no healthy tenant waits for a failing one'({ doneAt }, { trouble, callMs }, calm) {
+    if (trouble !== 'thirty failing tenants') return
+    // The failing jobs change the order of the turns, so a job may get its lane one call later.
+    for (const [job, calmAt] of calm?.doneAt ?? []) {
+      const lateMs = (doneAt.get(job) ?? 0) - calmAt
+      if (lateMs > 2 * SECOND + 1.5 * callMs) yield `job ${job} is done ${Math.round(lateMs)} ms later`
+    }
+  },
+
+  *'with a breaker, the healthy workers keep 0.9 of their rate'({ doneAt }, { trouble }, calm) {
     // Among a few jobs, a single retry would count as a loss of rate.
-    if (alone && alone.jobs >= 100 && done < 0.9 * alone.jobs)
-      yield `${(done / alone.jobs).toFixed(2)} of the jobs are done when the healthy workers alone have done all`
+    if (trouble !== 'broken host' || !calm || calm.jobs < 100) return
+    const endMs = Math.max(...calm.doneAt.values())
+    const done = [...doneAt.values()].filter((atMs) => atMs <= endMs).length
+    if (done < 0.9 * calm.jobs)
+      yield `${(done / calm.jobs).toFixed(2)} of the jobs are done when the healthy workers alone have done all`
   },
 
   *'no finding pauses all workers for one broken host'(journal, scenario) {
@@ -43,8 +53,11 @@ export const HOST_RULES: Record<string, Rule> = {
 }
 
 /** The looks at which the reports show many failures of the broken host, and a success of another. */
-function looksWithEvidence({ looks, firstFailuresAt, doneAt }: Journal, { trouble }: HostScenario): Look[] {
-  const fromMs = Math.max(firstFailuresAt[MANY - 1] ?? Infinity, doneAt[0] ?? Infinity) + TWO_REPORTS_MS
+function looksWithEvidence({ looks, firstFailuresAt, doneAt }: Journal, { trouble, way }: HostScenario): Look[] {
+  // The other ways publish no reports.
+  if (way !== 'runWorker' && way !== 'breaker') return []
+  const [firstDoneAt = Infinity] = doneAt.values()
+  const fromMs = Math.max(firstFailuresAt[MANY - 1] ?? Infinity, firstDoneAt) + TWO_REPORTS_MS
   return trouble === 'broken host' ? looks.filter(({ atMs }) => atMs >= fromMs) : []
 }
 

@@ -136,7 +136,10 @@ export class Fleet {
       this.#journal.note(() => `${code} ${message}`)
     }
     const names = isMerged ? ['jobs', 'more'] : ['jobs']
-    const queues = names.map((name) => new Queue<Item>(name, { backend, onWarning, ...(perKey && { perKey }) }))
+    // With the default attempts, a message would survive also if an outage counted against it.
+    const queues = names.map(
+      (name) => new Queue<Item>(name, { backend, onWarning, maxDeliveries: 5, ...(perKey && { perKey }) }),
+    )
     return { backend, queues, journal: this.#journal, aside: new Queue<Item>('aside', { backend, onWarning }) }
   }
 }

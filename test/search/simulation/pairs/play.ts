@@ -143,7 +143,7 @@ export class Play implements Facts {
   #connect(process: Process) {
     const link = new Link(process, this.#store, this.#network, this.#random.split())
     this.#links.push(link)
-    return { link, queue: new Queue('jobs', { ...this.row.options, backend: link, onWarning() {} }) }
+    return { link, queue: new Queue('jobs', { maxDeliveries: 5, ...this.row.options, backend: link, onWarning() {} }) }
   }
 
   /** Records the claims and the counts at the store itself, where no latency blurs them. */

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { bytes, type QueueOptions } from 'millrace'
 import type { SharedSettings } from 'millrace/driver'
+import type { SettingName } from '../../../../src/contract/settings.js'
 import { byKey, callsOf, DAY, endOf, type Facts, isDone, type Message, MINUTE, SECOND } from './facts.js'
 import * as check from './meanings.js'
 
@@ -9,8 +10,8 @@ type PathsOf<Name extends string, Value> = Value extends object ? `${Name}.${key
 
 /** Such as `'maxDeliveries'` and `'rate.perMs'`. A new setting or field needs a row, or this file does not compile. */
 export type Setting = {
-  [Name in keyof SharedSettings]-?: PathsOf<Name, NonNullable<SharedSettings[Name]>>
-}[keyof SharedSettings]
+  [Name in SettingName]: PathsOf<Name, NonNullable<SharedSettings[Name]>>
+}[SettingName]
 
 export interface Row {
   readonly options: Partial<QueueOptions<unknown>>

@@ -71,7 +71,12 @@ export class Fleet {
     const options = { backend, consumer: process.name, onWarning: () => void this.ledger.costs.warnings++ }
     return {
       backend,
-      queue: new Queue<string>(QUEUE, { ...options, ...(!isKeyless && { perKey: {} }), ...(ttlMs && { ttlMs }) }),
+      queue: new Queue<string>(QUEUE, {
+        ...options,
+        maxDeliveries: 5,
+        ...(!isKeyless && { perKey: {} }),
+        ...(ttlMs && { ttlMs }),
+      }),
       badRows: setsAside ? new Queue<Row<string>>('bad-rows', options) : undefined,
     }
   }

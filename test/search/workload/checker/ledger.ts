@@ -50,6 +50,8 @@ export interface Granted extends Claim {
   readonly claimedAt: number
   /** The end of the lease after its last known renewal. */
   endsAt: number
+  /** A renewal has sent a cursor that resets the attempts, if it is new. */
+  mayHaveAdvanced?: boolean
   /** Without those that the store has called stale or has refused. */
   readonly settlements: Settlement[]
   readonly works: Work[]
@@ -183,9 +185,10 @@ export class Ledger {
   }
 
   #readRenewals(call: Call): void {
-    for (const [index, { token }] of argumentOf<Renewal[]>(call).entries()) {
+    for (const [index, { token, newCursor }] of argumentOf<Renewal[]>(call).entries()) {
       const [claim, result] = [this.#claimsByToken.get(token), replyOf<RenewResult[]>(call)?.[index]]
       if (claim && result && result.state !== 'stale') claim.endsAt = result.leaseExpiresAt
+      if (claim && newCursor?.resetsAttempts && result?.state !== 'stale') claim.mayHaveAdvanced = true
     }
   }
 

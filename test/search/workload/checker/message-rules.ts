@@ -139,7 +139,12 @@ function hasCancelled(call: Call): boolean {
 }
 
 /** The attempts that the next claim of the message may have. */
-function attemptsAfter({ attempt, settlements: [settlement], message }: Granted): number[] {
+function attemptsAfter(claim: Granted): number[] {
+  const mayBeReset = claim.mayHaveAdvanced || claim.settlements.some(({ command }) => command.newCursor?.resetsAttempts)
+  return [claim.attempt, ...(mayBeReset ? [1] : [])].flatMap((attempt) => attemptsFrom(attempt, claim))
+}
+
+function attemptsFrom(attempt: number, { settlements: [settlement], message }: Granted): number[] {
   const mayBeRetried = (as: string) => message.retries.some((call) => (replyOf(call) ?? as) === as)
   const isCounted = settlement?.command.kind === 'requeue' && settlement.command.countAttempt
   const mayBeUnsettled = settlement?.state === undefined

@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest'
+import { isBroken, judgeOpposites } from './judge.js'
+
+it('whatever waits for a bad message waits only for five attempts, under each way to run a flow', async () => {
+  const verdicts = await judgeOpposites()
+  // `npm run simulate -- --opposites` shows all plays.
+  expect(verdicts.filter(isBroken)).toEqual([])
+  expect(verdicts.length).toBeGreaterThan(60)
+})

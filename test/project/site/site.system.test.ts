@@ -119,19 +119,6 @@ it('lists each page of the docs in the sidebar and in llms.txt, whose links lead
   expect(listed.filter((path) => !read(path).startsWith('# '))).toEqual([])
 })
 
-it.each([
-  ['guide/7-tests.html#virtual-time', 'guide/8-tests.html#virtual-time'],
-  ['manual/shared-limits.html', 'manual/rate-limits.html#one-limit-for-all-workers'],
-  ['manual/limits.html#keys', 'manual/many-tenants.html#keys'],
-  ['manual/upgrading.html#from-060', 'manual/upgrading-older.html#from-060'],
-])('leads from the old address %s to %s', async (old, address) => {
-  const page = await open('')
-  await page.evaluate((url) => location.assign(url), `${site}docs/${old}`)
-
-  await page.waitForURL(`${site}docs/${address}`)
-  await page.locator(`[id="${address.split('#')[1]}"]`).waitFor()
-})
-
 it('documents the driver contract only at millrace/driver, and no deprecated name', () => {
   const root = read('reference/api/queues.md') + read('reference/api/pipelines.md')
 

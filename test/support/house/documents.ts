@@ -29,7 +29,7 @@ export function brokenLinksOf(root: string, document: string): Link[] {
 }
 
 /** The anchors that GitHub makes of the headings. */
-export function anchorsIn(text: string): string[] {
+function anchorsIn(text: string): string[] {
   const headings = text.match(/^#+ .*$/gm) ?? []
   return headings.map((heading) =>
     heading

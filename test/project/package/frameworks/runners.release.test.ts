@@ -11,7 +11,7 @@ import { Project } from '../project.js'
 
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')
 const GUIDE = blocksOf(read('docs/guide/8-tests.md'), 'ts').map((code) => ({ file: code.split(/\s/)[1] ?? '', code }))
-const UNAWAITED = read('test/project/releases/programs/unawaited/tests.ts')
+const UNAWAITED = read('test/testing/unawaited/tests.ts')
 
 const JEST = ['node_modules/.bin/jest', '--json', `--testTimeout=${HANG_MS}`]
 const MOCHA = ['node_modules/.bin/mocha', '--reporter=json', `--timeout=${HANG_MS}`]

@@ -19,10 +19,10 @@ export interface Differences {
 export async function compareChains(releases: readonly [string, string], order: Order): Promise<Differences> {
   const playOn = (release: string) => runOnRelease<Seen[]>(release, 'releases/play-chains.ts', order)
   const [earlier, later] = await Promise.all(releases.map(playOn))
-  return sortDifferences(earlier, later, order.from, releases[0])
+  return sortDifferences(earlier, later, order.from)
 }
 
-function sortDifferences(earlier: readonly Seen[], later: readonly Seen[], from: number, release: string): Differences {
+function sortDifferences(earlier: readonly Seen[], later: readonly Seen[], from: number): Differences {
   const differences: Differences = { kinds: {}, broken: {} }
   for (const [index, before] of earlier.entries()) {
     const [seed, after] = [from + index, later[index]]
@@ -33,7 +33,7 @@ function sortDifferences(earlier: readonly Seen[], later: readonly Seen[], from:
 
     const newFaults = after.faults.filter((rule) => !before.faults.includes(rule))
     const corrected = before.faults.find((rule) => !after.faults.includes(rule))
-    const kind = corrected ? `corrected: ${corrected}` : kindOf(release, planOf(seed), before, after)
+    const kind = corrected ? `corrected: ${corrected}` : kindOf(planOf(seed), before, after)
     for (const rule of newFaults) add('broken', rule)
     if (newFaults.length === 0) add(kind ? 'kinds' : 'broken', kind ?? UNEXPLAINED)
   }

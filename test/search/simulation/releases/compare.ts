@@ -62,7 +62,7 @@ export async function compare(
       for (const [at, { program, outcomes }] of earlier.entries()) {
         const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
         const after = [...(results.get(program.seed)?.after ?? []), ...later[at].outcomes]
-        const isBreak = (each: Regression) => releases[1] !== TODAY || !isAccepted(releases[0], program, each)
+        const isBreak = (each: Regression) => releases[1] !== TODAY || !isAccepted(program, each)
         results.set(program.seed, {
           program,
           before,

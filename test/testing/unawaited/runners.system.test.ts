@@ -1,17 +1,17 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { register } from './unawaited/tests.js'
+import { register } from './tests.js'
 
-const FOR_VITEST = fileURLToPath(new URL('./unawaited/vitest.ts', import.meta.url))
-const FOR_NODE = fileURLToPath(new URL('./unawaited/node-test.ts', import.meta.url))
-const NO_RUNNER = fileURLToPath(new URL('./unawaited/no-runner.ts', import.meta.url))
+const FOR_VITEST = fileURLToPath(new URL('./vitest.ts', import.meta.url))
+const FOR_NODE = fileURLToPath(new URL('./node-test.ts', import.meta.url))
+const NO_RUNNER = fileURLToPath(new URL('./no-runner.ts', import.meta.url))
 const VITEST = `import { startVitest } from 'vitest/node'
   const options = { config: false, watch: false, testTimeout: 0, include: [${JSON.stringify(FOR_VITEST)}], reporters: ['tap-flat'] }
   await startVitest('test', [], options, { resolve: { tsconfigPaths: true } })`
 
 function node(...args: string[]) {
-  const cwd = fileURLToPath(new URL('../../../..', import.meta.url))
+  const cwd = fileURLToPath(new URL('../../..', import.meta.url))
   return spawnSync(process.execPath, args, { cwd, encoding: 'utf8', timeout: 100_000 })
 }
 

@@ -1,4 +1,4 @@
-/** Marble tests without `await`, as 6f59bc4 had them. Each title says how its test must end. */
+/** Marble tests without `await`. Each title says how its test must end. */
 import assert from 'node:assert/strict'
 import { mergeMap, pipe } from 'millrace'
 import { cancelSweep, type MarbleHelpers, marbles } from 'millrace/testing'

@@ -1,12 +1,14 @@
-/** Workers of a release with closures and of today share the runs of `children/bank.js`, as in a rolling deploy. */
+/** Workers of the last release and of today share the runs of `children/bank.js`, as in a rolling deploy. */
 import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import * as library from 'millrace/workflow'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { all, payloadsOf } from '../../../support/releases/stores/expectations.js'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { endsSince, WITH_CLOSURES } from '../../../support/releases/versions.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { NEWEST, WITH_RECEIPTS } from '../../../support/releases/versions.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
+import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
 import { openBank } from './children/bank.js'
@@ -71,10 +73,10 @@ async function expectEnds(bank: Bank, runs: Runs, ids: readonly string[]): Promi
     expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
 }
 
-describe.each(endsSince(WITH_CLOSURES[0]))('on %s, beside %s', (kind, release) => {
+describe.each(WORKFLOW_KINDS)('on %s', (kind) => {
   it('runs outlast a deploy and a rollback, and each effect happens once', async () => {
     const store = empty(kind)
-    const old = new Process(release, store)
+    const old = new Process(NEWEST, store)
     const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
     await old.ask('workInBank')
     const before = await startAll(bank, RUNS, 'before')
@@ -107,16 +109,11 @@ describe.each(endsSince(WITH_CLOSURES[0]))('on %s, beside %s', (kind, release) =
   })
 })
 
-// Each of these releases makes another revision of the schema. 45f73e93 has that of the release before it.
-describe.each(WITH_CLOSURES.filter((release) => release !== '45f73e93'))('beside %s', (release) => {
-  it('a role that cannot change the tables of its postgresSchema() has queues, transactions and workflows', async () => {
-    const schema = `service_${release}`
-    await postgres.query(await new Process(release, postgres).ask('postgresSchema', schema))
-    await postgres.query(`CREATE ROLE ${schema} LOGIN PASSWORD 'secret';
-      GRANT USAGE ON SCHEMA ${schema} TO ${schema};
-      GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA ${schema} TO ${schema};
-      GRANT EXECUTE ON ALL ROUTINES IN SCHEMA ${schema} TO ${schema}`)
-    const url = postgres.url.replace('postgres@', `${schema}:secret@`)
+// Today's code uses these schemas as they are.
+describe.each(WITH_RECEIPTS)('on the schema of %s', (release) => {
+  it('a role that cannot change the tables has queues, transactions and workflows', async () => {
+    const rig = new Rig(onTestFinished)
+    const [{ schema }, url] = [rig, await withOldSchema(rig, postgres, release)]
     const [backend, client] = [postgresBackend(url, { schema }), new pg.Client(url)]
     onTestFinished(async () => void (await Promise.all([backend.close(), client.end()])))
     await client.connect()
@@ -142,43 +139,4 @@ describe.each(WITH_CLOSURES.filter((release) => release !== '45f73e93'))('beside
     expect(await watching).toContainEqual(expect.objectContaining({ value: 'word' }))
     expect(await all(bank.accounts.list({ state: 'failed' }))).toMatchObject([{ id: 'undoing 1' }])
   })
-})
-
-it('a worker of 55cebfad keeps the answer that a worker of today has recorded for a change', async () => {
-  const store = empty('sqlite')
-  const old = new Process('55cebfad', store)
-  const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
-  const runs: Runs = { 'changed-in-loop': [['free0', 'free1', 'free2', 'free3'], 'free0', 'free1', 'free2', 'free3'] }
-  const [id] = await startAll(bank, runs, 1)
-  const reach = (step: string) => until(step, async () => (await bank.accounts.status(id)).steps.at(-1)?.name === step)
-  await old.ask('workInBank', { hasFees: false })
-  await reach('vote')
-  await old.ask('stop')
-  const stop = bank.work()
-  await bank.accounts.post(id, 'vote', 1)
-  await reach('vote#2')
-  await stop()
-  await old.ask('workInBank')
-  for (const vote of [2, 3]) await bank.accounts.post(id, 'vote', vote)
-  await expectEnds(bank, runs, [id])
-})
-
-it('a loop goes on after a retry of 55cebfad has repeated one of its steps', async () => {
-  const store = empty('sqlite')
-  const old = new Process('55cebfad', store)
-  const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
-  const { id } = await bank.accounts.start(null, { id: 'retried-in-loop' })
-  await old.ask('workInBank', { hasOutage: true })
-  await bank.accounts.outcome(id)
-  await old.ask('stop')
-  await old.ask('workInBank')
-  await bank.accounts.retry(id)
-  await until('the run waits', async () => (await bank.accounts.status(id)).steps.at(-1).name === 'go')
-  await old.ask('stop')
-
-  const stop = bank.work()
-  await answer(bank, [id])
-  expect(await bank.accounts.outcome(id)).toEqual({ state: 'done', result: 'all' })
-  await stop()
-  expect(bank.attempted).toEqual([`${id}/b`, `${id}/log-b`])
 })

@@ -1,7 +1,7 @@
-/** A release with resumable splits and today's code take turns on one file, as in a rolling deploy or a rollback. */
+/** The last release and today's code take turns on one file, as in a rolling deploy or a rollback. */
 import { expect, it } from 'vitest'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { endsSince, TODAY, WITH_OUTAGES, WITH_SPLITS } from '../../../support/releases/versions.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { BAD_ROWS, ROWS, range, UNNAMED_TWINS } from './children/imports.js'
 import { Process } from './process.js'
 
@@ -24,9 +24,9 @@ const EFFECTS = {
 }
 const ROWS_IN_A_TURN = 3
 
-it.each(endsSince(WITH_SPLITS[0]))('on %s, %s and today take turns, and no row runs twice', async (kind, release) => {
+it.each(WORKFLOW_KINDS)('on %s, the releases take turns, and no row runs twice', async (kind) => {
   const store = empty(kind)
-  const workers = [new Process(release, store), new Process(TODAY, store)] as const
+  const workers = [new Process(NEWEST, store), new Process(TODAY, store)] as const
   const [old, today] = workers
   for (const [name, all] of Object.entries(EFFECTS)) {
     await old.ask('add', name, [['file']])
@@ -34,7 +34,7 @@ it.each(endsSince(WITH_SPLITS[0]))('on %s, %s and today take turns, and no row r
       const [from, to] = [turn * ROWS_IN_A_TURN, (turn + 1) * ROWS_IN_A_TURN]
       const { effects, warnings } = await workers[turn % 2].ask('importFile', name, { stopsAt: all[to] })
       expect(effects, `${name}, turn ${turn}`).toEqual(all.slice(from, to))
-      if (!(WITH_OUTAGES.includes(release) && UNNAMED_TWINS.includes(name))) expect(warnings, name).toEqual([])
+      if (!UNNAMED_TWINS.includes(name)) expect(warnings, name).toEqual([])
     }
     expect(await today.ask('call', name, 'stats'), name).toMatchObject({ ackedTotal: 1, ready: 0 })
   }

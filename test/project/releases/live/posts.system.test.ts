@@ -1,6 +1,6 @@
-/** On PostgreSQL, earlier releases share a queue with enqueues that have found its lock busy. */
+/** On PostgreSQL, the last release shares a queue with enqueues that have found its lock busy. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { NEWEST, WITH_CLOSURES } from '../../../support/releases/versions.js'
+import { NEWEST } from '../../../support/releases/versions.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { Stage } from '../../../support/sources/postgres/posts/stage.js'
@@ -12,12 +12,11 @@ ignoreStalls()
 const server = await startPostgres()
 afterAll(() => server.stop())
 
-// The first release knows no posts, and the newest makes them itself. A release in between adds no case.
-describe.each([WITH_CLOSURES[0], NEWEST])('%s', (release) => {
+describe('the last release', () => {
   /** The release makes the schema, and today's first enqueue migrates it if it is old. */
   async function share() {
     const rig = new Rig(onTestFinished)
-    const old = new Process(release, { url: `${server.url}?millraceSchema=${rig.schema}` })
+    const old = new Process(NEWEST, { url: `${server.url}?millraceSchema=${rig.schema}` })
     await old.ask('call', 'jobs', 'enqueue', 'old')
     const today = rig.client(server.url)
     await today.enqueue('first')
@@ -34,7 +33,7 @@ describe.each([WITH_CLOSURES[0], NEWEST])('%s', (release) => {
     for (const id of [counted, await post(), await post()]) expect(await old.ask('hold', 'jobs')).toBe(id)
   })
 
-  it("claims a large payload from today's functions, which attach it only for today's claims", async () => {
+  it("claims a large payload from today's functions", async () => {
     const { old, today } = await share()
     const large = 'é'.repeat(50_000)
     await today.purge({ state: 'ready' })

@@ -1,6 +1,6 @@
 /** Runs `children/program.mjs` on a release. */
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { inject } from 'vitest'
 import { Child } from '../../../support/child.js'
 
@@ -8,6 +8,12 @@ const PROGRAM = fileURLToPath(new URL('children/program.mjs', import.meta.url))
 
 export function codeOf(release: string, folder = inject('releases')): string {
   return join(folder, release, 'bundle')
+}
+
+/** Loads entries of a release into this process, such as `workflow/index`. Fulfils with the exports of all. */
+export async function importFrom(release: string, entries: readonly string[], folder?: string) {
+  const urls = entries.map((entry) => pathToFileURL(join(codeOf(release, folder), `${entry}.js`)).href)
+  return Object.assign({}, ...(await Promise.all(urls.map((url) => import(url)))))
 }
 
 /** A process of a release on one store. `folder` is that of `buildReleases`, by default from the global set-up. */

@@ -1,14 +1,13 @@
-/** The global set-up of Vitest: builds the releases from the history of this repository, and unpacks today's tarball. */
+/** The global set-up of Vitest: builds the last release from the history of this repository, and unpacks today's tarball. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import type { TestProject } from 'vitest/node'
-import { IS_GATE } from '../../../support/gate.js'
 import { packed } from '../../../support/package/pack.js'
 import { run } from '../../../support/package/run.js'
 import { buildSteps, checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { NEWEST, OLDEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../../../support/releases/versions.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -30,9 +29,7 @@ const ENTRIES = [
 ]
 
 export async function setup(project: TestProject): Promise<() => void> {
-  // The gate has only the rolling deploy, which needs the oldest driver of each backend and the newest.
-  const releases = IS_GATE ? [SAME_FORMAT[0], WITH_CLOSURES[0], NEWEST] : [OLDEST, ...SAME_FORMAT]
-  const { folder, remove } = await buildReleases([...releases, TODAY] as string[])
+  const { folder, remove } = await buildReleases([NEWEST, TODAY])
   project.provide('releases', folder)
   return remove
 }

@@ -1,8 +1,8 @@
-/** A release and today's code share a store, as in a rolling deploy and in a rollback. */
+/** The last release and today's code share a store, as in a rolling deploy and in a rollback. */
 import { describe, expect, it } from 'vitest'
 import { endLeases } from '../../../support/end-leases.js'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { NEWEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../../../support/releases/versions.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { scaled } from '../../../support/scale.js'
 import { Process } from './process.js'
 
@@ -11,113 +11,66 @@ const { empty } = await startStores({ withPostgres: true })
 /** The ids count from 0, and a message dies if its id ends in 00. */
 const COUNT = scaled(200)
 const DEAD_OF_COUNT = COUNT / 100 - 1
-const bothWays = (...releases: string[]) =>
-  releases.flatMap((release) => [
-    [release, TODAY],
-    [TODAY, release],
-  ])
-/** A format only grows, so a release in between adds no case: it ignores less than the farthest, and stores less than the newest. */
-const RELEASES = [SAME_FORMAT[0], NEWEST]
-/** The tests that take seconds use only the release that knows the least of today's format. */
-const FARTHEST = bothWays(SAME_FORMAT[0])
-/** The releases without follow-ups, retries and stacks. */
-const UNAWARE = ['57a0385']
+const BOTH_WAYS = [
+  [NEWEST, TODAY],
+  [TODAY, NEWEST],
+]
 
 describe.each([...KINDS, 'postgres'] as const)('on %s', (kind) => {
-  const releases = kind === 'postgres' ? [WITH_CLOSURES[0], NEWEST] : RELEASES
-  it.each(bothWays(...releases))(
-    'workers of %s hand over to workers of %s, and each message ends once',
-    async (from, to) => {
-      const store = empty(kind)
-      const [leaving, coming] = [new Process(from, store), new Process(to, store)]
-      await leaving.ask('addMany', 'q', 'first-', COUNT)
-      await leaving.ask('work', 'q')
-      await coming.ask('work', 'q')
-      let rounds = 0
-      const haveBothWorked = async () => {
-        rounds += 1
-        await Promise.all(
-          [leaving, coming].map((each, index) => each.ask('addMany', 'q', `${rounds}-${index}-`, COUNT)),
-        )
-        const handled = await Promise.all([leaving.ask('handled'), coming.ask('handled')])
-        return handled.every(({ length }) => length > 0)
-      }
-      await expect.poll(haveBothWorked).toBe(true)
-      const early = await leaving.ask('stop')
-      await leaving.ask('addMany', 'q', 'last-', COUNT)
-      const total = COUNT * (2 + 2 * rounds)
-      const dead = DEAD_OF_COUNT * (total / COUNT)
-      const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
-      await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
-      const handled = [...early, ...(await coming.ask('stop'))]
-      expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
-    },
-  )
-
-  it.each(releases)(
-    "the tokens of an HTTP server of %s are good at one of today, and today's at that one",
-    async (release) => {
-      const store = empty(kind)
-      const urls = await Promise.all(
-        [release, TODAY].map((each) => new Process(each, store).ask('serve', ['there', 'back'])),
-      )
-      for (const [queue, [first, second]] of Object.entries({ there: urls, back: urls.toReversed() })) {
-        const post = async (url: unknown, action: string, body: object) =>
-          (await fetch(`${url}/queues/${queue}/${action}`, { method: 'POST', body: JSON.stringify(body) })).json()
-        for (const [action, state] of Object.entries({ ack: 'acked', fail: 'delayed', release: 'ready' })) {
-          await post(second, 'push', { payload: action })
-          const { token } = await post(first, 'receive', {})
-          if (action !== 'ack') expect(await post(second, 'extend', { token })).toMatchObject({ state: 'extended' })
-          expect(await post(second, action, { token })).toEqual({ state })
-        }
-      }
-    },
-  )
-})
-
-describe.each(KINDS)('on %s', (kind) => {
-  it.each(UNAWARE)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
+  it.each(BOTH_WAYS)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
     const store = empty(kind)
-    const [old, today] = [new Process(release, store), new Process(TODAY, store)]
-    await old.ask('add', 'q', [['page', 'first']])
-    await old.ask('hold', 'q')
-    await today.ask('call', 'q', 'enqueue', 'second', { id: 'page', ifExists: 'again' })
-    const early = await Promise.all([old, today].map((each) => each.ask('call', 'q', 'take', { timeoutMs: 3_000 })))
-    expect(early.filter(Boolean)).toEqual([])
-    await old.ask('settle', 'ack')
-    expect(await today.ask('call', 'q', 'take')).toBe('second')
-    // `take` fulfils before the store has its ack.
-    const ended = { ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 }
-    await expect.poll(() => old.ask('call', 'q', 'stats')).toMatchObject(ended)
+    const [leaving, coming] = [new Process(from, store), new Process(to, store)]
+    await leaving.ask('addMany', 'q', 'first-', COUNT)
+    await leaving.ask('work', 'q')
+    await coming.ask('work', 'q')
+    let rounds = 0
+    const haveBothWorked = async () => {
+      rounds += 1
+      await Promise.all([leaving, coming].map((each, index) => each.ask('addMany', 'q', `${rounds}-${index}-`, COUNT)))
+      const handled = await Promise.all([leaving.ask('handled'), coming.ask('handled')])
+      return handled.every(({ length }) => length > 0)
+    }
+    await expect.poll(haveBothWorked).toBe(true)
+    const early = await leaving.ask('stop')
+    await leaving.ask('addMany', 'q', 'last-', COUNT)
+    const total = COUNT * (2 + 2 * rounds)
+    const dead = DEAD_OF_COUNT * (total / COUNT)
+    const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
+    await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
+    const handled = [...early, ...(await coming.ask('stop'))]
+    expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
   })
 
-  it.each([...UNAWARE, TODAY])('a retry takes a message from a worker of %s', async (release) => {
+  it('the tokens of an HTTP server of either release are good at one of the other', async () => {
+    const store = empty(kind)
+    const urls = await Promise.all(
+      [NEWEST, TODAY].map((each) => new Process(each, store).ask('serve', ['there', 'back'])),
+    )
+    for (const [queue, [first, second]] of Object.entries({ there: urls, back: urls.toReversed() })) {
+      const post = async (url: unknown, action: string, body: object) =>
+        (await fetch(`${url}/queues/${queue}/${action}`, { method: 'POST', body: JSON.stringify(body) })).json()
+      for (const [action, state] of Object.entries({ ack: 'acked', fail: 'delayed', release: 'ready' })) {
+        await post(second, 'push', { payload: action })
+        const { token } = await post(first, 'receive', {})
+        if (action !== 'ack') expect(await post(second, 'extend', { token })).toMatchObject({ state: 'extended' })
+        expect(await post(second, action, { token })).toEqual({ state })
+      }
+    }
+  })
+
+  it.each([NEWEST, TODAY])('a retry takes a message from a worker of %s', async (release) => {
     const store = empty(kind)
     const [worker, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['hung']])
     const aborted = worker.ask('holdUntilAborted', 'q')
     await expect.poll(() => today.ask('call', 'q', 'stats')).toMatchObject({ claimed: 1 })
     expect(await today.ask('call', 'q', 'retry', 'hung')).toBe('reclaimed')
-    // An old worker on SQLite gets no hint, and needs a renewal.
-    if (kind === 'sqlite' && release !== TODAY) expect(await worker.ask('extend')).toBe('stale')
     expect(await aborted).toBe('ERR_MILLRACE_LEASE_LOST')
     expect(await worker.ask('settle', 'ack')).toBe('stale')
     expect(await worker.ask('call', 'q', 'explain', 'hung')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
   })
 
-  it.each(UNAWARE)('a message that dies again under %s does not show its earlier stack', async (release) => {
-    const store = empty(kind)
-    const [old, today] = [new Process(release, store), new Process(TODAY, store)]
-    await today.ask('add', 'q', [['bad']])
-    await today.ask('bury', 'q')
-    expect((await today.ask('drive', 'q', 'inspect', 'bad')).stack).toMatch(/^at .*bury/)
-    expect(await old.ask('drive', 'q', 'requeueDead', ['bad'])).toEqual([true])
-    await old.ask('bury', 'q')
-    const { state, stack } = await today.ask('drive', 'q', 'inspect', 'bad')
-    expect([state, stack]).toEqual(['dead', undefined])
-  })
-
-  it.each(FARTHEST)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
+  it.each(BOTH_WAYS)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
     const [foreign, own] = await Promise.all(
       [writer, reader].map(async (release) => {
         const store = empty(kind)
@@ -139,20 +92,17 @@ describe.each(KINDS)('on %s', (kind) => {
   })
 })
 
-it.each(bothWays(...RELEASES))(
-  'on etcd, tokens of %s stay good when %s changes or settles their claims',
-  async (from, to) => {
-    const store = empty('etcd')
-    const [holder, other] = [new Process(from, store), new Process(to, store)]
-    await holder.ask('addMany', 'q', 'm', 4)
-    const request = { max: 4, leaseMs: 60_000, take: false, consumer: 'c', leavesProcess: true }
-    const { claims } = await holder.ask('drive', 'q', 'claim', request)
-    const acks = claims.map(({ id, token }: { id: string; token: string }) => ({ kind: 'ack', id, token }))
-    expect(await other.ask('drive', 'q', 'renew', [{ ...acks[0], leaseMs: 90_000 }])).toMatchObject([
-      { state: 'renewed' },
-    ])
-    await other.ask('call', 'q', 'cancel', acks[1].id)
-    expect(await other.ask('drive', 'q', 'settle', acks.slice(3))).toEqual([{ state: 'acked' }])
-    expect(await holder.ask('drive', 'q', 'settle', acks.slice(0, 3))).toEqual(new Array(3).fill({ state: 'acked' }))
-  },
-)
+it.each(BOTH_WAYS)('on etcd, tokens of %s stay good when %s changes or settles their claims', async (from, to) => {
+  const store = empty('etcd')
+  const [holder, other] = [new Process(from, store), new Process(to, store)]
+  await holder.ask('addMany', 'q', 'm', 4)
+  const request = { max: 4, leaseMs: 60_000, take: false, consumer: 'c', leavesProcess: true }
+  const { claims } = await holder.ask('drive', 'q', 'claim', request)
+  const acks = claims.map(({ id, token }: { id: string; token: string }) => ({ kind: 'ack', id, token }))
+  expect(await other.ask('drive', 'q', 'renew', [{ ...acks[0], leaseMs: 90_000 }])).toMatchObject([
+    { state: 'renewed' },
+  ])
+  await other.ask('call', 'q', 'cancel', acks[1].id)
+  expect(await other.ask('drive', 'q', 'settle', acks.slice(3))).toEqual([{ state: 'acked' }])
+  expect(await holder.ask('drive', 'q', 'settle', acks.slice(0, 3))).toEqual(new Array(3).fill({ state: 'acked' }))
+})

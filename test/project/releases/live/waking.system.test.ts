@@ -1,6 +1,6 @@
-/** On Redis today's workers wait on a list. The first releases do not know that list, and the later ones share it. */
+/** On Redis, the workers of the last release and of today wait on one list. */
 import { expect, it } from 'vitest'
-import { NEWEST, WITHOUT_TURNS } from '../../../support/releases/versions.js'
+import { NEWEST } from '../../../support/releases/versions.js'
 import { Fleet } from '../../../support/sources/redis/fleet.js'
 import { freshServer } from '../../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
@@ -8,28 +8,6 @@ import { until } from '../../../support/wait.js'
 import { Process } from './process.js'
 
 ignoreStalls()
-
-it.each(WITHOUT_TURNS)('the queue wakes all waiters after an enqueue or an empty claim of %s', async (release) => {
-  const server = await freshServer()
-  const old = new Process(release, server)
-  for (const count of [1, 4]) {
-    const fleet = new Fleet(server.url, async () => server)
-    const { name } = fleet.producer
-    await old.ask('hold', name)
-    await fleet.producer.resume()
-    await fleet.addListeners(count)
-    const allWake = Array(count).fill('ready')
-    await old.ask('add', name, [['from old']])
-    expect(await fleet.takeHints()).toEqual(allWake)
-
-    await fleet.producer.purge({ state: 'ready' })
-    expect(await old.ask('hold', name)).toBeUndefined()
-    for (const listener of fleet.listeners) await listener.wait()
-    await fleet.takeHints()
-    await fleet.producer.enqueue('from today')
-    expect(await fleet.takeHints()).toEqual(allWake)
-  }
-})
 
 it.each([
   ['a worker', (name: string) => ['work', name]],

@@ -1,6 +1,6 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { fileOf, type Kind, type Store, startStores } from '../../../support/releases/stores/stores.js'
 import {
   NEWEST,
@@ -20,8 +20,10 @@ import {
   WITH_TURNS,
 } from '../../../support/releases/versions.js'
 import { maskFolders } from '../stores/folders.js'
+import { leftoversOn } from '../stores/leftovers/all.js'
+import { sideOf } from '../stores/leftovers/leftover.js'
 import { CENTURY_MS, SOON_MS } from './children/shop.js'
-import { Process } from './process.js'
+import { importFrom, Process } from './process.js'
 import { buildReleases } from './releases.js'
 
 const { empty, postgres } = await startStores({ withPostgres: true })
@@ -103,6 +105,28 @@ async function writeRetrier(release: string, store: Store): Promise<void> {
   expect(await count('retrier')).toBeGreaterThan(0)
 }
 
+/** Opens a store with the code of a release, in this process. */
+async function openWith(release: string, { url }: Store, kind: Kind) {
+  // 0.2.0 has no workflows.
+  const entries = ['index', `sources/${kind}/index`, ...(release === '57a0385' ? [] : ['workflow/index'])]
+  const library = await importFrom(release, entries, folder)
+  const { host, pathname } = new URL(url)
+  const target = { sqlite: pathname, etcd: { hosts: host, prefix: pathname.slice(1) } }[kind] ?? url
+  return [library, library[`${kind}Backend`](target)] as const
+}
+
+async function writeLeftovers(store: Store, kind: Kind): Promise<void> {
+  // A stored stack would name folders of this machine, in a form that `maskFolders` does not know.
+  const { stackTraceLimit } = Error
+  Error.stackTraceLimit = 0
+  onTestFinished(() => void Object.assign(Error, { stackTraceLimit }))
+  for (const { name, release, leave } of leftoversOn(kind)) {
+    const [old, newer] = [await openWith(release, store, kind), await openWith('786cab87', store, kind)]
+    await leave(sideOf(...old, name), sideOf(...newer, name))
+    for (const [, backend] of [old, newer]) await backend.close()
+  }
+}
+
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   [OLDEST]: (store) =>
     write(
@@ -149,6 +173,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
     WITH_RATES_IN_SQL.map((release) => [`${release}-rates`, (store) => writeRates(release, store)]),
   ),
   ...Object.fromEntries(WITH_RETRIER.map((release) => [`${release}-retrier`, (store) => writeRetrier(release, store)])),
+  leftovers: writeLeftovers,
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -173,7 +198,9 @@ const POSSIBLE: Record<Kind, string[]> = {
     ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages|rates)$/.test(name)),
     ...WITH_KEY_LIMITS.map((release) => `${release}-imports`),
   ],
-  postgres: Object.keys(WRITERS).filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
+  postgres: Object.keys(WRITERS).filter((name) =>
+    [...WITH_CLOSURES, 'leftovers'].some((each) => name.startsWith(each)),
+  ),
 }
 
 /**

@@ -1,10 +1,11 @@
 /** The promise that what a release has stored opens, whole, in every later one. */
+import { readFileSync } from 'node:fs'
 import { Queue, Topic } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
 import { all, expectEveryKind, payloadsOf, workOff } from '../../../support/releases/stores/expectations.js'
 import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { SAME_FORMAT, WITH_CLOSURES, WITH_RETRIER, WITH_TURNS } from '../../../support/releases/versions.js'
+import { OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_RETRIER, WITH_TURNS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 
 ignoreStalls()
@@ -13,6 +14,11 @@ const { written } = await startStores({ withPostgres: true })
 
 const storesOf = (releases: string[], kinds: readonly Kind[] = WORKFLOW_KINDS) =>
   releases.flatMap((release) => kinds.map((kind) => [kind, release] as const))
+
+it('these tests know each release of the changelog', () => {
+  const changelog = readFileSync(new URL('../../../../CHANGELOG.md', import.meta.url), 'utf8')
+  expect(changelog.match(/(?<=^\| \[.* `)\w+(?=` \|$)/gm).reverse()).toEqual([OLDEST, ...SAME_FORMAT])
+})
 
 describe.each(KINDS)('on %s', (kind) => {
   it('a store of 6f59bc4 has every kind of message after its upgrade', async () => {

@@ -1,4 +1,4 @@
-/** Codecs as users write them. This file imports no Millrace, so a process of an earlier release can load it. */
+/** Codecs as users write them, for any release. A written store has letters in their formats, so never change one. */
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'

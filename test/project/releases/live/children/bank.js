@@ -136,13 +136,6 @@ const FUNCTIONS = {
     await run.receive('vote'),
     await steps.do('hang', { maxDeliveries: 100 }),
   ],
-  'retried-in-loop': async (run, steps) => {
-    for (const label of ['flaky', 'b']) {
-      await steps.do(label, { name: 'work', ...ONCE }).finally(() => steps.do(`log-${label}`, { name: 'log' }))
-      if (label === 'flaky') await run.waitFor('go')
-    }
-    return 'all'
-  },
   'failed-again': async (run, steps) => [
     await catching(run, steps),
     await run.receive('vote'),

@@ -17,7 +17,7 @@ import { fillPlans, fillRunOutages } from './fill-plans.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
 import { importFile } from './imports.js'
-import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
+import { CENTURY_MS, SOON_MS } from './shop.js'
 import '../../../../support/children/steady-timers.js'
 
 const [dist, url] = process.argv.slice(2)
@@ -117,9 +117,7 @@ const held = []
 const handled = []
 let stopping
 let driver
-let orders
 let accounts
-const refused = new Set()
 let seq = 0
 
 const tasks = {
@@ -216,13 +214,6 @@ const tasks = {
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 
-  /** Works on the runs of `shop.js` and on these tasks, until `stop`. */
-  async workInShop(names) {
-    const shop = openShop(await load('workflow/index.js'), backend, 'old', { leaseMs: LONG_MS })
-    orders = shop.orders
-    stopping = shop.work(names, orders, ({ id }) => refused.add(id))
-  },
-
   /** Works on the runs of `bank.js`, until `stop`. */
   async workInBank(world, options) {
     const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: LONG_MS, ...options })
@@ -231,20 +222,7 @@ const tasks = {
     stopping = bank.work()
   },
 
-  postgresSchema: async (schema) => (await load('sources/postgres/index.js')).postgresSchema(schema),
-
-  callOrders: (method, ...args) => orders[method](...args),
-
   callAccounts: (method, ...args) => accounts[method](...args),
-
-  async listAccounts() {
-    const ids = []
-    for await (const { id } of accounts.list()) ids.push(id)
-    return ids
-  },
-
-  /** The ids of the messages whose turns have failed. */
-  refused: async () => [...refused],
 
   async add(name, entries, options) {
     for (const [id, payload = id] of entries) await queue(name, options).enqueue(payload, { id })
@@ -254,16 +232,6 @@ const tasks = {
     for (let from = 0; from < count; from += 400) {
       const numbers = Array.from({ length: Math.min(400, count - from) }, (_, index) => from + index)
       await queue(name).enqueueAll(numbers.map((number) => ({ id: prefix + number, payload: prefix + number })))
-    }
-  },
-
-  /** Returns the ids that the store has confirmed. */
-  async addUntilRefused(name) {
-    const ids = []
-    try {
-      for (;;) ids.push((await queue(name).enqueue('more')).id)
-    } catch {
-      return ids
     }
   },
 
@@ -312,33 +280,6 @@ const tasks = {
     await once(held.at(-1).signal, 'abort')
     return held.at(-1).signal.reason.code
   },
-
-  /** Makes the next message a dead letter, by an error with a stack. */
-  bury: async (name) => (await queue(name).tryReceive()).deadLetter(new Error('broken')),
-
-  extend: () => held[0].extend(2 * LONG_MS),
-
-  advance: async (cursor) => held[0].advance(cursor),
-
-  cursor: async () => held[0].cursor,
-
-  /** Splits the next message, whose payload is its number of rows, and stops after `most` rows. Returns the saved rows. */
-  async importRows(name, options, most) {
-    const { flatMapPayload, mergeMap, pipe, run } = millrace
-    const [saved, stop] = [[], new AbortController()]
-    const split = flatMapPayload((count) => new Array(count).keys(), options)
-    const save = mergeMap(({ payload }) => saved.push(payload) === most && stop.abort(), 1)
-    await run(pipe(queue(name).source({ until: 'empty' }), split, save), { signal: stop.signal })
-    return saved
-  },
-
-  log: async (line) => held[0].log(line),
-
-  /** Calls a method of a topic, and returns nothing. */
-  callTopic: (...args) => tasks.callTopicWith({}, ...args),
-
-  callTopicWith: async (options, name, method, ...args) =>
-    void (await new millrace.Topic(name, { backend, ...options })[method](...args)),
 
   settle: (method, ...args) => held.shift()[method](...args),
 

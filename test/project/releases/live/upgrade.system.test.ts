@@ -1,22 +1,24 @@
-/** Upgrades of stores that 6f59bc4 writes during the test. */
+/** Upgrades of stores that 6f59bc4 writes during the test, because they are too large to keep, or have live claims. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { consume, Queue } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { endLeases } from '../../../support/end-leases.js'
 import { payloadsOf } from '../../../support/releases/stores/expectations.js'
 import { KINDS, type Store, startStores } from '../../../support/releases/stores/stores.js'
 import { OLDEST, TODAY } from '../../../support/releases/versions.js'
 import { scaled } from '../../../support/scale.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
 import { codeOf, Process } from './process.js'
+import { buildReleases } from './releases.js'
 
 ignoreStalls()
 
 const { empty } = await startStores()
+const { folder, remove } = await buildReleases([OLDEST])
+afterAll(remove)
 
 const COUNTS = { sqlite: scaled(10_000), redis: scaled(10_000), etcd: scaled(1_000) }
 const KILLER = new URL('children/kill-upgrade.mjs', import.meta.url)
@@ -32,7 +34,7 @@ function runUpgrade({ url }: Store, ...flags: string[]): Promise<unknown[]> {
 describe.each(KINDS)('on %s', (kind) => {
   it(`${COUNTS[kind]} messages come through an upgrade that is killed three times, each once and in order`, async () => {
     const store = empty(kind)
-    const old = new Process(OLDEST, store)
+    const old = new Process(OLDEST, store, folder)
     await old.ask('addMany', 'q', 'm', COUNTS[kind])
     await old.ask('call', 'q', 'close')
     await old.kill()
@@ -50,7 +52,7 @@ describe.each(KINDS)('on %s', (kind) => {
 
   it('an old process that still runs is refused, and changes nothing', async () => {
     const store = empty(kind)
-    const old = new Process(OLDEST, store)
+    const old = new Process(OLDEST, store, folder)
     await old.ask('add', 'q', [['a'], ['b'], ['c'], ['d']])
     for (const id of ['a', 'b']) expect(await old.ask('hold', 'q')).toBe(id)
     await upgrade(store.backend())
@@ -72,26 +74,5 @@ describe.each(KINDS)('on %s', (kind) => {
     if (kind === 'sqlite') await endLeases(store.url)
     await expect.poll(() => queue.stats()).toMatchObject({ ready: 4, enqueuedTotal: 4, ackedTotal: 0, paused: false })
     expect(await payloadsOf(backend, 'q')).toEqual(['a', 'b', 'c', 'd'])
-  })
-
-  it('old workers and producers that run into the upgrade lose no confirmed message', async () => {
-    const store = empty(kind)
-    const [producer, worker] = [new Process(OLDEST, store), new Process(OLDEST, store)]
-    const length = COUNTS[kind] / 5
-    await producer.ask('addMany', 'q', 'first-', length)
-    // The upgrade of SQLite keeps the claims, so their leases must end.
-    await worker.ask('work', 'q', { leaseMs: 2_000 })
-    const producing = producer.ask('addUntilRefused', 'q')
-    await until('it works', async () => (await worker.ask('handled')).length > 0)
-    await upgrade(store.backend())
-    const confirmed = [...Array.from({ length }, (_, index) => `first-${index}`), ...(await producing)]
-    await worker.ask('stop').catch(() => {})
-    const ended = new Set(await worker.ask('handled'))
-    const queue = new Queue('q', { backend: store.backend() })
-    await consume(queue.source({ until: 'idle' }), ({ id }) => void ended.add(id), { concurrency: 100 })
-    for await (const { id } of queue.deadLetters) ended.add(id)
-    expect(confirmed.filter((id) => !ended.has(id))).toEqual([])
-    const { enqueuedTotal, ackedTotal, dead } = await queue.stats()
-    expect(ackedTotal + dead).toBe(enqueuedTotal)
   })
 })

@@ -2,8 +2,8 @@
  * The samples of the last release that today's code breaks on purpose. Each release begins with an empty list.
  *
  * An exception has a name from `samples.system.test.ts`, a part of the break that the test prints, and words of its upgrade step in
- * the changelog:
- *
- *   ['documents', 'failures-2 prints', 'A failed message now waits'],
+ * the changelog.
  */
-export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = []
+export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
+  ['production', 'makes a dead letter after about 75 minutes', 'retried for two days'],
+]

@@ -1,4 +1,4 @@
-# Recording rules that say which share of the work ends well. Each ratio is absent while no work ends.
+# Recording rules that say which share of the attempts, or of the runs, ends well. Each ratio is absent while no work ends.
 groups:
   - name: millrace-success
     rules:
@@ -9,19 +9,13 @@ groups:
             sum without (outcome) (rate(millrace_queue_ended_total{outcome=~"acked|forwarded"}[5m]))
           )
 
-      # A requeue or a purge lowers the number of dead letters, so only its rises count.
-      - record: queue:millrace_deaths:rate5m
-        expr: |
-          max by (job, queue) (
-            avg_over_time(
-              clamp_min(millrace_queue_messages{state="dead"} - millrace_queue_messages{state="dead"} offset 1m, 0)[5m:1m]
-            )
-          ) / 60
+      - record: queue:millrace_failures:rate5m
+        expr: max by (job, queue) (rate(millrace_queue_failed_attempts_total[5m]))
 
-      # For queues that keep their dead letters. The store counts a failed step, a failed request and a moved dead letter as
-      # `forwarded`, so take the next rule for their queues.
+      # The store also counts the last attempt of a step, of a request and of a routed dead letter as `forwarded`. So take the
+      # next rule for their queues.
       - record: queue:millrace_success:ratio5m
-        expr: queue:millrace_handled:rate5m / (queue:millrace_handled:rate5m + queue:millrace_deaths:rate5m > 0)
+        expr: queue:millrace_handled:rate5m / (queue:millrace_handled:rate5m + queue:millrace_failures:rate5m > 0)
 
       # For any queue. It needs the middleware `openTelemetry()` in the workers.
       - record: destination:millrace_success:ratio5m
@@ -31,7 +25,7 @@ groups:
             or 0 * sum by (messaging_destination_name) (rate(millrace_attempts_total[5m]))
           ) / (
             sum by (messaging_destination_name) (
-              rate(millrace_attempts_total{messaging_millrace_outcome=~"acked|dead-lettered"}[5m])
+              rate(millrace_attempts_total{messaging_millrace_outcome=~"acked|requeued|dead-lettered"}[5m])
             ) > 0
           )
 

@@ -13,6 +13,7 @@ import { addLimit } from './verbs/limit.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
 import { addRemove } from './verbs/remove.js'
+import { addRetries } from './verbs/retries.js'
 import { addRetry } from './verbs/retry.js'
 import { addFailed, addRuns, addSendAndPost } from './verbs/runs.js'
 import { addSchedules } from './verbs/schedules.js'
@@ -28,6 +29,7 @@ const VERBS = [
   addServe,
   addPeek,
   addWhy,
+  addRetries,
   addDead,
   addRetry,
   addRerun,

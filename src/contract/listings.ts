@@ -51,6 +51,11 @@ export interface QueueStats {
   /** The part of `purgedTotal` that `retention.deadMs` and `retention.maxDead` have deleted. Absent until they delete a dead letter. */
   readonly trimmedTotal?: number
   /**
+   * The attempts that have failed, whether a retry or a dead letter has followed. An ended lease counts, but a failure that costs no
+   * attempt does not. Absent until an attempt fails.
+   */
+  readonly failedTotal?: number
+  /**
    * The ten keys with the most ready messages, the largest first. Only keys that take turns are counted, and one
    * ready message is not a backlog. Absent if no key has a backlog. The cost does not grow with the number of keys.
    */

@@ -3,8 +3,9 @@
  *
  * The other verbs, such as `read` and `book`, stay optional, because their callers take another way without them.
  */
-import type { Backend, BackendOwner, QueueDriver } from './driver.js'
+import type { Backend, BackendOwner, Paged, QueueDriver, StoredMessage } from './driver.js'
 import { UnsupportedError } from './errors.js'
+import { type RetryPage, waitsForRetry } from './waiting-retries.js'
 
 /** The answers of a store that keeps none of these things. */
 const STAND_INS = {
@@ -46,4 +47,11 @@ export function openDriver(backend: Backend, queue: string, owner: BackendOwner)
 /** Whether a stand-in answers this verb. */
 export function lacksVerb(driver: WholeDriver, verb: FilledVerb): boolean {
   return !(originals.get(driver) ?? driver)[verb]
+}
+
+/** Reads a page of retries. For a driver without that verb, searches a page of the delayed messages. */
+export async function readRetries(driver: QueueDriver, page: RetryPage): Promise<Paged<StoredMessage>> {
+  if (driver.retries) return driver.retries(page)
+  const delayed = await driver.list('delayed', page)
+  return { ...delayed, items: delayed.items.filter(waitsForRetry) }
 }

@@ -21,6 +21,8 @@ export interface Trend extends Traffic {
   readonly samples: readonly Sample[]
   readonly seconds: number
   readonly died: number
+  /** The attempts that have failed. If the store does not count them, only the last ones. */
+  readonly failed: number
   /** The mean number of claims. */
   readonly lanes: number
 }
@@ -42,6 +44,10 @@ export function deathsBetween(from: QueueStats, to: QueueStats): number {
   return to.dead - from.dead + trimmedBetween(from, to)
 }
 
+function failuresBetween(from: QueueStats, to: QueueStats): number {
+  return to.failedTotal === undefined ? deathsBetween(from, to) : to.failedTotal - (from.failedTotal ?? 0)
+}
+
 function trimmedBetween(from: QueueStats, to: QueueStats): number {
   return (to.trimmedTotal ?? 0) - (from.trimmedTotal ?? 0)
 }
@@ -56,6 +62,7 @@ export function trendOf(all: readonly Sample[]): Trend | undefined {
     samples,
     seconds: (last.at - first.at) / 1_000,
     died: deathsBetween(first.stats, last.stats),
+    failed: failuresBetween(first.stats, last.stats),
     lanes: samples.reduce((sum, { stats }) => sum + stats.claimed, 0) / samples.length,
   }
 }

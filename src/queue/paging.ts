@@ -1,4 +1,5 @@
 import type { Page, Paged } from '../contract/driver.js'
+import { LimitError } from '../contract/errors.js'
 
 export const PAGE_SIZE = 100
 
@@ -6,15 +7,32 @@ export const PAGE_SIZE = 100
 export async function* pages<S>(
   read: (page: Page) => Promise<Paged<S>>,
   limit = Number.POSITIVE_INFINITY,
+  pageSize = PAGE_SIZE,
 ): AsyncGenerator<readonly S[], undefined> {
   let left = limit
   let after: string | undefined
   while (left > 0) {
-    const page = { limit: Math.min(PAGE_SIZE, left), ...(after !== undefined && { after }) }
+    const page = { limit: Math.min(pageSize, left), ...(after !== undefined && { after }) }
     const { items, next } = await read(page)
     yield items
     if (next === undefined) return
     left -= items.length
     after = next
+  }
+}
+
+/** Changes a page. If the store refuses it as too large, or `isTooMuch` says so of an error, each half goes alone. */
+export async function changeInHalves<Item>(
+  items: readonly Item[],
+  change: (items: readonly Item[]) => Promise<void>,
+  isTooMuch: (error: unknown) => boolean = () => false,
+): Promise<void> {
+  try {
+    await change(items)
+  } catch (error) {
+    if (items.length === 1 || !(error instanceof LimitError || isTooMuch(error))) throw error
+    const half = Math.ceil(items.length / 2)
+    await changeInHalves(items.slice(0, half), change, isTooMuch)
+    await changeInHalves(items.slice(half), change, isTooMuch)
   }
 }

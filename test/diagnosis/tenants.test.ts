@@ -32,19 +32,30 @@ it('a dead tenant hides no overload', { tags: 'slow' }, () =>
 )
 
 it.each([true, false])(
-  'the pause comes first when nearly all calls fail, with publishReports: %s',
+  'a dead tenant does not hide that nearly all calls fail, with publishReports: %s',
   { tags: 'slow' },
   (publishReports) => {
     const expired = () => wait(100).then(() => Promise.reject(new Error('HTTP 401')))
     return withDeployment(service(expired, { publishReports }), async ({ queue }) => {
       await wait(6_300)
       const [first] = await queue.diagnose()
-      expect(first).toMatchObject({ ...saying(/^Nearly all calls fail.*HTTP 401$/), remedy: { pauseFirst: true } })
+      expect(first).toMatchObject({
+        ...saying(/^Nearly all calls fail.*HTTP 401$/),
+        remedy: { action: { verb: 'run-retries' } },
+      })
       expect((await queue.stats()).dead).toBe(0)
       expect(first.remedy.text).not.toMatch(/no more|dead letters/)
     })
   },
 )
+
+it('the pause comes first when nearly all calls fail, and the messages have few attempts', { tags: 'slow' }, () => {
+  const call = () => wait(100).then(() => Promise.reject(new Error('HTTP 401')))
+  return withDeployment({ backlog: { none: 400 }, settings: { maxDeliveries: 5 }, call }, async ({ queue }) => {
+    await wait(2_000)
+    expect((await queue.diagnose())[0]).toMatchObject({ severity: 'alarm', remedy: { pauseFirst: true } })
+  })
+})
 
 it('a backlog that dies is not said to shrink', { tags: 'slow' }, () => {
   const call = () => wait(100).then(() => Promise.reject(new TypeError('no address')))

@@ -13,7 +13,7 @@ import { type ErrorFilter, fitsError, lineOf } from '../matching.js'
 import { LetterGroups } from './groups.js'
 import { Selection } from './selection.js'
 
-const MAX_GROUPS = 1_000
+export const MAX_GROUPS = 1_000
 
 export interface Choice {
   readonly error?: string

@@ -3,7 +3,7 @@
  */
 import type { Finding, FindingCode } from '../../contract/finding.js'
 import { findBlocker } from './blocker.js'
-import { type Facts, isFullOfRetries, laneWaits } from './facts.js'
+import { type Facts, laneWaits } from './facts.js'
 
 const OF_BACKLOG: readonly FindingCode[] = ['no-consumer', 'falling-behind', 'catching-up']
 
@@ -27,7 +27,7 @@ function leadersOf(code: FindingCode, facts: Facts): readonly (FindingCode | und
       return isLimited ? [blocker, 'falling-behind', 'catching-up', ready > delayed ? 'nearly-full' : undefined] : []
     case 'nearly-full':
       if (ready > delayed) return [blocker, ...OF_BACKLOG]
-      return blocker === 'failing' || isFullOfRetries(facts) ? ['failing'] : []
+      return blocker === 'failing' || facts.isFullOfRetries ? ['failing'] : []
     default:
       return []
   }

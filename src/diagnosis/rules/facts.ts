@@ -8,7 +8,7 @@ import type { Finding } from '../../contract/finding.js'
 import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { WorkerSetting } from '../../engine/reports/worker-state.js'
-import { type Details, PROBE, type SeenClaim } from '../evidence.js'
+import type { Details, SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'
 import { amount, duration } from '../words.js'
@@ -49,11 +49,6 @@ export function mainKeyOf({ largestKeys, ready }: QueueStats): KeyBacklog | unde
 /** The claims that wait out a `RetryAfter` in a lane, oldest first. */
 export function laneWaits({ claims, now }: Facts): SeenClaim[] {
   return claims.filter(({ waitsUntil = now }) => waitsUntil > now)
-}
-
-/** Most delayed messages wait for a retry, as far as the details show. */
-export function isFullOfRetries({ retries, stats }: Facts): boolean {
-  return retries !== undefined && 2 * retries.count > Math.min(stats.delayed, PROBE)
 }
 
 export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {

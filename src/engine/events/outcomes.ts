@@ -18,7 +18,10 @@ const PROBE_MS = 30_000
 export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedOut: 0, refused: 0, repeated: 0 }
 
 type OutcomeDetails = StepCounts &
-  Pick<StepDetails, 'batchSize' | 'failedInARow' | 'lastError' | 'isCoolingDown' | 'callMs' | 'outage' | 'succeededAt'>
+  Pick<
+    StepDetails,
+    'batchSize' | 'failedInARow' | 'newFailures' | 'lastError' | 'isCoolingDown' | 'callMs' | 'outage' | 'succeededAt'
+  >
 
 export class Outcomes {
   timeoutMs: number | undefined
@@ -39,12 +42,6 @@ export class Outcomes {
   #slowestMs = 0
   /** Only the largest calls are timed, because a smaller batch is quicker. */
   #timed = { size: 0, count: 0, firstMs: 0, latestMs: [] as number[] }
-
-  /** Present while all calls fail, and hardly any message waits out an outage instead of losing an attempt. */
-  get massFailure(): { readonly count: number; readonly error: string } | undefined {
-    if (Math.min(this.newFailures, this.#failedSinceWait) < MANY_OTHER_FAILURES) return undefined
-    return { count: this.newFailures, error: this.#lastError ?? 'unknown' }
-  }
 
   onCall(members: number, repeated: number): void {
     this.#counts.calls += 1
@@ -117,6 +114,7 @@ export class Outcomes {
       ...(counts.succeeded === 0 && this.#succeededAt !== undefined && { succeededAt: this.#succeededAt }),
       batchSize,
       failedInARow: this.#failedInARow,
+      newFailures: Math.min(this.newFailures, this.#failedSinceWait),
       isCoolingDown: counts.refused > 0 || this.#coolsUntil > since,
       ...(this.#lastError !== undefined && { lastError: this.#lastError }),
       ...this.#longestOutage(since),

@@ -1,5 +1,5 @@
 /**
- * The figures of a step, and the measures that the judgement derives from them. The dashboard uses them too.
+ * The figures of a step, and the measures that the judgement derives from them.
  */
 import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/report.js'
 import { describeName, stepTitle } from '../../contract/safe-text.js'
@@ -8,8 +8,6 @@ import { describeName, stepTitle } from '../../contract/safe-text.js'
 export const SATURATED = 0.9
 /** A share of the time, or of the calls, that a remedy should not ignore. */
 export const NOTABLE = 0.2
-/** Fewer failures may be chance. */
-export const MANY_FAILURES = 3
 
 export interface Reading extends StepDetails {
   readonly step: StepReport
@@ -40,20 +38,6 @@ export function loadOf({ step, fill }: Reading): number {
 
 export function repeatedShareOf({ repeated, calls, batchSize }: Reading): number {
   return repeated / (calls * batchSize || 1)
-}
-
-export function failsOften({ failed, succeeded }: StepDetails): boolean {
-  return failed >= MANY_FAILURES && failed / (failed + succeeded) >= NOTABLE
-}
-
-/** Also counts the failures of earlier reports. */
-export function failsAlways({ succeeded, failedInARow }: StepDetails): boolean {
-  return succeeded === 0 && failedInARow >= MANY_FAILURES
-}
-
-/** No call of the step has succeeded since its outage began. */
-export function isDownForAll({ outage, succeeded, succeededAt = 0 }: StepDetails): boolean {
-  return outage !== undefined && succeeded === 0 && outage.since >= succeededAt
 }
 
 export function isSource({ step }: Reading): boolean {

@@ -1,8 +1,7 @@
 /**
  * The health and the settings of a worker, in its report. They let a diagnosis name a broken worker, and advise no setting that is in use.
  */
-import type { StepDetails } from '../../contract/report.js'
-import { MANY_FAILURES } from './readings.js'
+import { FEW_FAILURES } from './health.js'
 
 export const WORKER_SETTINGS = ['isolateKeys', 'outlastOutages', 'timeoutMs'] as const
 export type WorkerSetting = (typeof WORKER_SETTINGS)[number]
@@ -24,12 +23,8 @@ export interface WorkerHealth {
   readonly since: number
 }
 
-export function onlyFails({ succeeded, failedInARow }: StepDetails): boolean {
-  return succeeded === 0 && failedInARow >= MANY_FAILURES
-}
-
 export function nextHealth(before: WorkerHealth | undefined, failures: number, now: number): WorkerHealth {
-  const isFailing = failures >= MANY_FAILURES
+  const isFailing = failures >= FEW_FAILURES
   return {
     reportedAt: now,
     failures,

@@ -1,18 +1,21 @@
 /**
  * Warns when all calls of a step fail. The warning of a single attempt comes once a minute, and looks the same for one bad message.
  */
+import type { FlowReport } from '../../contract/report.js'
 import type { Scope } from '../../engine/consumer/scope.js'
+import { healthOf } from '../../engine/reports/health.js'
 
-/** The count of each meter at the last report. If that count stands still, there is no news. */
-const counts = new WeakMap<object, number | undefined>()
+const lastReports = new WeakMap<Scope, FlowReport>()
 
-export function warnOfMassFailure({ options, sources: [source] }: Scope): void {
+export function warnOfMassFailure(scope: Scope, report: FlowReport): void {
+  const [source] = scope.sources
   if (!source || source.reporter.onFailure) return
-  const meters = options.meters?.all ?? []
-  for (const meter of meters) {
-    const failure = meter.outcomes.massFailure
-    if (failure && failure.count !== counts.get(meter))
-      source.reporter.warn('all-calls', { step: meter.subject.name, ...failure })
-    counts.set(meter, failure?.count)
+  const before = lastReports.get(scope)
+  lastReports.set(scope, report)
+  for (const [index, details] of report.details.entries()) {
+    const { newFailures: count, lastError: error = 'unknown' } = details
+    // Retries alone are no news.
+    if (!count || count === before?.details[index]?.newFailures || healthOf(details) !== 'all-fail') continue
+    source.reporter.warn('all-calls', { step: report.steps[index]?.name ?? '', count, error })
   }
 }

@@ -24,13 +24,15 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   followUpsDueAt: number
   /** The part of `purged` that `retention` has deleted. */
   trimmed: number
+  /** The attempts that have failed. */
+  failed: number
 }
 
 export const COUNTERS: readonly (keyof Counters)[] = [
   ...TOTALS,
   ...(['ready', 'delayed', 'claimed', 'dead', 'bytes', 'readyBytes'] as const),
   ...(['arrivals', 'fence', 'deaths', 'ends', 'latestArrivalAt', 'forgotten', 'forgottenBefore'] as const),
-  ...(['missed', 'generation', 'followUpsDueAt', 'trimmed'] as const),
+  ...(['missed', 'generation', 'followUpsDueAt', 'trimmed', 'failed'] as const),
 ]
 
 export function newCounters(): Counters {

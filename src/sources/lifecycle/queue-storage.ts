@@ -89,6 +89,8 @@ export abstract class QueueStorage {
   /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
   groups?(): Iterable<string>
   countGroups?(topic: string): number
+  /** As `list('delayed')` without payloads, for the messages that wait for a retry. Only a store with such an index has this method. */
+  listRetries?(limit: number, after?: readonly number[]): readonly Message[]
   /** Deletes the queue with all that it holds. */
   abstract remove(): void
   /** Whether this process holds as many claims as the store keeps for one. The store sends a hint when there is room again. */

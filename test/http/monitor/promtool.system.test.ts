@@ -174,18 +174,18 @@ it('gives the share of the work that ends well, also if all of it is forwarded',
   const series = {
     'millrace_queue_ended_total{queue="q", outcome="acked"}': '0+0x20',
     'millrace_queue_ended_total{queue="q", outcome="forwarded"}': '0+180x20',
-    'millrace_queue_messages{queue="q", state="dead"}': '0+60x10 600+0x7 0 0',
+    'millrace_queue_failed_attempts_total{queue="q"}': '0+60x10 600+0x9',
     'millrace_workflow_end_rate{workflow="w", state="done"}': '3+0x10 0+0x9',
     'millrace_workflow_end_rate{workflow="w", state="failed"}': '1+0x10 0+0x9',
     [attempts('q', 'acked')]: '0+180x20',
-    [attempts('q', 'requeued')]: '0+600x20',
-    [attempts('q', 'dead-lettered')]: '0+60x20',
-    [attempts('broken', 'dead-lettered')]: '0+60x20',
+    [attempts('q', 'requeued')]: '0+50x20',
+    [attempts('q', 'dead-lettered')]: '0+10x20',
+    [attempts('broken', 'requeued')]: '0+60x20',
   }
   const percent = (level: string, pick = 'max') => `round(100 * ${pick}(${level}:millrace_success:ratio5m))`
   const valued = (value: number) => [{ labels: '{}', value }]
   expectToHold(SUCCESS, [
-    caseOf('a quarter fails, and then the dead letters are purged', series, [
+    caseOf('a quarter of the attempts fails, and then none', series, [
       [10, percent('queue'), valued(75)],
       [10, percent('workflow'), valued(75)],
       [10, percent('destination'), valued(75)],

@@ -72,6 +72,7 @@ describe.runIf(CHECKS_ACCESS)('a user who lacks a part of the access list', () =
     'dead',
     'notes',
     'arrivals',
+    'retries',
     'q',
   ]
 

@@ -119,3 +119,10 @@ export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[]
 
 /** The last process that has left a retry to another: see `waking.ts`. */
 export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'
+
+/** As `waitsForRetry` of the contract. */
+export const WAITS_FOR_RETRY = `state = 'delayed' AND attempt > 1`
+
+/** The count of failed attempts, and the index of retries. */
+export const RETRIES = `ALTER TABLE queue_states ADD IF NOT EXISTS failed bigint;
+CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY};`

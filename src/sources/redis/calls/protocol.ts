@@ -17,3 +17,6 @@ export const WAITER_NAME_SIZE = 15
 export const IN_CLUSTER = '2'
 /** Stands for the name in the claim of a driver that receives no hints. */
 export const NOT_LISTENING = ''
+
+/** Begins the field with the answers of a session. The sessions of releases before 0.16.0 lack the dot: see `lua/lifecycle/retries.lua`. */
+export const SESSION_PREFIX = 'a:.'

@@ -21,6 +21,9 @@ export const LISTINGS = listings(READ_WAITING, READ_ANY)
 /** Without the payloads. */
 export const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
 
+export const RETRIES = `${READ_RECORD} INDEXED BY millrace_retries
+  WHERE queue = ? AND state = 1 AND attempt > 1 AND (dueAt, arrival) > (?, ?) ORDER BY dueAt, arrival LIMIT +?`
+
 function listings(readWaiting: string, readAny: string): Readonly<Record<Listed, Listing>> {
   return {
     ready: listing('ready', readWaiting),

@@ -56,6 +56,7 @@ export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
     generation: row.generation,
     followUpsDueAt: row.followUpsDueAt,
     trimmed: row.trimmed,
+    failed: row.failed,
     id: row.id,
   }
 }

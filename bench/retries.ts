@@ -1,0 +1,128 @@
+// The retries of a queue that also holds a million scheduled reminders: their first page, and `runAll` against `requeueAll`.
+// Words choose scenarios: `Redis` or `PostgreSQL`.
+import { consume, type Delivery, Queue } from 'millrace'
+import { installServers } from './support/peers.js'
+import { runBench } from './support/runner.js'
+import { type Contender, type Sample, type Scenario, timed } from './support/scenario.js'
+import { BACKENDS } from './support/shared-limit/backends.js'
+import { chosen, scaled } from './support/trial.js'
+import { postgres, redis, type Started } from './support/waking/stores.js'
+
+const STORES = { Redis: redis, PostgreSQL: postgres }
+const [REMINDERS, FAILED] = [scaled(1_000_000), scaled(10_000)]
+const [PAGE, BATCH] = [Math.min(100, FAILED), 5_000]
+const DAY_MS = 86_400_000
+const PAYLOAD = { text: 'x'.repeat(189) }
+
+type StoreName = keyof typeof STORES
+type Jobs = Queue<typeof PAYLOAD>
+
+/** One server with the reminders. `operator` and `producer` have a connection each. */
+class Site {
+  #server: Started | undefined
+  #queues: readonly [operator: Jobs, producer: Jobs] | undefined
+
+  constructor(readonly store: StoreName) {}
+
+  async queues(): Promise<readonly [operator: Jobs, producer: Jobs]> {
+    if (this.#queues) return this.#queues
+    this.#server = await STORES[this.store].start()
+    const { url } = this.#server
+    const open = (): Jobs => new Queue('jobs', { backend: BACKENDS[this.store](url) })
+    this.#queues = [open(), open()]
+    await fill(this.#queues[0], REMINDERS, DAY_MS)
+    return this.#queues
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#queues?.map((queue) => queue.close()) ?? [])
+    await this.#server?.stop()
+    this.#queues = this.#server = undefined
+  }
+}
+
+async function fill(queue: Jobs, count: number, delayMs = 0): Promise<void> {
+  for (let left = count; left > 0; left -= BATCH)
+    await queue.enqueueAll(Array.from({ length: Math.min(left, BATCH) }, () => ({ payload: PAYLOAD, delayMs })))
+}
+
+async function settleNew(queue: Jobs, settle: (delivery: Delivery<typeof PAYLOAD>) => unknown): Promise<void> {
+  await fill(queue, FAILED)
+  await consume(queue.source({ until: 'empty' }), settle, { concurrency: 100 })
+}
+
+/** Each way makes its messages, and later makes them ready. All reminders are due before the retries. */
+const WAYS = {
+  requeueAll: {
+    make: (queue: Jobs) => settleNew(queue, (job) => job.deadLetter('TypeError: no')),
+    list: (queue: Jobs): AsyncIterable<unknown> => queue.deadLetters,
+    end: (queue: Jobs) => queue.deadLetters.requeueAll(),
+  },
+  runAll: {
+    make: (queue: Jobs) => settleNew(queue, (job) => job.requeue({ delayMs: 2 * DAY_MS, reason: 'TypeError: no' })),
+    list: (queue: Jobs): AsyncIterable<unknown> => queue.retries,
+    end: (queue: Jobs) => queue.retries.runAll(),
+  },
+}
+
+async function timeFirstPage(messages: AsyncIterable<unknown>): Promise<number> {
+  const [began, iterator] = [performance.now(), messages[Symbol.asyncIterator]()]
+  for (let read = 0; read < PAGE; read += 1) if ((await iterator.next()).done) throw new Error('the page is short')
+  return performance.now() - began
+}
+
+/** Enqueues one message after the other until `work` has ended, and resolves to the longest time of one. */
+async function slowestEnqueueDuring(producer: Jobs, work: Promise<unknown>): Promise<number> {
+  let [isOver, slowestMs] = [false, 0]
+  const ended = work.finally(() => {
+    isOver = true
+  })
+  while (!isOver) {
+    const began = performance.now()
+    await producer.enqueue(PAYLOAD)
+    slowestMs = Math.max(slowestMs, performance.now() - began)
+  }
+  await ended
+  return slowestMs
+}
+
+function contender(site: Site, name: keyof typeof WAYS): Contender {
+  const { make, list, end } = WAYS[name]
+  const endAll = async (queue: Jobs): Promise<void> => {
+    if ((await end(queue)) !== FAILED) throw new Error(`${name} has missed messages`)
+  }
+  async function run(): Promise<Sample> {
+    const [operator, producer] = await site.queues()
+    await make(operator)
+    const pageMs = await timeFirstPage(list(operator))
+    const sample = await timed(FAILED, () => endAll(operator))
+    await operator.purge({ state: 'ready' })
+
+    await make(operator)
+    const enqueueMs = await slowestEnqueueDuring(producer, endAll(operator))
+    await operator.purge({ state: 'ready' })
+    return { ...sample, amounts: { 'first page, ms': pageMs, 'slowest enqueue, ms': enqueueMs } }
+  }
+  return { name, run, tearDown: () => site.stop() }
+}
+
+function scenarioOf(store: StoreName): Scenario {
+  const site = new Site(store)
+  return {
+    title: `${store}: ${FAILED} failed messages beside ${REMINDERS} reminders`,
+    baseline: 'requeueAll',
+    goal: { contender: 'runAll', ratio: 1 },
+    contenders: [contender(site, 'requeueAll'), contender(site, 'runAll')],
+  }
+}
+
+installServers()
+await runBench({
+  title: 'Listing and running retries',
+  payload: '200 bytes of JSON',
+  durability: 'no commit waits for a disk',
+  packages: ['millrace'],
+  notes: ['The enqueues come from a second connection of the same process, in a run of their own.'],
+  rounds: 5,
+  scenarios: chosen([scenarioOf('Redis'), scenarioOf('PostgreSQL')]),
+})

@@ -1,0 +1,78 @@
+import { type Command, Option } from 'commander'
+import { shellWord } from '../../contract/safe-text.js'
+import { type ChosenRetries, chooseRetries } from '../../diagnosis/retries.js'
+import { when } from '../../diagnosis/words.js'
+import type { Queue } from '../../index.js'
+import { queueVerb, YES } from '../arguments.js'
+import { mayGoOn } from '../confirm.js'
+import { commandLine, flagsOf, type OutputOptions, print, table } from '../output.js'
+import { onQueue } from '../store.js'
+
+interface RetriesOptions extends OutputOptions {
+  readonly url: string
+  readonly error?: string
+  readonly key?: string
+  readonly run?: true
+  readonly giveUp?: true
+  readonly yes?: true
+}
+
+interface Found {
+  readonly queue: string
+  readonly count: number
+  /** `dueAt` is that of the group's next retry, and `id` names one of its messages. */
+  readonly groups: readonly { error: string; count: number; id: string; dueAt: number }[]
+  readonly ungrouped?: number
+}
+
+const RUN = { end: 'ready', verb: 'run', field: 'ran', done: 'made ready' } as const
+const GIVE_UP = { end: 'dead', verb: 'give up', field: 'gaveUp', done: 'given up, and kept as dead letters' } as const
+
+export function addRetries(program: Command): void {
+  queueVerb(program, 'retries', 'show the messages that wait for a retry by error, run them now or give them up')
+    .option('--error <text>', 'only this group, or those whose last error contains this text')
+    .option('--key <key>', 'only those with this key')
+    .addOption(new Option('--run', 'make them ready now').conflicts('giveUp'))
+    .option('--give-up', 'make them dead letters')
+    .option(...YES)
+    .action((url, name, options) => onQueue(url, name, ({ queue }) => retries(queue, { ...options, url })))
+}
+
+/** Prints the selected retries by error. With `--run` or `--give-up`, it then ends exactly these waits. */
+async function retries(queue: Queue, options: RetriesOptions): Promise<void> {
+  const chosen = await chooseRetries(queue, options)
+  const found = describe(queue, chosen)
+  const action = options.run ? RUN : options.giveUp && GIVE_UP
+  if (!action || found.count === 0) return print(found, options, () => textOf(found, options))
+  // JSON output is one document, so it is printed once, with the result.
+  if (!options.json) print(found, options, () => textOf(found, options))
+  if (!(await mayGoOn(`${action.verb} ${found.count} of the retries of ${shellWord(queue.name)}`, options))) return
+  const changed = await chosen.end(action.end)
+  const gone = changed < found.count ? ` The waits of the other ${found.count - changed} had ended meanwhile.` : ''
+  print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}`)
+}
+
+function describe(queue: Queue, { groups: all }: ChosenRetries): Found {
+  const { groups: largest, ...ungrouped } = all.largest()
+  const groups = largest.map(({ line, error, count, newest, firstDeadAt }) => {
+    return { error: line ?? error, count, id: newest, dueAt: firstDeadAt }
+  })
+  return { queue: queue.name, count: all.count, groups, ...ungrouped }
+}
+
+function textOf({ queue, count, groups, ungrouped }: Found, options: RetriesOptions): string {
+  const { url, error, key } = options
+  if (count === 0) return `No ${(error ?? key) === undefined ? '' : 'such '}message waits for a retry.`
+  const rows = groups.map((group) => [group.count, when(group.dueAt), shellWord(group.id), group.error])
+  const next = [
+    `Next: look at one: ${commandLine('why', url, [queue, groups[0]?.id ?? ''])}`,
+    `Or, after the fix, run them now: ${commandLine('retries', url, [queue], [...flagsOf({ error, key }), '--run'])}`,
+  ]
+  const parts = [
+    `Retries: ${count}`,
+    table(['COUNT', 'NEXT', 'AN ID', 'LAST ERROR'], rows),
+    ungrouped && `${ungrouped} more have other errors: select them with --error.`,
+    !options.run && !options.giveUp && next.join('\n'),
+  ]
+  return parts.filter(Boolean).join('\n\n')
+}

@@ -1,0 +1,27 @@
+/**
+ * The operations of `lua/lifecycle/retries.lua`.
+ */
+import type { Paged, RetryEnd, RetryPage, SeenRetry, StoredMessage } from '../../../contract/driver.js'
+import type { ScriptOperation } from './batcher.js'
+import { pageIn, storedMessage } from './listings.js'
+import { generalOperation, list } from './requests.js'
+import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.js'
+
+/** The cursor of a search begins with the instant of its start. */
+const SEARCH_CURSOR = /^(\d+)\/(.*)$/s
+
+export function listRetries({ after = '', limit, isSample }: RetryPage): ScriptOperation<Paged<StoredMessage>> {
+  const [, since, position = after] = SEARCH_CURSOR.exec(after) ?? []
+  const decode = (reply: Reply): Paged<StoredMessage> => {
+    const page = pageIn(reply, (item) => storedMessage(item, 'delayed'))
+    const { since } = fieldsIn(reply)
+    return since && page.next ? { ...page, next: `${numberIn(since)}/${page.next}` } : page
+  }
+  const more = { since: since && Number(since), isSample }
+  return { ...list('list_retries', { after: position, limit }, 'delayed', more), decode, messages: limit }
+}
+
+export function endRetries(seen: readonly SeenRetry[], ending: RetryEnd): ScriptOperation<number> {
+  const decode = (reply: Reply): number => numberIn(fieldIn(reply, 'count'))
+  return { ...generalOperation('end_retries', { seen, ending }), decode, messages: seen.length }
+}

@@ -1,0 +1,104 @@
+/** The finding `failing` on queues that real consumers work on, in virtual time. */
+import { describe, expect, it } from 'vitest'
+import { failKeys } from '../support/diagnosis/failing-keys.js'
+import { frames } from '../support/marbles/handlers.js'
+import { MINUTE, SECOND, scene } from './scene.js'
+
+describe('failing', () => {
+  const fail = ({ id }) => Promise.reject(new Error(id === 'job-4' ? 'out of paper' : `no address for ${id}`))
+
+  it('names the most frequent error of the dead letters, for an hour', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, send, work, codes }) => {
+      await send(4)
+      work(1, fail)
+      await frames(3 * MINUTE)
+      const sentence = '4 messages died in the last hour, the latest 3 min ago. Most often: Error: no address for job-#'
+      const remedy = { action: { verb: 'dead', queue: 'jobs', error: 'Error: no address for job-#' } }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'warning', sentence, remedy }])
+      await frames(60 * MINUTE)
+      expect(await codes()).toEqual([])
+    }))
+
+  it('says that it has read only the latest dead letters, and leads to all of them', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, send, work }) => {
+      await send(40)
+      work(1, fail)
+      await frames(3 * MINUTE)
+      const [{ sentence, remedy }] = await queue.diagnose()
+      expect(sentence).toMatch(/^40 messages are dead.* Most often among the latest 25: /)
+      expect(remedy.action).toEqual({ verb: 'dead', queue: 'jobs' })
+    }))
+
+  it('is an alarm while most messages die', { tags: 'slow' }, () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, work, sendEvery }) => {
+      work(1, fail)
+      void sendEvery(100)
+      await frames(10 * SECOND)
+      const sentence = expect.stringMatching(/^Nearly all calls fail.* 1\d\d messages are dead/)
+      const remedy = { text: expect.stringContaining('requeue the dead letters') }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence, remedy }])
+    }),
+  )
+
+  it('gives the cause of the key with the most messages, and names that key', () =>
+    scene({ perKey: {} }, async ({ queue, send }) => {
+      await failKeys(queue, ['aspen'], 'ECONNREFUSED')
+      await frames(MINUTE)
+      await failKeys(queue, ['maple'], 'HTTP 503')
+      await send(5, { key: 'maple' })
+      const [{ sentence }] = await queue.diagnose()
+      expect(sentence).toMatch(/^2 keys fail: "aspen", "maple"\..* Key "maple" has failed for [^.]*\. Cause: HTTP 503$/)
+    }))
+
+  it('gives no sample of the retries as their total, and says that a pause protects them', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(1, { delayMs: MINUTE / 2 })
+      await send(40)
+      work(1, fail, { retry: { baseMs: MINUTE, jitter: 0 } })
+      await frames(SECOND)
+      await queue.pause()
+      const { sentence, remedy } = (await queue.diagnose()).find(({ code }) => code === 'failing')
+      expect(sentence).toMatch(/^At least 25 messages failed/)
+      expect(remedy.text).toMatch(/^The messages lose no attempt during the pause/)
+    }))
+
+  it('names the error of a poison message behind many reminders, and offers to run its group', () =>
+    scene({}, async ({ queue, send, work }) => {
+      for (let minute = 1; minute <= 30; minute += 1) await send(30, { delayMs: minute * MINUTE })
+      await send(1, { id: 'poison-7' })
+      work(1, (job) => job.id === 'poison-7' && fail(job))
+      await frames(5.5 * MINUTE)
+      const action = { verb: 'run-retries', queue: 'jobs', error: 'Error: no address for poison-#' }
+      const sentence = '1 message failed, and will be tried again. Cause: Error: no address for poison-7'
+      expect(await queue.diagnose()).toMatchObject([{ severity: 'warning', sentence, remedy: { action } }])
+    }))
+
+  it('names the retries also beside a dead letter with another error', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(4)
+      await (await queue.receive()).deadLetter('declined')
+      work(1, fail, { retry: { baseMs: MINUTE } })
+      await frames(SECOND)
+      expect((await queue.diagnose()).map(({ remedy }) => remedy.action.verb)).toEqual(['dead', 'run-retries'])
+    }))
+
+  it('is an alarm in a bad deploy, before any message dies, and needs no pause', { tags: 'slow' }, () =>
+    scene({}, async ({ queue, work, sendEvery }) => {
+      work(1, fail)
+      void sendEvery(100)
+      await frames(10 * SECOND)
+      const [{ severity, sentence, remedy }] = await queue.diagnose()
+      expect([severity, sentence]).toEqual(['alarm', expect.stringMatching(/^Nearly all calls fail.*no address/)])
+      expect([remedy.action.verb, remedy.pauseFirst]).toEqual(['run-retries', undefined])
+    }),
+  )
+
+  it('is found before the first message dies', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(3)
+      work(1, fail, { retry: { baseMs: MINUTE, jitter: 0 } })
+      await frames(SECOND)
+      const sentence = '3 messages failed, and will be tried again. Most often: Error: no address for job-#'
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', sentence }])
+    }))
+})

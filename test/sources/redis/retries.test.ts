@@ -1,0 +1,66 @@
+/** The index of retries, which an earlier release does not keep. */
+import { expect, it } from 'vitest'
+import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
+import { all } from '../../support/workflow/world.js'
+
+const HOUR_MS = 3_600_000
+const [STATE, INDEX] = ['millrace:{q}:queue', 'millrace:{q}:retries']
+
+/** More reminders than one call searches are due before the retry `a`. */
+async function hiddenRetry(options = {}) {
+  const server = await freshServer()
+  const [redis, queue] = [inspect(server), queueOn(backendOn(server), options, 'q')]
+  await queue.enqueue(0, { id: 'a' })
+  await (await queue.receive()).requeue({ delayMs: 2 * HOUR_MS })
+  await queue.enqueueAll(Array.from({ length: 2_500 }, () => ({ payload: 0, delayMs: HOUR_MS })))
+  async function list() {
+    await redis.config('RESETSTAT')
+    const ids = (await all(queue.retries)).map(({ id }) => id)
+    const reads = Number(/cmdstat_hget:calls=(\d+)/.exec(await redis.info('commandstats'))[1])
+    return { ids, hasSearched: reads > 2_500 }
+  }
+  /** Leaves what a failure in a worker of 0.15.0 leaves: no entry, and a session without the dot. */
+  async function failInOldWorker() {
+    const [, answers] = Object.entries(await redis.hgetallBuffer(STATE)).find(([field]) => field.startsWith('a:.'))
+    await redis.multi().del(INDEX).hset(STATE, 'a:old', answers).exec()
+  }
+  return { redis, queue, list, failInOldWorker }
+}
+
+it('lists retries without reading the scheduled messages, and keeps no entry of an ended wait', async () => {
+  const { redis, queue, list } = await hiddenRetry()
+  expect(await list()).toEqual({ ids: ['a'], hasSearched: false })
+  await queue.retries.runAll()
+  await (await queue.receive()).requeue({ delayMs: 1 })
+  await queue.receive()
+  expect(await redis.exists(INDEX)).toBe(0)
+})
+
+it('searches all delayed messages once after a call of an earlier release', async () => {
+  const { redis, list, failInOldWorker } = await hiddenRetry()
+  await failInOldWorker()
+  expect(await list()).toEqual({ ids: ['a'], hasSearched: true })
+  await redis.hdel(STATE, 'a:old')
+  expect(await list()).toEqual({ ids: ['a'], hasSearched: false })
+})
+
+it('remembers the call of an earlier release when it deletes that session', async () => {
+  const { redis, queue, list, failInOldWorker } = await hiddenRetry()
+  await failInOldWorker()
+  await expect.poll(() => queue.stats().then(() => redis.hexists(STATE, 'indexedAt'))).toBe(0)
+  await redis.hdel(STATE, 'a:old')
+  expect((await list()).ids).toEqual(['a'])
+})
+
+it('drops the entry of a retry that an earlier release has ended', async () => {
+  const { redis, queue, list } = await hiddenRetry()
+  const [member, dueAt] = await redis.zrangeBuffer(INDEX, 0, 0, 'WITHSCORES')
+  await queue.cancel('a')
+  await redis.zadd(INDEX, dueAt, member)
+  expect([(await list()).ids, await redis.exists(INDEX)]).toEqual([[], 0])
+})
+
+it('lets the index of an ephemeral queue expire with its other keys', async () => {
+  const { redis } = await hiddenRetry({ ephemeral: true })
+  expect(await redis.pttl(INDEX)).toBeGreaterThan(2 * HOUR_MS)
+})

@@ -38,7 +38,7 @@ describe('batch/push', () => {
     ['{"id": "a"}', 400, 'messages[1] needs either payload or payloadBase64'],
     ['{"payload": 1, "payload": 2}', 400, 'messages[1] has'],
     ['{"payload": {"a": 1, "a": 2}}', 400, 'messages[1].payload has the name'],
-    ['{"payloadBase64": "ew=="}', 400, 'messages[1].payloadBase64 does not fit the codec'],
+    ['{"payloadBase64": "ew=="}', 400, 'messages[1].payloadBase64 is not JSON in UTF-8'],
     ['[]', 400, 'messages[1] must be a JSON object'],
     ['{"payload": "bad"}', 422, 'messages[1].payload does not fit the schema'],
     ['{"payload": "a long text"}', 413, 'messages[1].payload: maxPayloadBytes is 10'],

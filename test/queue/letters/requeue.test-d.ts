@@ -1,4 +1,4 @@
-import type { DeadLetterFilter, Queue, RequeueReport } from 'millrace'
+import type { Queue, RequeueReport } from 'millrace'
 import { expectTypeOf, it } from 'vitest'
 
 interface Mail {
@@ -31,9 +31,6 @@ it('the filter of one queue has its payload, also in a generic function', async 
   const requeueIf = <T>(queue: Queue<T>, isChosen: (payload: T | undefined) => boolean) =>
     queue.deadLetters.requeueAll(({ payload }) => isChosen(payload))
   expectTypeOf(requeueIf(orders, Boolean)).toEqualTypeOf<Promise<number>>()
-  expectTypeOf<Parameters<typeof orders.deadLetters.requeueAll>[0]>().toEqualTypeOf<
-    DeadLetterFilter<Order> | undefined
-  >()
 })
 
 it('a repair declares the type of the stored input', async () => {

@@ -8,7 +8,7 @@ export const CEILINGS = {
   /** The total size of one message's header names and values. Larger headers cause a `LimitError`. @limit A message */
   maxHeaderBytes: 64 * 1024,
   /**
-   * The size of a progress value, which is sent with each lease renewal. For a larger one, `progress()` throws a `LimitError`.
+   * The size of a progress value, which is sent with each lease renewal. The worker drops a larger one, and warns.
    * @limit A message
    */
   maxProgressBytes: 64 * 1024,

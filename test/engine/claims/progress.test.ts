@@ -1,4 +1,4 @@
-import { consume, PayloadError } from 'millrace'
+import { consume } from 'millrace'
 import { aroundEach, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { memoryQueue } from '../../support/queues.js'
@@ -38,13 +38,26 @@ it('a handler that reports a progress of Infinity is acked', async () => {
 })
 
 it.each([
-  ['a bigint', { bytes: 1n }],
-  ['a function', () => 1],
-])('progress throws an error that names it for %s, which JSON.stringify cannot write', async (_, value) => {
-  const { delivery } = await receiveOne()
-  expect(() => delivery.progress(value)).toThrow(PayloadError)
-  expect(() => delivery.progress(value)).toThrow(/^progress/)
-  await delivery.ack()
+  ['a bigint', { bytes: 1n }, 'BigInt'],
+  ['a function', () => 1, 'function'],
+  ['a cycle', ((value) => Object.assign(value, { value }))({}), 'circular'],
+  ['more than 64 KiB', 'x'.repeat(64 * 1024), 'maxProgressBytes'],
+])('a progress with %s is dropped with one warning, and the job goes on', async (_, value, cause) => {
+  const warnings: string[] = []
+  const { queue } = memoryQueue({ maxDeliveries: 1, onWarning: ({ message }) => warnings.push(message) })
+  await queue.enqueue('a', { id: 'a' })
+  const shown: unknown[] = []
+  const working = consume(queue.source({ until: 'empty', maxLeaseMs: 1_500 }), async ({ progress }) => {
+    for (const each of ['first', value, value, value]) {
+      progress(each)
+      await pass(1_000)
+      shown.push((await queue.get('a')).progress)
+    }
+  })
+  await pass(5_000)
+  expect(await working).toMatchObject({ acked: 1, deadLettered: 0 })
+  expect(shown).toEqual(['first', 'first', 'first', 'first'])
+  expect(warnings).toEqual([expect.stringMatching(`progress of message "a".*${cause}`)])
 })
 
 it('advance still refuses NaN, because the next attempt would resume from null', async () => {

@@ -39,6 +39,8 @@ const SHOP: Record<string, readonly [address: string, button?: string]> = {
   overview: [''],
   queue: ['queues/thumbnails'],
   'queue-delayed': ['queues/review-reminders?state=delayed'],
+  'queue-retries': ['queues/labels?state=retries'],
+  'queue-give-up': ['queues/labels?state=retries', 'Give up'],
   'queue-stuck': ['queues/invoices?state=claimed'],
   'queue-search': ['queues/payouts?search=CHF'],
   'queue-finished': ['queues/thumbnails?state=finished'],

@@ -1,5 +1,5 @@
 /**
- * The shop's own record of its messages. It shows at the end whether one was lost.
+ * The shop's own record of its messages. It shows at the end whether one was lost, or handled twice.
  */
 import type { EnqueueOptions, Queue } from 'millrace'
 
@@ -9,6 +9,8 @@ type Explaining = Pick<Queue, 'name' | 'explain'>
 
 export interface Balance {
   readonly handled: number
+  /** How often a handler has finished a message that was handled before. */
+  readonly repeated: number
   readonly waiting: number
   /** Neither handled nor in its queue: purged or cancelled, say. */
   readonly lost: readonly string[]
@@ -17,6 +19,7 @@ export interface Balance {
 export class Ledger {
   readonly #open = new Map<Explaining, Set<string>>()
   #handled = 0
+  #repeated = 0
 
   async send<T>(queue: Queue<T>, payload: T, options: EnqueueOptions & { readonly id: string }): Promise<void> {
     this.#open.set(queue, (this.#open.get(queue) ?? new Set<string>()).add(options.id))
@@ -24,7 +27,9 @@ export class Ledger {
   }
 
   handled(queue: Explaining, id: string): void {
-    if (this.#open.get(queue)?.delete(id)) this.#handled += 1
+    const open = this.#open.get(queue)
+    if (open?.delete(id)) this.#handled += 1
+    else if (open) this.#repeated += 1
   }
 
   async balance(): Promise<Balance> {
@@ -35,6 +40,6 @@ export class Ledger {
         if (KEPT.includes((await queue.explain(id)).state)) waiting += 1
         else lost.push(id)
       }
-    return { handled: this.#handled, waiting, lost }
+    return { handled: this.#handled, repeated: this.#repeated, waiting, lost }
   }
 }

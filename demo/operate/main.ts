@@ -3,7 +3,7 @@
  *
  *     npm run demo:operate
  *
- * Find the shop's five troubles on the dashboard or with the command, and fix them. Each run begins with a new store.
+ * Find the shop's six troubles on the dashboard or with the command, and fix them. Each run begins with a new store.
  */
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -29,11 +29,11 @@ const backend = sqliteBackend(url, { durability: 'normal' })
 const shop = new Shop(backend)
 try {
   await shop.open()
-  console.log(`A small shop has five troubles, and all show within 20 s. Find them, and fix them without losing a message.
+  console.log(`A small shop has six troubles, and all show within 20 s. Find them, and fix them without losing a message.
 
 Two things to know of this shop:
 - It starts workers by its schedules. Where a queue needs one, run the schedule now.
-- It has deployed the fix for its last bug already.
+- It has two bugs. The fix for the payouts is live. To deploy the fix for the labels, run that schedule now.
 
 Beside the shop, three workers have the bad day of examples/bad-day, on the queues "files" and "bad-rows".
 Open "files" to watch their pipeline. Their warnings are in ${warnings}
@@ -46,8 +46,10 @@ Or open the dashboard:
 `)
   await Promise.all([serveStore(backend, { host: '127.0.0.1', port: 0 }, stop.signal), playBadDays(url, stop.signal)])
   await shop.close()
-  const { handled, waiting, lost } = await shop.ledger.balance()
-  console.log(`\n${handled} messages were handled, ${waiting} are still in their queues, and ${lost.length} were lost.`)
+  const { handled, repeated, waiting, lost } = await shop.ledger.balance()
+  console.log(
+    `\n${handled} messages were handled, ${repeated} of them twice. ${waiting} are still in their queues, and ${lost.length} were lost.`,
+  )
   if (lost.length > 0) console.log(`Purged or cancelled: ${lost.slice(0, 10).join(', ')}`)
 } finally {
   await shop.close()

@@ -1,10 +1,11 @@
 /**
- * A small shop with five troubles. Its other queues are healthy, and show what a diagnosis leaves alone.
+ * A small shop with six troubles. Its other queues are healthy, and show what a diagnosis leaves alone.
  */
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Backend, consume, type Delivery, Queue, Topic } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
+import { playBadDeploy } from './bad-deploy.js'
 import { Ledger } from './ledger.js'
 
 interface Order {
@@ -45,6 +46,7 @@ export class Shop {
     await this.#emailsAndThumbnails()
     await this.#invoices()
     await this.#orders()
+    this.#running.push(...(await playBadDeploy(this.backend, this.ledger, this.#stop.signal)))
     await this.#healthyQueues()
   }
 

@@ -9,14 +9,16 @@ import { serve, type Tab, useBrowser } from '../support/page/tab.system.js'
 const { newTab } = useBrowser()
 
 /** Goes up to the last button, and returns it. The view then stays as it is. */
-async function aim(tab: Tab, { view, buttons }: Scene) {
+async function aim(tab: Tab, { view, within, buttons }: Scene) {
+  const place = within ? tab.get('region', within) : tab.page
   const find = async (name: string) =>
-    tab.get('button', name, (await tab.get('dialog').count()) ? tab.get('dialog') : tab.page)
+    tab.get('button', name, (await tab.get('dialog').count()) ? tab.get('dialog') : place)
   await tab.load(view)
   await tab
     .get(
       'button',
       buttons.find((each) => typeof each === 'string'),
+      place,
     )
     .waitFor()
   await tab.press(/Pause live updates/)

@@ -129,6 +129,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     await queue.stats()
     const bodies: Record<string, object> = {
       ids: { all: true },
+      retries: { retries: [] },
       id: { id: 'a' },
       key: { key: 'a' },
       name: { name: 'a' },

@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const WAITING = { interval: 1_000 }
 const BAD_DAY = ['files', 'bad-rows']
 
-it('shows five troubles and a pipeline, and loses no message when they are mended', async () => {
+it('shows six troubles and a pipeline, and loses no message when they are mended', async () => {
   const child = spawn(process.execPath, ['--import', 'tsx', 'demo/operate/main.ts'], { cwd: ROOT })
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''
@@ -38,13 +38,20 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
     thumbnails: 'falling-behind',
     invoices: 'stuck',
     payouts: 'failing',
+    labels: 'failing',
     order: 'failing',
   })
-  const { invoices, payouts, order } = actions
+  const { invoices, payouts, order, labels } = actions
   await call('schedules/shop/run-now', { name: 'start-email-worker' })
   await call('schedules/shop/run-now', { name: 'add-thumbnail-worker' })
   await call('queues/invoices/retry', { id: invoices.id })
   await call('queues/payouts/requeue-dead', { error: payouts.error })
+  const { id: deploy } = await call('schedules/shipping/run-now', { name: 'deploy-label-fix' })
+  await expect
+    .poll(() => call(`queues/releases/explain?id=${encodeURIComponent(deploy)}`))
+    .toMatchObject({ state: 'done' })
+  const waiting = await call(`queues/labels/retries?${new URLSearchParams({ error: labels.error })}`)
+  expect((await call('queues/labels/run-retries', waiting)).count).toBeGreaterThanOrEqual(120)
   await call('workflows/order/retry-run', { id: order.id })
   await call('workflows/order/send', { id: 'order-999', name: 'approval', value: true })
   await expect.poll(troubles, WAITING).toEqual({})
@@ -71,6 +78,8 @@ it('shows five troubles and a pipeline, and loses no message when they are mende
 
   child.kill('SIGINT')
   expect(await once(child, 'close')).toEqual([0, null])
-  expect(output).toMatch(/^[1-9]\d+ messages were handled, \d+ are still in their queues, and 0 were lost\.$/m)
+  expect(output).toMatch(
+    /^[1-9]\d+ messages were handled, 0 of them twice\. \d+ are still in their queues, and 0 were lost\.$/m,
+  )
   expect(existsSync(/sqlite:([^'\n]+)/.exec(output)[1])).toBe(false)
 })

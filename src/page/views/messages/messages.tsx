@@ -15,6 +15,7 @@ import { MESSAGE_STATES } from '../../text/labels.js'
 import type { deadOf } from '../../text/letters.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from './found.js'
+import { Retries } from './retries.js'
 import { MessageTable } from './table.js'
 
 const PAGE_SIZE = 20
@@ -42,7 +43,8 @@ export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }
   const { search, after } = query
   const states = STATES.filter((state) => hasHistory || state !== 'finished')
   const chosen = states.find((state) => state === query['state'])
-  const state = chosen ?? (search ? undefined : 'ready')
+  const showsRetries = query['state'] === 'retries' && !search
+  const state = chosen ?? (search || showsRetries ? undefined : 'ready')
   const inHistory = state === 'finished' ? { state, key: query['key'] } : undefined
   const label = useAbout().hidesPayloads ? 'Search ids and errors' : 'Search payloads and errors'
   const tabs = states.map((each) => ({
@@ -64,6 +66,7 @@ export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }
   }))
   const held = state === 'dead' ? holders : []
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
+  const retries = { href: links.queue(queue, { state: 'retries' }), isCurrent: showsRetries, title: 'Retries' }
   const onSearch = (text: string) => goTo(links.queue(queue, { ...inHistory, search: text }))
   const onKey = (key: string) => goTo(links.queue(queue, { state, key, search }))
   const tools = (
@@ -74,12 +77,14 @@ export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }
   )
   return (
     <Card title="Messages" class="messages" tools={tools}>
-      <Tabs label="States" tabs={search ? [all, ...tabs] : tabs} />
+      <Tabs label="States" tabs={search ? [all, ...tabs] : tabs.toSpliced(states.indexOf('dead'), 0, retries)} />
+      {showsRetries && <Retries queue={queue} />}
       {search ? (
         <Found queue={queue} state={state} text={search} ofKey={inHistory?.key} />
       ) : (
+        state &&
         (held.length === 0 || stats.dead > 0) && (
-          <Page queue={queue} state={state ?? 'ready'} after={after} ofKey={inHistory?.key} />
+          <Page queue={queue} state={state} after={after} ofKey={inHistory?.key} />
         )
       )}
       {held.map((holder) => (

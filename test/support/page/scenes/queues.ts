@@ -47,6 +47,21 @@ async function routedLetters(backend: Backend, ids: string) {
   return { starts: async () => ((await held()) === ids.length ? calls : 'busy'), held, refill }
 }
 
+/** Three messages wait for a retry after one start each. */
+async function waitingRetries(backend: Backend) {
+  const queue = queueOf(backend)
+  const { starts } = worker(queue, fail)
+  const delayed = async () => (await queue.stats()).delayed
+  const refill = async () => {
+    await queue.enqueueAll([...'abc'].map((id) => ({ id, payload: 1, ifExists: 'keepOpen' })))
+    await until('the messages have failed', async () => (await delayed()) === 3)
+  }
+  await refill()
+  const requestOf = (route: string) => async (ask: Ask) =>
+    [`/queues/pay/${route}`, await ask('/queues/pay/retries')] as const
+  return { view: 'queues/pay?state=retries', starts, delayed, refill, requestOf }
+}
+
 export const QUEUE_SCENES: Record<string, (backend: Backend) => Promise<Scene>> = {
   async '"Run now" of a message that then runs'(backend) {
     const queue = queueOf(backend)
@@ -61,6 +76,24 @@ export const QUEUE_SCENES: Record<string, (backend: Backend) => Promise<Scene>> 
     const { starts, reach } = worker(queue, fail)
     await reach(1)
     return { view: MESSAGE, buttons: ['Run now'], request: retryOf('delayed', 'dueAt'), effect: starts, once: 2 }
+  },
+
+  async '"Run now" of a group of retries'(backend) {
+    const { view, starts, requestOf } = await waitingRetries(backend)
+    return {
+      view,
+      within: 'Messages',
+      buttons: ['Run now'],
+      request: requestOf('run-retries'),
+      effect: starts,
+      once: 6,
+    }
+  },
+
+  async '"Give up"'(backend) {
+    const { view, delayed, refill, requestOf } = await waitingRetries(backend)
+    const [buttons, request] = [['Give up', 'Give up 3 messages'], requestOf('give-up-retries')]
+    return { view, buttons, request, effect: delayed, once: 0, refill, spared: 3 }
   },
 
   async '"Retry" of a message that hangs'(backend) {

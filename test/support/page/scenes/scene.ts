@@ -16,6 +16,8 @@ export type Ask = ReturnType<typeof operatorOf>['ask']
 
 export interface Scene {
   readonly view: string
+  /** The card with the buttons, if the view has more of their name. */
+  readonly within?: string
   /** The last one makes the change. A list is a field with its text, or a choice. */
   readonly buttons: readonly (string | readonly [label: string, text?: string])[]
   /** Reads the view, and returns the request of the last button. */

@@ -1,0 +1,74 @@
+/** The messages that wait for a retry, grouped by their last error. */
+import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.js'
+import { confirmGiveUp } from '../../dialogs/confirm.js'
+import { Action } from '../../parts/controls.js'
+import { Empty, Loaded } from '../../parts/states.js'
+import { Text, When } from '../../parts/text.js'
+import { runRetries } from '../../state/retries.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { urlOf } from '../../text/address.js'
+import { count, counted } from '../../text/format.js'
+import { MessageLink } from './table.js'
+
+export function Retries({ queue }: { queue: string }) {
+  const answer = useAnswer<RetryGroups>(urlOf(['queues', queue, 'retry-groups']), 'scan')
+  return (
+    <Loaded answer={answer} isPart>
+      {(_, { groups, ungrouped, count: total, isCut }) => (
+        <>
+          {total === 0 && !isCut && <Empty icon="inbox" title="No message waits for a retry" />}
+          {isCut && (
+            <p class="card-note">
+              The groups count only the {counted(total, 'message')} that are due next. A button reaches the whole group.
+            </p>
+          )}
+          <ul class="groups">
+            {groups.map((group) => (
+              <Group key={group.error} {...{ queue, group, isCut }} />
+            ))}
+          </ul>
+          {ungrouped && <p class="card-note">Rarer errors have {counted(ungrouped, 'more message')}.</p>}
+        </>
+      )}
+    </Loaded>
+  )
+}
+
+function Group({ queue, group, isCut }: { queue: string; group: RetryGroup; isCut: boolean }) {
+  const { error, firstDueAt, lastDueAt, example } = group
+  const isOne = group.count === 1
+  // If a colleague has run the group and it has failed again, it is due later than this view shows.
+  const choice = { error, ...(!isCut && { dueUntil: lastDueAt }) }
+  return (
+    <li>
+      <p class="group-count">
+        {count(group.count)} <span class="hint block">{isOne ? 'retry' : 'retries'}</span>
+      </p>
+      <div class="group-text">
+        <p class="group-error">
+          <Text>{error}</Text>
+        </p>
+        <p class="group-facts">
+          <span>
+            {isOne ? 'Due' : 'First due'} <When at={firstDueAt} />
+          </span>
+          {!isOne && (
+            <span>
+              Last due <When at={lastDueAt} />
+            </span>
+          )}
+        </p>
+        <p class="quote">
+          <span class="zero">{isOne ? 'Message' : 'For example'} </span>
+          <MessageLink queue={queue} id={example.id} /> {example.payload && <Text>{example.payload.text}</Text>}
+        </p>
+      </div>
+      <div class="row">
+        <Action onClick={() => confirmGiveUp(queue, choice)}>Give up</Action>
+        <Action icon="play" look="primary" onClick={() => runRetries(queue, choice)}>
+          Run now
+        </Action>
+      </div>
+    </li>
+  )
+}

@@ -1,0 +1,65 @@
+import type { Queue } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
+import { expectStats, queueOn } from '../../support/queues.js'
+
+const HOUR_MS = 3_600_000
+
+/** The retry `r0` is due first, and a reminder before it. */
+async function fail(queue: Queue, reasons: readonly string[]): Promise<void> {
+  await queue.enqueueAll(reasons.map((_, at) => ({ id: `r${at}`, payload: 'a secret' })))
+  for (const [at, reason] of reasons.entries())
+    await (await queue.receive()).requeue({ delayMs: 2 * HOUR_MS + at * 60_000, reason })
+  await queue.enqueue(0, { delayMs: HOUR_MS })
+}
+
+describe.each(LOCAL_STORES)('on %s', (kind) => {
+  async function setUp(reasons: readonly string[], options = {}) {
+    const backend = storeOf(kind)
+    const queue = queueOn(backend, {}, 'q')
+    await fail(queue, reasons)
+    return { queue, ...operatorOf(backend, options) }
+  }
+
+  it('groups the retries by error, and runs or gives up the listed ones', async () => {
+    const { queue, ask } = await setUp(['no order 1', 'declined', 'no order 2', 'no order 3'])
+    const { groups, ...totals } = await ask('/queues/q/retry-groups')
+    expect([groups, totals]).toMatchObject([
+      [{ error: 'no order #', count: 3, example: { id: 'r3', attempt: 2 } }, { error: 'declined' }],
+      { count: 4, isCut: false },
+    ])
+    const list = (query: object) => ask(`/queues/q/retries?${new URLSearchParams({ ...query })}`)
+    const early = await list({ error: 'no order #', dueUntil: groups[0].lastDueAt - 1 })
+    expect(early.retries.map(({ id }) => id)).toEqual(['r0', 'r2'])
+    expect(await ask('/queues/q/run-retries', early)).toEqual({ count: 2 })
+    expect(await ask('/queues/q/give-up-retries', await list({ error: 'declined' }))).toEqual({ count: 1 })
+    await expectStats(queue, { ready: 2, delayed: 2, dead: 1 })
+    expect(await ask('/queues/q/retry-groups')).toMatchObject({ count: 1 })
+  })
+
+  it('lists more than a thousand in steps', { tags: 'slow' }, async () => {
+    const { ask } = await setUp(times(1_050, () => 'no'))
+    const first = await ask('/queues/q/retries')
+    const last = await ask(`/queues/q/retries?after=${first.after}`)
+    expect([first.retries.length, last.retries.length, last.after]).toEqual([1_000, 50, undefined])
+    expect(await ask('/queues/q/run-retries', { retries: first.retries })).toEqual({ count: 1_000 })
+  })
+
+  it('hides payloads, and the errors that may quote one', async () => {
+    const { ask } = await setUp(['SyntaxError: a secret'], { hidePayloads: true })
+    const answer = await ask('/queues/q/retry-groups')
+    expect(JSON.stringify(answer)).not.toContain('secret')
+    const list = (error: string) => ask(`/queues/q/retries?${new URLSearchParams({ error })}`)
+    expect((await list('SyntaxError: a secret')).retries).toEqual([])
+    expect((await list(answer.groups[0].error)).retries).toHaveLength(1)
+  })
+
+  it.each([[{}], [{ retries: 'r0' }], [{ retries: [null] }], [{ retries: [{ id: 'r0' }] }]])(
+    'refuses %j, and changes nothing',
+    async (body) => {
+      const { queue, call } = await setUp(['no'])
+      expect((await call('/queues/q/give-up-retries', body)).status).toBe(400)
+      await expectStats(queue, { delayed: 2, dead: 0 })
+    },
+  )
+})

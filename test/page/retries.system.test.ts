@@ -1,0 +1,34 @@
+/** After a bad deploy, an operator finds the error on the page, and runs all waiting jobs with one button. */
+import { expect, it } from 'vitest'
+import { queueOf, worker } from '../support/page/scenes/scene.js'
+import { onSqlite } from '../support/page/stores.js'
+import { serve, useBrowser } from '../support/page/tab.system.js'
+
+const { newTab } = useBrowser()
+
+it('the finding names the error among reminders, and a double click on its button finishes each job once', async () => {
+  const { backend, watched } = await onSqlite()
+  const queue = queueOf(backend)
+  await queue.enqueueAll(Array.from({ length: 100 }, () => ({ payload: 0, delayMs: 1_800_000 })))
+  await queue.enqueueAll(Array.from({ length: 1_200 }, (_, payload) => ({ payload })))
+  let isFixed = false
+  const finished: number[] = []
+  const { reach } = worker(queue, ({ payload }) => {
+    if (!isFixed) throw new TypeError(`<b>no address</b> in order ${payload}`)
+    finished.push(payload)
+  })
+  await reach(1_200)
+
+  const tab = await newTab(await serve(watched))
+  await tab.load('')
+  await tab.sees(/TypeError: <b>no address<\/b> in order #/)
+  isFixed = true
+  await tab.get('button', 'Run now').dblclick()
+  await tab.sees('Made 1,200 messages ready.')
+  await reach(2_400)
+  expect([finished.length, new Set(finished).size]).toEqual([1_200, 1_200])
+
+  await tab.load('queues/pay')
+  await tab.get('link', 'Retries').click()
+  await tab.sees('No message waits for a retry')
+})

@@ -38,6 +38,25 @@ it('takes a second click on Pause for no Resume, and a double click for no answe
   expect(await delivery.ack()).toBe('settled')
 })
 
+it('says that nothing has changed when a colleague has removed the queue first', async () => {
+  const { backend, watched } = onSqlite()
+  const queue = new Queue('acme', { backend })
+  await queue.enqueue(1)
+  const address = await serve(watched)
+  const tabs = await Promise.all([newTab(address), newTab(address)])
+  for (const tab of tabs) {
+    tab.expectFaults(/status of 404/)
+    await tab.load('queues/acme')
+    await tab.press('Remove queue')
+    await tab.page.getByLabel('Force').check()
+  }
+  for (const [index, result] of ['“acme” is removed', 'Nothing changed'].entries()) {
+    await tabs[index].get('button', 'Remove queue', tabs[index].get('dialog')).dblclick()
+    await tabs[index].lists(tabs[index].page.locator('.notice'), [expect.stringContaining(result)])
+  }
+  expect(await backend.queues()).toEqual([])
+})
+
 it('finds a pasted id with blanks, and lists the exact id first', async () => {
   const { backend, watched } = onSqlite()
   await outage(backend, { 'order-1': 'down', 'order-10': 'down' })
@@ -94,7 +113,7 @@ it('keeps its key when an old link is opened, and takes the key of a new link', 
   await tab.row('orders').waitFor()
 })
 
-it('shows each tab, and the cause of a failed run, on a phone', async () => {
+it('shows each tab, and the whole cause of a failed run, on a phone', async () => {
   const { backend, watched } = onSqlite()
   await outage(backend, { a: 'the mail server has refused the sender' })
   const tab = await newTab(await serve(watched))

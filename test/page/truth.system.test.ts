@@ -117,6 +117,29 @@ describe('a workflow', () => {
     await tab.sees('wait Paused')
   })
 
+  it('asks again before a second cancel gives up the undos of a blocked run', async () => {
+    const { backend, watched } = onSqlite()
+    const [order, stop] = [new Workflow('order', { backend, onWarning() {} }), new AbortController()]
+    const pay = async (run) => {
+      run.undo('refund', () => {})
+      await run.waitFor('go')
+    }
+    const newer = order.work((run) => run.changed('provider') && pay(run), { signal: stop.signal })
+    await order.start(null, { id: 'a' })
+    await expect.poll(async () => (await order.status('a'))?.steps.length).toBe(1)
+    await Promise.all([stop.abort(), newer])
+    workOn(order, pay)
+    const tab = await open(await serve(watched), 'workflows/order/runs/a')
+    await tab.press('Cancel run')
+    await order.cancel('a')
+    await expect.poll(async () => (await order.status('a'))?.blocked).toBeDefined()
+    await tab.confirm('Cancel run')
+    await tab.get('dialog', 'Give up its undos?').waitFor()
+    expect((await order.status('a'))?.end).toBeUndefined()
+    await tab.confirm('End without undos')
+    await tab.sees('Undo refund failed')
+  })
+
   it('refuses a value for a run whose cancel is stored', async () => {
     const { backend, watched } = onSqlite()
     const { order, stop } = shop(backend)

@@ -78,7 +78,7 @@ export function Instant(props: { at: number; from?: number }) {
   return (
     <>
       <When {...props} />
-      <span class="hint block">{dateAndTime(props.at)}</span>
+      <span class="hint block wraps">{dateAndTime(props.at)}</span>
     </>
   )
 }

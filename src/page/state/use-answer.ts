@@ -56,8 +56,9 @@ export function useAnswer<T>(url: string, mode: 'live' | 'scan' | 'once' = 'live
   const reading = last.source === source ? last : { source }
   useTally(outages, reading.error?.isOutage === true)
   useTally(staleAnswers, reading.isStale === true)
-  const { data: steady } = useSteady(reading)
-  return steady === undefined ? reading : { ...reading, steady }
+  // The note of a stale answer would move the rows too. The top bar says it at once.
+  const { data: steady, isStale = false } = useSteady(reading)
+  return steady === undefined ? reading : { ...reading, steady, isStale }
 }
 
 async function load<T>(url: string, signal: AbortSignal, timeoutMs: number): Promise<Answer<T>> {

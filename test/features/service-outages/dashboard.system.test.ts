@@ -39,6 +39,7 @@ it('shows one banner whose error is text, hides what the error quotes, and lets 
 
   await tab.go('queues/orders')
   await tab.press('Retry message')
+  await tab.confirm('Abort and run again')
   await expect.poll(() => counts.embedded).toBe(2)
 
   await tab.go('queues/orders/messages/a')

@@ -2,7 +2,7 @@ import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { refusal } from '../../support/http/client.js'
-import { bury, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
+import { bury, killAll, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { tick } from '../../support/wait.js'
 
@@ -50,6 +50,24 @@ describe('requests for the same scan', () => {
     read.release()
     expect([(await before).total, (await ask('/queues/q/dead-groups')).total]).toEqual([1, 0])
   })
+
+  it('keep a costly answer, and mark it as stale once its own counts have changed', () =>
+    onFakeClock(async () => {
+      const { backend, queue, ask, callsOf } = setUp()
+      await bury(queue, ['a'])
+      const read = backend.inject({ verb: 'deadLetters', kind: 'hold-reply' })
+      const first = ask('/queues/q/dead-groups')
+      await read.reached.then(() => pass(1_000))
+      read.release()
+      await first.then(() => pass(3_000))
+      await queue.enqueue('b')
+      expect(await ask('/queues/q/dead-groups')).not.toHaveProperty('staleFrom')
+      await killAll(queue)
+      expect(await ask('/queues/q/dead-groups')).toMatchObject({ total: 1, staleFrom: expect.any(Number) })
+      expect(callsOf('deadLetters')).toBe(1)
+      await pass(10_000)
+      expect(await ask('/queues/q/dead-groups')).toEqual({ groups: expect.anything(), searched: 2, total: 2 })
+    }))
 
   it('do not get the failure of an earlier one', async () => {
     const { backend, queue, ask, call } = setUp()

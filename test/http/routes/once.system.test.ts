@@ -1,8 +1,9 @@
 /** The request behind each button takes effect once: beside a second operator, and when it comes late. */
 import express from 'express'
 import type { Backend } from 'millrace'
-import { describe, expect, it } from 'vitest'
-import { listening, opened } from '../../support/http/mounted/mounts.js'
+import { dashboard } from 'millrace/http'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { listening } from '../../support/http/mounted/mounts.js'
 import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
 import { OTHER_SCENES } from '../../support/page/scenes/others.js'
 import { QUEUE_SCENES } from '../../support/page/scenes/queues.js'
@@ -20,7 +21,9 @@ function onMemory() {
 }
 
 async function inExpress(backend: Backend) {
-  const url = await listening(express().use('/ops', opened({ backend }).ops.listener))
+  const ops = dashboard({ backend, authorize: () => true })
+  onTestFinished(ops.close)
+  const url = await listening(express().use('/ops', ops.listener))
   return async (path: string, body?: object) => {
     const response = await fetch(`${url}/ops${path}`, body && { method: 'POST', body: JSON.stringify(body) })
     expect(response.status).toBe(200)

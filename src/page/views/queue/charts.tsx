@@ -19,11 +19,11 @@ const AGES: Scale = {
 }
 
 /** The last hour, or the time since the server began to take samples. */
-export function Charts({ series }: Pick<QueueHistory, 'series'>) {
+export function Charts({ series, routed }: Pick<QueueHistory, 'series' | 'routed'>) {
   const depth = [
     { title: 'Ready', look: 'ready', values: series.ready },
     { title: 'Delayed', look: 'delayed', values: series.delayed, isDashed: true },
-    { title: 'Dead', look: 'dead', values: series.dead },
+    { title: routed ? 'Dead here' : 'Dead', look: 'dead', values: series.dead },
   ]
   const age = [{ title: 'Oldest ready message', look: 'ready', values: series.oldestMs }]
   const successes = series.finishes.map((finishes, index) => finishes && finishes - (series.deaths[index] ?? 0))

@@ -65,7 +65,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             {steady.failingKeys && (
               <FailingKeys queue={queue} list={steady.failingKeys} canProbe={!!steady.settings.perKey} />
             )}
-            <Charts series={history.series} />
+            <Charts {...history} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
               <Settings settings={history.settings} trimmed={history.stats.trimmedTotal} />

@@ -1,0 +1,63 @@
+/** The command offers only what is safe to paste, and says only what is so. */
+import { Outage } from 'millrace'
+import { Workflow } from 'millrace/workflow'
+import { expect, it } from 'vitest'
+import { millrace, openStore, paste } from '../support/cli/in-process.js'
+import { failKeys } from '../support/diagnosis/failing-keys.js'
+import { refuseOrders } from '../support/diagnosis/routed.js'
+import { shop, workOn } from '../support/diagnosis/shop.js'
+import { until } from '../support/wait.js'
+
+const untilWaiting = (order: Workflow) => until('it waits', async () => (await order.status('a'))?.steps.length === 1)
+
+it('why names each value of a receive and chooses none, and timeline shows which has arrived', async () => {
+  const { url, backend } = await openStore()
+  const order = workOn(new Workflow('order', { backend }), (run) => run.receive(['approve', 'reject']))
+  await order.start(null, { id: 'a' })
+  await untilWaiting(order)
+  expect((await millrace('why', url, 'order', 'a')).out).toMatch(
+    /one of the values approve, reject.* order a NAME JSON\n$/s,
+  )
+  await millrace('post', url, 'order', 'a', 'reject', '"too dear"')
+  await order.outcome('a')
+  expect((await millrace('timeline', url, 'order', 'a')).out).toContain('reject: "too dear"')
+})
+
+it('send says that a run with a cancel request will not use the value', async () => {
+  const { url, backend } = await openStore()
+  const { order, stop } = shop(backend)
+  await order.start('wait', { id: 'a' })
+  await untilWaiting(order).then(stop)
+  await order.cancel('a')
+  expect((await millrace('send', url, 'order', 'a', 'approval', 'true')).out).toContain('will not use the value')
+})
+
+it('the line that ends the waits of a key leaves a pause that came later', async () => {
+  const { url, queue } = await openStore({ perKey: {} })
+  await failKeys(queue, ['acme'], 'down')
+  const [{ id }] = (await queue.peekPage({ state: 'ready' })).items
+  const { out } = await millrace('why', url, 'q', id)
+  await queue.pause({ key: 'acme' })
+  expect(await paste(out)).toMatchObject({ code: 0, out: 'The waits of key acme of q are over.\n' })
+  expect([await queue.stats(), await queue.explain(id)]).toMatchObject([{ delayed: 0 }, { state: 'paused' }])
+})
+
+it('resume --keep-pause ends the waits of a workflow, and leaves its pause', async () => {
+  const { url, backend } = await openStore()
+  const order = workOn(new Workflow('order', { backend, onWarning() {} }), (run) =>
+    run.do('save', () => Promise.reject(new Outage('down')), { outlastOutages: true }),
+  )
+  await order.start(null, { id: 'a' })
+  await until('it waits', async () => (await order.status('a'))?.outage !== undefined)
+  await order.pause()
+  expect(await millrace('resume', url, 'order', '--keep-pause')).toMatchObject({ code: 0 })
+  expect(await order.isPaused()).toBe(true)
+})
+
+it('why says that a routed letter is gone after its purge', async () => {
+  const { url, backend } = await openStore()
+  const { refused } = await refuseOrders(backend, ['late'])
+  expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('send it back')
+  await refused.purge()
+  expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('Its dead letter is no longer in refused.')
+})

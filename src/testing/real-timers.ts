@@ -1,5 +1,5 @@
 /**
- * Notices that a marble test sets a timer of Node, for which virtual time does not wait.
+ * Notices that a marble test sets a real timer, for which virtual time does not wait.
  */
 
 /** Kept here, because a test runner may replace it with a fake. */
@@ -9,8 +9,8 @@ const { nextTick } = process
 const MAX_LOOKS = 1_000
 
 const HINT =
-  'The likely cause is a real timer that the test has started, such as setTimeout or the delay of abort-controller-x. ' +
-  'Virtual time does not wait for those. In a test, wait with the timer or the delay of RxJS.'
+  'The likely cause is a real timer that the test has started: a setInterval, or a setTimeout that a module has put into a variable ' +
+  'before the test. Virtual time does not wait for those.'
 
 export class RealTimers {
   #isFound = false

@@ -1,4 +1,4 @@
-import { delay as realDelay } from 'abort-controller-x'
+import { promisify } from 'node:util'
 import { batch, consume, type Delivery, drain, mergeMap, pipe, Queue, retryLater } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -6,6 +6,9 @@ import { defer, delay, firstValueFrom, interval, merge, NEVER, of, take, throwEr
 import { describe, expect, it } from 'vitest'
 import { takes } from '../support/marbles/handlers.js'
 import { tick } from '../support/wait.js'
+
+/** Taken before the tests, so it stays real. */
+const realSleep = promisify(setTimeout)
 
 describe('a marble test', () => {
   it('begins at the instant startAt, and still counts its frames from 0', () =>
@@ -187,7 +190,7 @@ describe('a marble test that fails', () => {
   it('names a real timer as the likely cause of a missing result', async () => {
     const test = marbles(({ testQueue, expectObservable, expectSubscriptions }) => {
       const queue = testQueue('-a')
-      const work = ({ signal }: Delivery<string>) => realDelay(signal, 3_600_000)
+      const work = ({ signal }: Delivery<string>) => realSleep(3_600_000, undefined, { signal })
       expectSubscriptions(queue.claimsOf('a')).toBe('-^--!')
       expectObservable(pipe(queue.source(), mergeMap(work, 1)), '^-----!').toBe('----a')
     })

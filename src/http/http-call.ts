@@ -164,7 +164,7 @@ export class HttpCall {
     if (this.#heartbeat) transport.end(formatEvent('end', body))
     // A listing has begun. The client must not take its first part for the whole.
     else if (transport.hasBegun) transport.cut()
-    else if (isPassing && this.#isEventSource) {
+    else if (isPassing && this.isEventSource) {
       // An `EventSource` connects again after the end of a stream, but never after another status than 200.
       this.beginEvents()
       transport.end(Buffer.from(`retry: ${RETRY_AFTER_SECONDS * 1_000}\n${formatEvent('reconnecting', body)}`))
@@ -174,7 +174,8 @@ export class HttpCall {
     }
   }
 
-  get #isEventSource(): boolean {
+  /** An `EventSource` hides the status of a response from its page. */
+  get isEventSource(): boolean {
     return this.isForEvents && Boolean(this.transport.headers['accept']?.includes('text/event-stream'))
   }
 }

@@ -1,7 +1,7 @@
-import { InvalidOptionError, json, Topic } from 'millrace'
+import { BackendUnavailableError, consume, InvalidOptionError, json, Topic } from 'millrace'
 import { messageEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { memoryQueue } from '../support/queues.js'
 import { tick, until } from '../support/wait.js'
@@ -49,7 +49,79 @@ it('sends each status without the payload, and stops the client after the end', 
 it('sends the end to a client that comes late', async () => {
   const { queue, get } = await startVideos()
   await (await queue.receive()).deadLetter('out of ink')
-  expect(eventsIn(await (await get('a')).text())).toMatchObject([{ state: 'dead', reason: 'out of ink' }])
+  expect(eventsIn(await (await get('a')).text())).toMatchObject([{ state: 'dead' }])
+})
+
+it('sends no error of the handler, also not that of a retry or of a result', async () => {
+  const { queue, get } = await startVideos({ onWarning() {} })
+  await (await queue.receive()).requeue({ reason: 'psql postgres://app:hunter2@db' })
+  const reader = (await get('a')).body.getReader()
+  const retried = Buffer.from((await reader.read()).value).toString()
+  await reader.cancel()
+  await (await queue.receive()).deadLetter('psql postgres://app:hunter2@db')
+  const dead = await (await get('a')).text()
+  await queue.enqueue('', { id: 'b' })
+  await consume(queue.source({ until: 'empty' }), () => ({ hunter2: new Map() }), { storeResult: true })
+  const unstored = await (await get('b')).text()
+
+  expect(eventsIn(retried + dead + unstored)).toMatchObject([
+    { state: 'ready', attempts: 1 },
+    { state: 'dead', attempts: 2 },
+    { state: 'done', resultError: 'the result is not available' },
+  ])
+  expect(retried + dead + unstored).not.toContain('hunter2')
+})
+
+describe.each([undefined, { ...json(), name: 'own' }])('with a history, and the resultCodec %o', (resultCodec) => {
+  it.each([
+    { storeResult: undefined, sent: undefined },
+    { storeResult: true, sent: 'token' },
+  ])('sends the result $sent for storeResult: $storeResult', async ({ storeResult, sent }) => {
+    const { queue, get } = await startVideos({ history: {}, resultCodec })
+    await consume(queue.source({ until: 'empty' }), () => 'token', { storeResult })
+
+    expect(eventsIn(await (await get('a')).text()).map(({ state, result }) => [state, result])).toEqual([
+      ['done', sent],
+    ])
+    expect(await queue.get('a')).toMatchObject({ result: 'token' })
+  })
+})
+
+it("does not send the store's address in an outage", () =>
+  onFakeClock(async () => {
+    const { backend, get } = await startVideos({ onWarning() {} })
+    const error = new BackendUnavailableError('connect ECONNREFUSED db.internal:6379')
+    backend.inject({ verb: '*', kind: 'fail-request', error, times: Number.POSITIVE_INFINITY })
+    for (const init of [undefined, AS_EVENT_SOURCE]) {
+      const text = await (await get('a', init)).text()
+      expect(text).toContain('ERR_MILLRACE_BACKEND_UNAVAILABLE')
+      expect(text).not.toContain('db.internal')
+    }
+  }))
+
+it('ends with the state unknown for a purged message, and tells an EventSource of an unknown id', () =>
+  onFakeClock(async () => {
+    const { queue, get } = await startVideos()
+    const reading = (await get('a')).text()
+    await queue.purge()
+    const unknown = { eventId: 'end', id: 'a', state: 'unknown' }
+
+    expect(eventsIn(await reading)).toMatchObject([{ state: 'ready' }, unknown])
+    expect(eventsIn(await (await get('a', AS_EVENT_SOURCE)).text())).toEqual([unknown])
+  }))
+
+it('decodes no payload, and decodes a result once for 300 browsers', async () => {
+  const [ofPayloads, ofResults] = [vi.fn(json().decode), vi.fn(json().decode)]
+  const codecOf = (decode) => ({ ...json(), name: 'own', decode })
+  const { queue, get } = await startVideos({ codec: codecOf(ofPayloads), resultCodec: codecOf(ofResults), history: {} })
+  await (await queue.receive()).ack('talk.mp4')
+  ofPayloads.mockClear()
+  const texts = await Promise.all(Array.from({ length: 300 }, async () => (await get('a')).text()))
+
+  expect(texts.filter((text) => text.includes('talk.mp4'))).toHaveLength(300)
+  expect(ofPayloads).not.toHaveBeenCalled()
+  // The first browser does not wait for the others.
+  expect(ofResults.mock.calls.length).toBeLessThanOrEqual(2)
 })
 
 it('sends the end although JSON cannot hold the result', async () => {
@@ -57,7 +129,7 @@ it('sends the end although JSON cannot hold the result', async () => {
   const { queue, get } = await startVideos({ resultCodec })
   await (await queue.receive()).ack(7n)
   expect(eventsIn(await (await get('a')).text())).toMatchObject([
-    { eventId: 'end', state: 'done', resultError: expect.stringContaining('BigInt') },
+    { eventId: 'end', state: 'done', resultError: 'the result is not available' },
   ])
 })
 

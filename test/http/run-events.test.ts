@@ -97,3 +97,20 @@ it("refuses a queue, Node's request, and a bad limit", async () => {
   await expect(runEvents(agent, 'r', { url: '/', headers: {} })).rejects.toThrow(InvalidOptionError)
   await expect(runEvents(agent, 'r', new Request('http://localhost/'), { maxWaiters: 0 })).rejects.toThrow('maxWaiters')
 })
+
+it('runEvents sends no error of a closure, but the dashboard does', async () => {
+  const { agent, route, runEvents } = await startAgent()
+  await agent.send('r', 'approval', 'yes')
+  const [forOperator, forUser] = await Promise.all([route, runEvents].map(async ({ get }) => eventsOf(await get('r'))))
+
+  expect(forOperator[1]).toMatchObject({ type: 'attempt-ended', reason: expect.stringContaining('sesame') })
+  expect(forUser[1]).toEqual({ ...forOperator[1], reason: undefined })
+})
+
+it('runEvents tells an EventSource of an unknown run, and then stops it', async () => {
+  const { get } = (await startAgent()).runEvents
+  const response = await get('typo', { headers: { accept: 'text/event-stream' } })
+
+  expect(await response.text()).toBe('id: end\ndata: {"type":"run-ended","state":"unknown"}\n\n')
+  expect((await get('typo', withLastId('end'))).status).toBe(204)
+})

@@ -158,9 +158,9 @@ describe('queue.watch', () => {
     expect(first.states()).toEqual(['ready', 'cancelled'])
   })
 
-  it('completes without a value for an unknown id', async () => {
+  it('emits the state unknown for an unknown id', async () => {
     const { web } = await twoProcesses()
-    expect(await lastValueFrom(web.watch('typo').pipe(toArray()))).toEqual([])
+    expect(await lastValueFrom(web.watch('typo').pipe(toArray()))).toEqual([{ id: 'typo', state: 'unknown' }])
   })
 
   it('invents no end for a message that the queue forgets', () =>
@@ -171,7 +171,17 @@ describe('queue.watch', () => {
       await pass(1_000)
       await delivery.ack()
 
-      expect({ ended: await ended, states: states() }).toEqual({ ended: 'complete', states: ['claimed'] })
+      expect({ ended: await ended, states: states() }).toEqual({ ended: 'complete', states: ['claimed', 'unknown'] })
+    }))
+
+  it('ends with the state unknown for a purged message', () =>
+    onFakeClock(async () => {
+      const { web, worker } = await twoProcesses()
+      const { states, ended } = follow(web.watch('a'))
+      await pass(1_000)
+      await worker.purge()
+
+      expect({ ended: await ended, states: states() }).toEqual({ ended: 'complete', states: ['ready', 'unknown'] })
     }))
 
   it("waits for as long as the codec's key service asks", () =>
@@ -196,6 +206,21 @@ describe('queue.watch', () => {
       await worker.cancel('a')
 
       expect(decode).toHaveBeenCalledTimes(1)
+    }))
+
+  it('keeps the payload in each status, also of a newer version under the same id', () =>
+    onFakeClock(async () => {
+      const { web, worker } = await twoProcesses()
+      const { seen } = follow(web.watch('a'))
+      await pass(1_000)
+      await worker.enqueue('recut.mov', { id: 'a', ifExists: 'replace' })
+      const delivery = await worker.receive()
+      await pass(1_000)
+      delivery.progress(1)
+      await pass(1_000)
+      await delivery.ack()
+
+      expect(seen.slice(0, 3).map(({ payload }) => payload)).toEqual(['talk.mov', 'recut.mov', 'recut.mov'])
     }))
 
   it('plays in a marble test', () =>

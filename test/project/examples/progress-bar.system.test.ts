@@ -31,7 +31,7 @@ const [server, worker] = await allBundled([
   edited('worker.mts', 'const rows', 'signal.onabort = () => console.log(signal.reason.constructor.name)\nconst rows'),
 ])
 
-it('the page shows the progress across a restart of the server, its button aborts the handler, and it stops at the end', async (test) => {
+it('an open page lets the server stop, shows the progress across a restart, and stops at the end. Its button aborts the handler', async (test) => {
   const start = (program: string) => new ProcessGroup(test, [process.execPath, STEADY, program], { cwd })
   const [firstServer, working] = [start(server), start(worker)]
   const browser = await launchChromium()
@@ -48,7 +48,7 @@ it('the page shows the progress across a restart of the server, its button abort
   await upload(100_000)
   await until('the bar moves', async () => (await share()) > 0)
 
-  firstServer.signalAll('SIGKILL')
+  firstServer.signalAll('SIGTERM')
   await firstServer.ended
   const reconnected = tab.waitForResponse(/uploads\/./)
   await start(server).hear(/listening/)
@@ -64,4 +64,22 @@ it('the page shows the progress across a restart of the server, its button abort
   await untilLabel('imported 3 rows')
   expect(await share()).toBe(1)
   await tab.waitForResponse((response) => response.status() === 204)
+})
+
+it('the button cancels although six tabs have an open stream', async (test) => {
+  await new ProcessGroup(test, [process.execPath, STEADY, server], { cwd }).hear(/listening/)
+  const browser = await launchChromium()
+  test.onTestFinished(() => browser.close())
+  const profile = await browser.newContext()
+  profile.setDefaultTimeout(HANG_MS)
+  for (let count = 0; count < 6; count += 1) {
+    const tab = await profile.newPage()
+    await tab.goto(`http://127.0.0.1:${port}`)
+    await tab.setInputFiles('#file', { name: 'rows.csv', mimeType: 'text/csv', buffer: Buffer.from('row') })
+    await tab.getByRole('status').getByText('ready').waitFor()
+  }
+
+  const [first] = profile.pages()
+  await first.getByRole('button', { name: 'Cancel' }).click()
+  await first.getByRole('status').getByText('cancelled').waitFor()
 })

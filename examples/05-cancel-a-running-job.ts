@@ -19,7 +19,6 @@ async function convert(name: string, signal: AbortSignal): Promise<void> {
 
 const stop = new AbortController()
 const worker = videos.runWorker(({ payload, signal }) => convert(payload, signal), {
-  afterAbort: 'discard',
   signal: stop.signal,
 })
 console.log(await videos.outcome('video-1'), await videos.outcome('video-2'))

@@ -28,7 +28,7 @@ const app = new Hono()
 
 const address = { hostname: '127.0.0.1', port: Number(process.env['PORT'] ?? 3000) }
 const server = serve({ fetch: app.fetch, ...address }, ({ port }) => console.log(`http://127.0.0.1:${port}`)) as Server
-await trips.runWorker(agent, { afterAbort: 'discard', blockWhen: (error) => error instanceof TypeError })
+await trips.runWorker(agent, { blockWhen: (error) => error instanceof TypeError })
 // The streams of open runs would keep the process alive. Their browsers resume them at the next server.
 server.close().closeAllConnections()
 await trips.close()

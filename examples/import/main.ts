@@ -45,6 +45,9 @@ if ((await uploads.explain(id)).state === 'done') console.log('This file was imp
 
 await runWorker(importCustomers(uploads.source({ until: 'idle' }), badRows, save, tell), {
   onFailure: ({ next, error }) => next === 'retry' && console.error(`The import will try again: ${error}`),
+}).catch((error) => {
+  // After Ctrl-C, the lines below say how far the import has come.
+  if (error.name !== 'AbortError') throw error
 })
 
 const end = await uploads.explain(id)

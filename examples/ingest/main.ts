@@ -22,6 +22,10 @@ await documents.enqueueAll(
 await runWorker(ingest(documents.source({ until: 'idle' }), api.url, index, backend), {
   onReport: (report) => console.error(`${drawReport(report)}\n`),
   reportEveryMs: 2_000,
+}).catch((error) => {
+  if (error.name !== 'AbortError') throw error
+  console.error(error.message)
+  process.exitCode = 1
 })
 api.close()
 console.log(`${index.count('marks')} documents are marked, and ${index.count('chunks')} chunks are saved.`)

@@ -16,7 +16,8 @@ import { ProcessSignals } from './shutdown/process-signals.js'
  * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's default
  * exit on a signal for the rest of the process, so close your servers when the workers have ended.
  *
- * For a loop or a subscriber, pass the result to the source, which then ends without an error. In a `merge`, pass it to each source.
+ * For a loop or a subscriber, pass the result to the source, which then ends without an error, unless it has an `until`.
+ * In a `merge`, pass it to each source.
  *
  * @example
  * ```ts

@@ -29,7 +29,7 @@ async function stopped({ handlerMs, options = {}, stops }: Stop) {
     queue.acks.subscribe(note('acked'))
     queue.released.subscribe(note('released'))
     const source = queue.source(options)
-    pipe(source, mergeMap(work, 1)).subscribe()
+    pipe(source, mergeMap(work, 1, { afterAbort: 'keep' })).subscribe()
     const stopping = Object.entries(stops).map(async ([frame, bounds]) => {
       await frames(Number(frame))
       results.push(await source.stop(bounds))

@@ -3,6 +3,7 @@ import { consume, flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, re
 import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
+import { expectUnfinished } from '../support/unfinished.js'
 
 const latencies = { enqueue: '-s-r', claim: '-s-r', settle: '-s-r' }
 
@@ -150,7 +151,7 @@ describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
         const { queue, to, flow } = await setUp(helpers, { limits: { maxLength: 4 } })
         const failures: unknown[] = []
         const options = { waitForRoom, signal: stopAt(700), drainMs: 100, onFailure: (each) => failures.push(each) }
-        expect(await Promise.race([toQueue(flow, to, options), wait(820)])).toMatchObject({ stopped: true })
+        await expectUnfinished(Promise.race([toQueue(flow, to, options), wait(820)]))
         expect(await queue.stats()).toMatchObject({ claimed: 0, dead: 0, ready: kind === 'parts' ? 2 : 8 })
         expect(failures).toEqual([])
       }))

@@ -1,4 +1,5 @@
 /** The sizes and the instants of the calls with which `toQueue` stores the parts of one message. */
+import { catchAbortError } from 'abort-controller-x'
 import { flatMapPayload, Queue, toQueue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -31,7 +32,7 @@ async function move(
     const rows = new Queue('rows', { backend: intercepted({ enqueue, stats, usedBytes: stats }, store), limits })
     await before?.(new Queue('rows', { backend: store, limits }))
     const parts = queue.source({ until: 'empty' }).pipe(flatMapPayload(() => Array(count).fill(row)))
-    await toQueue(parts, rows, { signal: stopAt(stopMs), ...quiet, ...options })
+    await toQueue(parts, rows, { signal: stopAt(stopMs), ...quiet, ...options }).catch(catchAbortError)
     seen.endedAt = helpers.scheduler.now()
   })
   return seen

@@ -12,7 +12,7 @@ it.each([
   { sink: 'idle', source: 'empty', delayMs: 50, acked: 1, warnings: [] },
   { sink: 'empty', source: 'idle', delayMs: 50, acked: 0, warnings: [] },
   { sink: undefined, source: undefined, delayMs: 50, acked: 0, warnings: [] },
-  { sink: undefined, source: 'idle', delayMs: 50, acked: 0, warnings: ['MILLRACE_STALLED'] },
+  { sink: undefined, source: 'idle', delayMs: 50, acked: 1, warnings: [] },
   { sink: undefined, source: 'idle', delayMs: 0, acked: 1, warnings: [] },
 ])('drain until $sink of a source until $source acks $acked retry after $delayMs ms', (each) =>
   marbles(async (helpers) => {

@@ -55,7 +55,10 @@ it.each([
     const onWarning = ignoreWarnings([ignored], ({ code, message }) => left.add(`${code} ${message}`))
     const [forgotten, repeated] = ['a', 'b'].map((id) => helpers.testQueue(id, undefined, { onWarning }))
     const stage = mapPayload((n) => n, { concurrency: 1 })
-    const flows = [forgotten.source(), pipe(repeated.source(), stage, failing(new RetryAfter(200_000)))]
+    const flows = [
+      forgotten.source(),
+      pipe(repeated.source(), stage, failing(new RetryAfter(5_000, { inPlace: false }))),
+    ]
     await Promise.all(flows.map((flow) => run(flow, { signal: stopAt(100_000), graceMs: 0 })))
     expect([...left]).toEqual(expected.map((text) => expect.stringMatching(text)))
   }),

@@ -13,6 +13,7 @@ import {
 } from 'millrace'
 import { expect, it } from 'vitest'
 import { filled, queueOn } from '../support/queues.js'
+import { expectUnfinished } from '../support/unfinished.js'
 
 const refuse = () => Promise.reject(new Error('refused'))
 const noRetry = deadLetter({ when: () => true })
@@ -71,7 +72,9 @@ it('a failure in an outage has it too', async () => {
     (await filled('a')).source,
     mergeMap(() => Promise.reject(new Outage()), 1),
   )
-  await runWorker(flow, { handleSignals: false, signal: stop.signal, onFailure: (failure) => stop.abort(failure) })
+  await expectUnfinished(
+    runWorker(flow, { handleSignals: false, signal: stop.signal, onFailure: (failure) => stop.abort(failure) }),
+  )
   expect(stop.signal.reason).toMatchObject({ payload: 'a', outage: {} })
 })
 

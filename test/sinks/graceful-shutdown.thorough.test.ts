@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { allBundled, bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 
-const [program, loops] = await allBundled([
+const [program, loops, besideWorker] = await allBundled([
   new URL('children/shutdown.ts', import.meta.url),
   new URL('children/graceful-loops.ts', import.meta.url),
+  new URL('children/loop-beside-worker.ts', import.meta.url),
 ])
 const isSummary = (said: string) => said.startsWith('acked')
 
@@ -33,4 +34,11 @@ it('SIGTERM lets a loop and a subscriber finish their messages, also after an id
   const worker = await stoppingWorker('SIGTERM', loops)
   worker.tell('finish')
   expect(await worker.hear(isSummary)).toBe('acked 2, ready 1, claimed 0')
+})
+
+it('SIGTERM ends a loop beside runWorker, but no source that has its own signal', async () => {
+  const worker = new Child<string>(besideWorker)
+  await worker.hear()
+  worker.process.kill('SIGTERM')
+  expect(await worker.hear(isSummary)).toBe('acked 1, ready 1, claimed 0')
 })

@@ -1,162 +1,143 @@
-/** The payloads, the calls and the answers that the targets of `toQueue` see. */
-import { collect, flatMapPayload, mergeMap, pipe, Queue, toQueue } from 'millrace'
-import { memoryBackend } from 'millrace/memory'
-import { marbles } from 'millrace/testing'
-import { of } from 'rxjs'
-import { describe, expect, it, vi } from 'vitest'
-import { intercepted } from '../support/intercepted.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
-import { listed } from '../support/splits/kit.js'
+/** A message that moves to another queue stays what it is. */
+import { consume, deadLetter, flatMapPayload, mapPayload, mergeMap, pipe, run, toQueue } from 'millrace'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock, pass } from '../support/fake-clock.js'
+import { memoryQueue, queueOn } from '../support/queues.js'
+
+aroundEach(onFakeClock)
 
 const EMPTY = { until: 'empty' } as const
-const rowsOf = (queue, count: number) =>
-  pipe(
-    queue.source(EMPTY),
-    flatMapPayload(() => upTo(count)),
-  )
-const payloadsIn = (queue) =>
-  collect(
-    pipe(
-      queue.source(EMPTY),
-      mergeMap(({ payload }) => payload, 1),
-    ),
-  )
 
-/** A queue that notes the size of each call. `answer` takes the place of the call. */
-function target(answer = (send, _size) => send(), options = {}) {
-  const [sizes, store] = [[] as number[], memoryBackend()]
-  const enqueue = (send, { length }) => sizes.push(length) && answer(send, length)
-  return { sizes, store, to: new Queue('rows', { backend: intercepted({ enqueue }, store), ...options }) }
+const MOVES = {
+  toQueue: (from, to) => toQueue(from.source(EMPTY), to),
+  'toQueue with a list': (from, to) => toQueue(from.source(EMPTY), [to]),
+  'toQueue after a split': (from, to) =>
+    toQueue(
+      pipe(
+        from.source(EMPTY),
+        flatMapPayload((payload) => [payload]),
+      ),
+      to,
+    ),
+  forward: (from, to) => consume(from.source(EMPTY), (delivery) => delivery.forward(to, delivery.payload)),
 }
 
-it('each queue of a list encodes the payload itself if one of them stores no JSON', () =>
-  marbles(async (helpers) => {
-    const codec = { name: 'tagged', encode: (n) => Buffer.from(`#${n}`), decode: (bytes) => `${Buffer.from(bytes)}` }
-    const [{ queue }, queues] = [await numbers(helpers, 1), [target().to, target(undefined, { codec }).to]]
-    await toQueue(queue.source(EMPTY), queues)
-    expect(await Promise.all(queues.map(payloadsIn))).toEqual([[0], ['#0']])
-  }))
+describe.each(Object.entries(MOVES))('%s', (_, move) => {
+  it('keeps the order of a key', async () => {
+    const { queue: from, backend } = memoryQueue<number>()
+    const to = queueOn<number>(backend, { perKey: { concurrency: 1 } })
+    for (const payload of [0, 1, 2, 3, 4, 5]) await from.enqueue(payload, { key: 'account' })
+    await move(from, to)
+    const booked: number[] = []
+    await consume(
+      to.source({ until: 'idle' }),
+      ({ payload }) => pass(60 - payload * 10).then(() => booked.push(payload)),
+      { concurrency: 6 },
+    )
+    expect(booked).toEqual([0, 1, 2, 3, 4, 5])
+  })
 
-describe.each([
-  ['messages', (queue) => queue.source(EMPTY)],
-  ['messages that are acked already', (queue) => queue.source({ ...EMPTY, autoAck: true })],
-  ['parts', (queue) => rowsOf(queue, 1)],
-])('the key of %s', (_, flowOf) => {
-  it.each([
-    ['is dropped by default', {}, (to) => to, undefined],
-    ['stays with keepKey', { keepKey: true }, (to) => to, 'anna'],
-    ['stays in a list of queues', { keepKey: true }, (to) => [target().to, to], 'anna'],
-    ['stays with waitForRoom', { keepKey: true, waitForRoom: true }, (to) => to, 'anna'],
-  ])('%s', (_, options, targetsOf, key) =>
-    marbles(async ({ testQueue }) => {
-      const queue = testQueue('')
-      for (const to of [target().to, new Queue('near', { backend: queue.backend })]) {
-        await queue.enqueueAll([{ payload: 0, key: 'anna' }, { payload: 1 }])
-        await toQueue(flowOf(queue), targetsOf(to), options)
-        expect((await listed(to.peek())).map((message) => message.key)).toEqual([key, undefined])
-      }
-    }),
-  )
+  it('keeps the priority', async () => {
+    const [{ queue: from }, { queue: to }] = [memoryQueue(), memoryQueue()]
+    await from.enqueue('scan', { priority: 9 })
+    await move(from, to)
+    await from.enqueue('upload')
+    await move(from, to)
+    const first = await to.receive()
+    await first.ack()
+    expect(first.payload).toBe('upload')
+  })
 })
 
 it.each([
-  ['messages', 40, (queue) => queue.source(EMPTY), 150, 8],
-  ['parts', 1, (queue) => rowsOf(queue, 40), 90, 8],
-  ['parts, with an Observable of lanes,', 1, (queue) => rowsOf(queue, 40), 90, of(8)],
-])('moves each of 40 %s once, in eight lanes', (_, count, flowOf, boundMs, concurrency) =>
-  marbles(async (helpers) => {
-    const [{ queue }, { to }] = [await numbers(helpers, count), target((send) => wait(20).then(send))]
-    await toQueue(flowOf(queue), to, ({ payload }) => wait(10).then(() => payload), { concurrency })
-    expect(helpers.scheduler.now()).toBeLessThanOrEqual(boundMs)
-    expect((await payloadsIn(to)).sort((one, other) => one - other)).toEqual(upTo(40))
-  }),
-)
-
-it.each([{ concurrency: 0 }, { keepKey: 'yes' }])('refuses the option %o', async (options) => {
-  const { to } = target()
-  await expect(toQueue(to.source(), to, options)).rejects.toThrow(`toQueue.${Object.keys(options)[0]} must be`)
+  ['toQueue with keepKey: false', (from, to) => toQueue(from.source(EMPTY), to, { keepKey: false }), [undefined, 3]],
+  ['forward with other values', forwardWith({ key: 'other', priority: 0 }), ['other', 0]],
+  ['forward with key: undefined', forwardWith({ key: undefined }), [undefined, 3]],
+])('%s gives the new message what the program asks for', async (_, move, expected) => {
+  const [{ queue: from }, { queue: to }] = [memoryQueue(), memoryQueue()]
+  await from.enqueue('a', { key: 'account', priority: 3 })
+  await move(from, to)
+  const { key, priority, ack } = await to.receive()
+  await ack()
+  expect([key, priority]).toEqual(expected)
 })
 
-it('a call is full with the first part of its tenth message', () =>
-  marbles(async (helpers) => {
-    const [{ queue }, { to, sizes }] = [await numbers(helpers, 25), target((send) => wait(10).then(send))]
-    await toQueue(rowsOf(queue, 2), to)
-    expect([Math.max(...sizes), await to.size()]).toEqual([2 * 9 + 1, 50])
-  }))
+function forwardWith(options) {
+  return (from, to) => consume(from.source(EMPTY), (delivery) => delivery.forward(to, delivery.payload, options))
+}
 
-it('map gets the next part only when each queue of a list has taken the last', () =>
-  marbles(async (helpers) => {
-    const slow = { middleware: [{ enqueue: ({ entries }, next) => wait(5).then(() => next(entries)) }] }
-    const [{ queue }, queues] = [await numbers(helpers, 1), [target().to, target(undefined, slow).to]]
-    await toQueue(rowsOf(queue, 3), queues, () => helpers.scheduler.now())
-    expect(await payloadsIn(queues[0])).toEqual([0, 5, 10])
-  }))
+function schemaOf(convert) {
+  const validate = (input) => {
+    const value = convert(input)
+    return value === undefined ? { issues: [{ message: 'does not fit' }] } : { value }
+  }
+  return { '~standard': { version: 1, vendor: 'test', validate } }
+}
 
-it('middleware learns which parts of one call an earlier attempt has stored', () =>
-  marbles(async (helpers) => {
-    const statuses: string[] = []
-    const enqueue = ({ entries }, next) => next(entries).then(([{ status }]) => void statuses.push(status))
-    const [{ queue }, { to, sizes }] = [await numbers(helpers, 1), target(undefined, { middleware: [{ enqueue }] })]
-    const map = ({ payload, attempt }) => (payload === 1 && attempt === 1 ? Promise.reject('down') : payload)
-    await toQueue(
+const toCents = () => schemaOf(({ amount }) => ({ amount: amount * 100 }))
+
+async function payloadAfter(move, schema) {
+  const { queue: from, backend } = memoryQueue({ schema: toCents(), onWarning() {} })
+  const to = queueOn(backend, { schema })
+  await from.enqueue({ amount: 25 })
+  await move(from, to)
+  const { payload, ack } = await to.receive()
+  await ack()
+  return payload
+}
+
+describe.each([
+  ['toQueue', MOVES.toQueue],
+  ['toQueue with a list', (from, to) => toQueue(from.source(EMPTY), [memoryQueue().queue, to])],
+  [
+    'deadLetter({ to })',
+    (from, to) =>
+      run(
+        pipe(
+          from.source(EMPTY),
+          deadLetter({ to, when: () => true }),
+          mergeMap(() => Promise.reject('no'), 1),
+        ),
+      ),
+  ],
+])('after %s, 25 euros are 2,500 cents', (_, move) => {
+  it.each([
+    ['its own copy of the schema', toCents()],
+    ['no schema', undefined],
+    ['a schema that only checks cents', schemaOf((payload) => payload)],
+    ['a schema that refuses euros', schemaOf(({ amount }) => (amount < 100 ? undefined : { amount, unit: 'cent' }))],
+  ])('in a queue with %s', async (_, schema) => {
+    expect(await payloadAfter(move, schema)).toMatchObject({ amount: 2_500 })
+  })
+})
+
+it('toQueue stores the payload that an operator has made', async () => {
+  const move = (from, to) =>
+    toQueue(
       pipe(
-        queue.source({ until: 'idle' }),
-        flatMapPayload(() => [0, 1]),
+        from.source(EMPTY),
+        mapPayload(() => ({ amount: 7 })),
       ),
       to,
-      map,
-      quiet,
     )
-    expect([sizes, statuses]).toEqual([
-      [1, 2],
-      ['enqueued', 'duplicate', 'enqueued'],
-    ])
-  }))
+  expect(await payloadAfter(move, toCents())).toEqual({ amount: 700 })
+})
 
-it('the calls follow a bound that another process has set meanwhile', () =>
-  marbles(async (helpers) => {
-    const [{ queue }, { to, sizes, store }] = [await numbers(helpers, 1), target()]
-    await to.size()
-    await new Queue('rows', { backend: store }).configure({ limits: { maxLength: 40 } })
-    await wait(5_000)
-    await toQueue(rowsOf(queue, 9), to)
-    expect(sizes).toEqual([5, 4])
-  }))
-
-describe('with waitForRoom', () => {
-  const waitForRoom = true
-
-  it('parts go one by one after a refusal that is not about room', () =>
-    marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 1)
-      const { to, sizes } = target((send, size) => (size > 1 ? Promise.reject(new Error('no')) : send()))
-      await toQueue(rowsOf(queue, 5), to, { waitForRoom })
-      expect([sizes, await payloadsIn(to)]).toEqual([[5, 1, 1, 1, 1, 1], upTo(5)])
-    }))
-
-  it('a move within one backend is a single settlement', () =>
-    marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 1)
-      const [to, before] = [new Queue('next', { backend: queue.backend }), queue.backend.calls.length]
-      await toQueue(queue.source(EMPTY), to, { waitForRoom })
-      const writes = queue.backend.calls.slice(before).filter((verb) => ['enqueue', 'settle'].includes(verb))
-      expect([writes, await payloadsIn(to)]).toEqual([['settle'], [0]])
-    }))
-
-  it.each([
-    ['its own', (queue) => queue.backend],
-    ['another', () => memoryBackend()],
-  ])(
-    'a message that is cancelled while it waits for a queue on %s backend is not moved, and does not fail',
-    (_, backendOf) =>
-      marbles(async (helpers) => {
-        const [{ queue }, onFailure] = [await numbers(helpers, 1), vi.fn()]
-        const to = new Queue('next', { backend: backendOf(queue), limits: { maxLength: 1 } })
-        await to.enqueue(9)
-        void wait(20).then(() => queue.cancel('0'))
-        void wait(20_000).then(() => to.purge())
-        await toQueue(queue.source(), to, { waitForRoom, onFailure, signal: stopAt(21_000) })
-        expect([(await queue.explain('0')).state, await to.size(), onFailure.mock.calls]).toEqual(['cancelled', 0, []])
-      }),
+it('deadLetter({ to }) moves a message that is requeued on its last attempt, and no earlier', async () => {
+  const warnings: string[] = []
+  const { queue: from, backend } = memoryQueue({ maxDeliveries: 3, onWarning: ({ code }) => warnings.push(code) })
+  const to = queueOn(backend)
+  await from.enqueue('poll')
+  await run(
+    pipe(
+      from.source({ until: 'idle' }),
+      deadLetter({ to }),
+      mergeMap(({ requeue }) => requeue({ reason: 'not yet' }), 1),
+    ),
   )
+
+  expect(await from.stats()).toMatchObject({ dead: 0 })
+  const { headers, ack } = await to.receive()
+  await ack()
+  expect([headers, warnings]).toMatchObject([{ 'millrace-attempts': '3', 'millrace-reason': 'not yet' }, []])
 })

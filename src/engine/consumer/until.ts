@@ -18,8 +18,6 @@ const POLL_SHARE = 1 / 8
 export interface Ending {
   /** Ends the source together with the others of this drain. */
   readonly drain?: Drain | undefined
-  /** The source has `until: 'idle'`, but the default of `drain` ends it when its queue is empty. */
-  readonly overridesIdle?: boolean
   /** Ends the source at the first claim that grants less than it wants, whatever the queue holds. */
   readonly triesOnce?: boolean
 }
@@ -29,7 +27,6 @@ export class Until {
   #endingsBefore = 0
   /** The consumer held a message when the last claim went out. */
   #wasBusy = false
-  #leavesRetries = false
   #waitsSince: number | undefined
   /** At the last look, the queue held no message but those that consumers have claimed. */
   #hadOnlyClaims = false
@@ -40,10 +37,7 @@ export class Until {
     readonly ending: Ending,
     readonly stop: () => void,
   ) {
-    ending.drain?.join(calls.waiter, () => {
-      if (this.#leavesRetries) context.reporter.warn('retries-left')
-      stop()
-    })
+    ending.drain?.join(calls.waiter, stop)
   }
 
   /** The source would end if its queue were empty. */
@@ -76,7 +70,7 @@ export class Until {
 
   /** Call it after a short reply. Stops a source that has reached its end. Returns true when another claim must tell. */
   async mustClaimAgain(reply: ClaimReply): Promise<boolean> {
-    const { drain, triesOnce, overridesIdle } = this.ending
+    const { drain, triesOnce } = this.ending
     if (!triesOnce) {
       const { queue, workload } = this.context
       if (!this.isWatching || queue.clock.now() < workload.expectsReturnsUntil) return false
@@ -86,8 +80,6 @@ export class Until {
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
       if (mayHoldMore && !(await this.#isEmpty())) return false
     }
-    if (overridesIdle && this.context.reporter.summary.requeued > 0)
-      this.#leavesRetries = (await this.#readStats()).delayed > 0
     if (drain) return drain.onEmpty(this.calls.waiter, this.#endingsBefore)
     this.stop()
     return false

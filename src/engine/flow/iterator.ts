@@ -1,5 +1,5 @@
 import { isAbortError } from 'abort-controller-x'
-import { UnsettledError } from '../../contract/errors.js'
+import { PipelineError, UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
 import { YoungSet } from '../async/young-set.js'
 import { noteHoldUp } from '../claims/attempts.js'
@@ -29,7 +29,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
     readonly scope: Scope,
-    public caller: Caller = 'loop',
+    readonly caller: Caller = 'loop',
   ) {}
 
   async next(): Promise<Result<T>> {
@@ -49,6 +49,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
       if (result.done) return this.#onDone()
       if (this.#isLeft) return this.#release(result.value)
+      if (this.caller === 'pipeline' && deliveriesOf(result.value).length > 0) return await this.#refuse(result.value)
       const delivered = tryDeliverAll(result.value)
       if (!delivered) continue
       for (const delivery of delivered.deliveries) this.#deliver(delivery)
@@ -89,9 +90,6 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     delivery.held.setInLoop(true)
     this.#inFlight.add(delivery)
     if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
-    if (this.caller !== 'pipeline') return
-    delivery.held.reporter.warn('bare-pipeline')
-    this.caller = 'stream'
   }
 
   async #endStream(reason: unknown): Promise<Result<T>> {
@@ -151,6 +149,15 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       await this.scope.closed()
     }
     throw error
+  }
+
+  async #refuse(value: T): Promise<never> {
+    this.#release(value)
+    await this.#releaseInFlight(undefined)
+    throw new PipelineError(
+      'stream.pipeline() does not tell a waiting flow of an abort or a failed writer, so messages would stay claimed. ' +
+        'Pass toReadable(flow) instead of the flow',
+    )
   }
 
   /** Releases a value that came after the loop was left. */

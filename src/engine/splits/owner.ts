@@ -6,7 +6,7 @@
  *
  *     { "name": "mapParts", "among": [81, 52], "at": 0 }
  *
- * Code changes with each correction, so a new hash alone casts no doubt. A list of another length does, and so does a hash that has moved.
+ * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
  */
 import type { OpenSplit } from '../claims/cursor.js'
 import type { AnyDelivery } from '../claims/delivery.js'
@@ -27,8 +27,7 @@ export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | un
   const entries = whole.root.lease.cursor.unresumed.filter(({ name }) => name === owner.name)
   const found = entries.find((entry) => isOwn(entry, owner, entries.length))
   const facts = { id: whole.id, name: owner.name }
-  if (found?.among && found.among.length > 1 && !hasSameCode(found, owner))
-    whole.held.reporter.warn('ambiguous-splits', facts)
+  if (found && hasTwin(found)) whole.held.reporter.warn('ambiguous-splits', facts)
   else if (!found && entries.length > 0) whole.held.reporter.warn('changed-splits', facts)
   return found
 }
@@ -40,14 +39,18 @@ function isOwn(entry: StoredSplit, owner: Owner, count: number): boolean {
   if (!now) return true
   // Version 0.8.0 has stored no list.
   if (!before) return count <= now.length - at
-  const hasMoved = before.some((code, index) => code !== now[index] && now.includes(code))
-  return before.length === now.length && !hasMoved ? entry.at === at : hasSameCode(entry, owner)
+  const changed = before.filter((code, index) => code !== now[index])
+  const isInPlace = before.length === now.length && changed.length <= 1 && !changed.some((code) => now.includes(code))
+  return isInPlace ? entry.at === at : hasSameCode(entry, owner)
 }
 
 /** A hash identifies a split only if no namesake has it too. */
 function hasSameCode(one: Owner, other: Owner): boolean {
-  const code = codeOf(one)
-  return [one, other].every((each) => codeOf(each) === code && each.among?.filter((it) => it === code).length === 1)
+  return codeOf(one) === codeOf(other) && !hasTwin(one) && !hasTwin(other)
+}
+
+function hasTwin(owner: Owner): boolean {
+  return (owner.among ?? []).filter((code) => code === codeOf(owner)).length > 1
 }
 
 function codeOf({ among, at = 0 }: Owner): number | undefined {

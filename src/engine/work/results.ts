@@ -5,6 +5,7 @@ import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
 import { isThenable } from '../async/deferred.js'
+import { isError } from './returned-errors.js'
 
 export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
 export type Stream<R> = Observable<R> | AnyIterator<R>
@@ -18,6 +19,18 @@ export function streamOf<R>(result: HandlerResult<R>): Stream<R> | undefined {
   if (Symbol.iterator in result && 'next' in result && typeof result.next === 'function') return result as Stream<R>
   const isObservableOfAnother = ((Symbol as { observable?: symbol }).observable ?? '@@observable') in result
   return isObservableOfAnother ? (from(result as never) as Observable<R>) : undefined
+}
+
+/** An async handler may return a stream. Other iterables are results, as the body of a response is. */
+export function isPromisedStream<R>(value: unknown): value is Stream<R> {
+  return isObservable(value) || isGeneratorObject(value)
+}
+
+/** Whether the value of a handler may stand for work that has not ended, or that has failed. */
+export function isUnfinished(value: unknown): boolean {
+  if (typeof value !== 'object') return false
+  if (Array.isArray(value)) return value.some((each) => isThenable(each) || isError(each))
+  return isError(value) || isPromisedStream(value)
 }
 
 /** Whether the plain value of a handler is work that has not ended, as the value of `rows.map(save)` is. */

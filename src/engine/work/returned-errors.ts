@@ -1,12 +1,9 @@
 /**
- * Warns of an error that user code has returned instead of thrown. Such an error counts as a result, so its message is acked.
- * `mapPayload` does not warn, because programs use it to pass a caught error on to a fallback.
+ * An error that a handler or `mapBatch` returns fails its message, as a thrown one does. That of `mapPayload` is a payload, because programs
+ * pass a caught error on to a fallback.
  */
 import { isNativeError, isProxy } from 'node:util/types'
-import { isBatchError } from '../../contract/batch-error.js'
-import { RetryAfter } from '../../contract/errors.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
-import type { ReturnedError } from '../events/causes/handlers.js'
+import type { Deliveries } from '../claims/delivery.js'
 
 /** A `DOMException` is not a native error, and a proxy may throw at `instanceof`. */
 export function isError(value: unknown): value is Error {
@@ -14,12 +11,13 @@ export function isError(value: unknown): value is Error {
   return isNativeError(value) || (!isProxy(value) && value instanceof Error)
 }
 
-/** Whether it is an error whose only purpose is to be thrown. */
-export function asksForRetry(value: unknown): boolean {
-  return isNativeError(value) && (value instanceof RetryAfter || isBatchError(value))
+/** Whether a handler's result fails one of these deliveries. A fallback may return the error that it has got as its payload. */
+export function isFailure(result: unknown, deliveries: Deliveries): result is Error {
+  return isError(result) && deliveries.some(({ settled, payload }) => !settled && result !== payload)
 }
 
-export function warnIfError(step: ReturnedError['step'], result: unknown, delivery: DeliveryHandle<unknown>): void {
-  if (!isError(result) || result === delivery.payload || delivery.settled) return
-  delivery.held.reporter.warn('returned-error', { step, name: asksForRetry(result) ? result.name : undefined })
+/** If the handler of a batch has returned one result for each member, fails the members whose result is an error. */
+export async function failMembers(results: unknown, members: Deliveries): Promise<void> {
+  if (!Array.isArray(results) || results.length !== members.length) return
+  await Promise.all(members.map((member, index) => isFailure(results[index], [member]) && member.fail(results[index])))
 }

@@ -3,12 +3,12 @@
  */
 import type { Settlement } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
-import type { Entry, ForwardTarget } from '../../contract/queue.js'
+import type { ForwardTarget } from '../../contract/queue.js'
 import { ACK, type Command } from '../../engine/claims/commands.js'
 import { type StoreCopy, storeAlone } from '../../engine/claims/copies.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { endedWithClaim, isEndedWithClaim } from '../../engine/claims/end-signal.js'
-import { carryOrStore, enqueueEntry } from '../../engine/claims/forward.js'
+import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/claims/forward.js'
 import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.js'
 
 type Handle = DeliveryHandle<unknown>
@@ -17,12 +17,12 @@ type Handle = DeliveryHandle<unknown>
 export async function moveWhenRoom<U>(
   cause: Handle,
   queues: readonly ForwardTarget<U>[],
-  entry: Entry<U>,
+  entryFor: EntryFor<U>,
   storePart: StoreCopy | undefined,
 ): Promise<void> {
   const repeat = <R>(store: () => Promise<R>): Promise<R> => whenRoom(cause, store)
   if (cause.settled) {
-    for (const queue of queues) await repeat(() => enqueueEntry(queue, entry))
+    for (const queue of queues) await repeat(() => enqueueEntry(queue, entryFor(queue)))
     return
   }
   const send: StoreCopy = storePart ?? ((target, message) => repeat(() => storeAlone(target, message)))
@@ -30,7 +30,9 @@ export async function moveWhenRoom<U>(
   let carry: readonly CarriedMessage[] | undefined
   // Only the ack is repeated, so middleware and the other backends get each copy once.
   const prepare = async (): Promise<Command> => {
-    carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, entry, how)))).flatMap((each) => each ?? [])
+    carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, entryFor(to), how)))).flatMap(
+      (each) => each ?? [],
+    )
     return carry.length > 0 ? { kind: 'ack', carry } : ACK
   }
   const ack = (): Promise<Settlement> =>

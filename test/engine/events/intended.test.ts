@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
   consume,
-  type Delivery,
   drain,
+  handle,
   ignoreWarnings,
   type MillraceWarning,
   mergeMap,
@@ -21,6 +21,7 @@ import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { frames } from '../../support/marbles/handlers.js'
 import { recordWarnings } from '../../support/marbles/warnings.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 const SOURCES = join(import.meta.dirname, '../../../src')
 const TABLE = join('contract', 'warning-codes.ts')
@@ -71,25 +72,8 @@ async function working(
 const OWN_WAYS: Record<string, Scene> = {
   async MILLRACE_ACKS_EARLY(onWarning, isIntended) {
     const source = (await filled({ onWarning })).source({ until: 'empty' })
-    const first = isIntended ? mergeMapSettled(() => 1, 1) : mergeMap(() => 1, 1)
-    await drain(
-      pipe(
-        source,
-        first,
-        mergeMap(() => 2, 1),
-      ),
-    )
-  },
-  async MILLRACE_AFTER_ABORT(onWarning, isIntended) {
-    const stop = new AbortController()
-    const handler = async ({ signal }: Delivery<string>) => {
-      stop.abort()
-      while (!signal.aborted) await frames(1)
-    }
-    await (await filled({ onWarning })).work(handler, {
-      signal: stop.signal,
-      ...(isIntended && { afterAbort: 'keep' }),
-    })
+    const first = isIntended ? mergeMapSettled(() => 1, 1) : concatMap(handle(() => 1))
+    await drain(pipe(source, first, concatMap(handle(() => 2))))
   },
   MILLRACE_DEAD_LETTER: failing(1),
   MILLRACE_FAILED: failing(2),
@@ -100,13 +84,15 @@ const OWN_WAYS: Record<string, Scene> = {
   async MILLRACE_RESULTS_CUT(onWarning, isIntended) {
     const stop = new AbortController()
     const source = (await filled({ onWarning })).source({ signal: stop.signal })
-    await drain(
-      pipe(
-        source,
-        mergeMap(() => stop.abort(), 1),
-        count(),
+    await expectUnfinished(
+      drain(
+        pipe(
+          source,
+          mergeMap(() => stop.abort(), 1),
+          count(),
+        ),
+        isIntended ? { whenStopped: 'cut' } : {},
       ),
-      isIntended ? { whenStopped: 'cut' } : {},
     )
   },
   async MILLRACE_SETTING_CHANGED(onWarning, isIntended) {

@@ -10,12 +10,13 @@ import {
   mergeMap,
   mergeMapSettled,
   pipe,
-  type Queue,
+  Queue,
   type QueueOptions,
   run,
   type Summary,
   toQueue,
 } from 'millrace'
+import { Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
@@ -71,7 +72,7 @@ describe.each<[string, Partial<QueueOptions<string>>]>([
     it.each([
       ['is released with discard', { afterAbort: 'discard' }, { acked: 0, released: 1 }, []],
       ['is acked with keep', { afterAbort: 'keep' }, { acked: 1 }, []],
-      ['is acked with a warning by default', {}, { acked: 1 }, ['MILLRACE_AFTER_ABORT']],
+      ['is released by default', {}, { acked: 0, released: 1 }, []],
     ] as const)('%s', async (_, options, summary, codes) => {
       const { queue, warnings } = await setUp(queueOptions)
       expect(await start(queue, options, abortedAt(10))).toMatchObject(summary)
@@ -79,9 +80,9 @@ describe.each<[string, Partial<QueueOptions<string>>]>([
     })
   })
 
-  it('a discarded return after timeoutMs fails the attempt', async () => {
+  it('a return after timeoutMs fails the attempt', async () => {
     const { queue } = await setUp({ ...queueOptions, maxDeliveries: 1 })
-    await consume(queue.source({ until: 'empty' }), endQuietly, { timeoutMs: 10, afterAbort: 'discard' })
+    await consume(queue.source({ until: 'empty' }), endQuietly, { timeoutMs: 10 })
     expect(await queue.outcome('a')).toEqual({ state: 'dead', reason: expect.stringMatching(/^HandlerTimeoutError/) })
   })
 
@@ -167,10 +168,59 @@ it('a stop closes an iterator at once whose next() waits for that', async () => 
   expect(elapsed()).toBe(10)
 })
 
-it('each worker warns once, however many of its handlers return after the abort', async () => {
-  const { queue, warnings } = await setUp({}, ['a', 'b', 'c', 'd'])
-  await Promise.all([10, 20].map((ms) => queue.work(endQuietly, { concurrency: 2, signal: abortedAt(ms) })))
-  expect(warnings).toEqual(['MILLRACE_AFTER_ABORT', 'MILLRACE_AFTER_ABORT'])
+it('a cancelled message whose handler ends quietly is cancelled, and has no result', async () => {
+  const { queue } = await setUp()
+  void pass(10).then(() => queue.cancel('a'))
+  await consume(queue.source({ until: 'empty' }), endQuietly, { storeResult: true })
+  expect(await queue.outcome('a')).toEqual({ state: 'cancelled' })
+})
+
+it('a cursor that follows a page which the abort has cut short is not stored', async () => {
+  const { queue } = await setUp()
+  async function* handler(delivery: Delivery<string>) {
+    yield 1
+    await endQuietly(delivery)
+    yield 2
+  }
+  await queue.work(handler, { resumable: true, signal: abortedAt(10) })
+  const { cursor, ack } = await queue.receive()
+  await ack()
+  expect(cursor).toBe(1)
+})
+
+describe('a closure of a workflow', () => {
+  async function started(backend = memoryQueue().backend) {
+    const workflow = new Workflow('answers', { backend })
+    await workflow.start('', { id: 'r' })
+    return workflow
+  }
+
+  it.each([
+    ['runs again if it has read its signal', endQuietly, {}, 'whole'],
+    ['is done if it has not read its signal', () => pass(100).then(() => 'paid'), {}, 'paid'],
+    ["is done with 'keep'", endQuietly, { afterAbort: 'keep' }, 'half'],
+  ])('%s', async (_, closure, options, result) => {
+    await using workflow = await started()
+    await workflow.work((run) => run.do('ask', closure), { ...options, signal: abortedAt(10) })
+    await workflow.work((run) => run.do('ask', () => 'whole'), { signal: abortedAt(60_000) })
+    expect(await workflow.outcome('r')).toEqual({ state: 'done', result })
+  })
+
+  it.each(['do', 'step'])('that run.%s finishes after a cancel is undone', async (kind) => {
+    const { backend } = memoryQueue()
+    await using workflow = await started(backend)
+    await using payments = new Queue('payments', { backend })
+    const undone: string[] = []
+    const order = async (run) => {
+      await (kind === 'do' ? run.do('charge', endQuietly) : run.step('charge', payments, ''))
+      run.undo('refund', () => void undone.push('charge'))
+      await run.sleep('ship', 1_000)
+    }
+    void pass(100).then(() => workflow.cancel('r'))
+    const signal = abortedAt(60_000)
+    await Promise.all([workflow.work(order, { signal }), payments.work(endQuietly, { signal })])
+    expect(undone).toEqual(['charge'])
+  })
 })
 
 it.each([
@@ -199,7 +249,7 @@ it('a batch that is discarded for one cancelled member counts no attempt against
 it('a requester gets the reply of the next worker in place of a discarded one', async () => {
   const { queue } = memoryQueue()
   const reply = queue.request('a')
-  await queue.work(endQuietly, { afterAbort: 'discard', signal: abortedAt(10) })
+  await queue.work(endQuietly, { signal: abortedAt(10) })
   await queue.work(() => 'whole', { signal: abortedAt(10) })
   expect(await reply).toBe('whole')
 })

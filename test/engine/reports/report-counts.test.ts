@@ -12,6 +12,7 @@ import {
   mapPayload,
   merge,
   mergeMap,
+  mergeMapSettled,
   oneAtATime,
   pipe,
   RetryAfter,
@@ -209,7 +210,7 @@ it.each([
     ],
     { succeeded: 3, failed: 1, perSecond: 4 },
   ],
-  ['the calls of a second handler', () => [handler('first'), handler('a')], { succeeded: 4, failed: 0 }],
+  ['the calls of a second handler', () => [mergeMapSettled(() => {}, 4), handler('a')], { succeeded: 4, failed: 0 }],
   [
     'no success for a split that fails after an item',
     () => [flatMapPayload((n) => [n, Promise.reject('no')], { name: 'a' }), handler('b', () => wait(9))],

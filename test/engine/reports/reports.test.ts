@@ -24,6 +24,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 const TRIP = { request: 5, reply: 5 }
 const FAR = { latencies: { claim: TRIP, settle: TRIP } }
@@ -282,7 +283,9 @@ describe('the bottleneck is', () => {
     const block = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10)
     const found = new AbortController()
     const onReport = ({ bottleneck }) => bottleneck.kind === 'process' && found.abort()
-    await drain(pipe(queue.source(), mergeMap(block, 4)), { signal: found.signal, reportEveryMs: 100, onReport })
+    await expectUnfinished(
+      drain(pipe(queue.source(), mergeMap(block, 4)), { signal: found.signal, reportEveryMs: 100, onReport }),
+    )
     expect(found.signal.aborted).toBe(true)
   })
 

@@ -1,6 +1,5 @@
 import {
   batch,
-  broadcast,
   collect,
   type Delivery,
   drain,
@@ -15,6 +14,7 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 describe('what follows a handler', () => {
   const enrich = ({ payload }: Delivery<number>) => wait(1).then(() => payload)
@@ -31,16 +31,23 @@ describe('what follows a handler', () => {
     ['toArray', (results, save) => results.pipe(rx.toArray(), rx.concatMap(save))],
     ['an endless stream before the work', (results, save) => results.pipe(rx.mergeWith(rx.NEVER), inBatches(save))],
     ['an endless stream beside the work', (results, save) => rx.merge(rx.interval(7), results.pipe(inBatches(save)))],
-    ['a second handler', (results, save) => pipe(results, mergeMap(save, 8))],
+    [
+      'a second handler',
+      (results, save) =>
+        pipe(
+          results,
+          mergeMap(({ value }) => save(value), 8),
+        ),
+    ],
   ]
-  const unusual = (warnings: string[]) => warnings.filter((code) => code !== 'MILLRACE_ACKS_EARLY')
+  const firstFor = (name: string) => (name === 'a second handler' ? mergeMapSettled : mergeMap)(enrich, 2)
 
-  it.each(tails)('the signal of the sink lets %s finish', { tags: 'slow' }, (_, tailOf) =>
+  it.each(tails)('the signal of the sink lets %s finish', { tags: 'slow' }, (name, tailOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 150)
       const { saved, save } = saver(25)
-      const { acked } = await run(tailOf(pipe(queue.source(), mergeMap(enrich, 2)), save), { signal: stopAt(55) })
-      expect([saved.length, unusual(seen.warnings)]).toEqual([acked, []])
+      const { acked } = await run(tailOf(pipe(queue.source(), firstFor(name)), save), { signal: stopAt(55) })
+      expect([saved.length, seen.warnings]).toEqual([acked, []])
       expect(acked).toBeGreaterThan(0)
       expect(helpers.scheduler.now()).toBeLessThan(200)
     }),
@@ -64,15 +71,16 @@ describe('what follows a handler', () => {
     }))
 
   describe.each(['source', 'source and the sink'])('in a script, the signal of the %s', (where) => {
-    it.each(tails)('warns if and only if it loses results in %s', { tags: 'slow' }, (name, tailOf) =>
+    // These buffers emit empty arrays faster than the saves end, so they are at work until the grace is over, and warn.
+    it.each(tails)('loses no result in %s, unless that waits for the completion', { tags: 'slow' }, (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
         const signal = stopAt(55)
-        const flow = tailOf(pipe(queue.source({ signal, until: 'idle' }), mergeMap(enrich, 2)), save)
-        const { acked } = await run(flow, where === 'source' ? {} : { signal })
-        const expected = name === 'a second handler' ? [false, []] : [true, ['MILLRACE_RESULTS_CUT']]
-        expect([saved.length < acked, unusual(seen.warnings)]).toEqual(expected)
+        const flow = tailOf(pipe(queue.source({ signal, until: 'idle' }), firstFor(name)), save)
+        await expectUnfinished(run(flow, where === 'source' ? {} : { signal }))
+        expect(saved.length < seen.acks.length).toBe(name === 'toArray')
+        expect(seen.warnings).toEqual(name === 'a second handler' ? [] : ['MILLRACE_RESULTS_CUT'])
       }),
     )
   })
@@ -184,22 +192,6 @@ describe('what follows a handler', () => {
       expect(seen.warnings).toEqual([])
     }))
 
-  it('a second handler warns before the first ack, and names the stage', () =>
-    marbles(async ({ testQueue }) => {
-      const warned: unknown[] = []
-      const queue = testQueue('a|', undefined, {
-        onWarning: ({ message }) => warned.push(queue.inspect().stats.ackedTotal, message),
-      })
-      await run(
-        pipe(
-          queue.source(),
-          mergeMap(() => wait(1), 1),
-          mergeMap(() => {}, 1),
-        ),
-      )
-      expect(warned).toEqual([0, expect.stringContaining('mapPayload(work, { concurrency })')])
-    }))
-
   it('a stop completes the operators behind repeat', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 10)
@@ -223,42 +215,7 @@ describe('what follows a handler', () => {
   type Source = rx.Observable<Delivery<number>>
   const second = () => wait(1)
   it.each<[string, (source: Source) => rx.Observable<unknown>, boolean]>([
-    ['a second handler', (source) => pipe(source, mergeMap(enrich, 2), mergeMap(second, 2)), true],
-    ['one behind RxJS', (source) => pipe(source, mergeMap(enrich, 2), rx.map(String), mergeMap(second, 2)), true],
     ['handle twice', (source) => pipe(source, rx.mergeMap(handle(enrich)), rx.mergeMap(handle(second))), true],
-    [
-      'a batch',
-      (source) =>
-        pipe(
-          source,
-          mergeMap((d) => d, 2),
-          batch({ size: 2, withinMs: 1 }),
-          mergeMap(second, 1),
-        ),
-      true,
-    ],
-    [
-      'share',
-      (source) =>
-        pipe(source, rx.share(), (all) => rx.merge(...[1, 2].map(() => all.pipe(rx.mergeMap(handle(enrich)))))),
-      true,
-    ],
-    [
-      'share into stages',
-      (source) =>
-        pipe(source, rx.share(), (all) =>
-          rx.merge(
-            ...[1, 2].map(() =>
-              pipe(
-                all,
-                flatMapPayload((n) => [n]),
-                mergeMap(enrich, 1),
-              ),
-            ),
-          ),
-        ),
-      true,
-    ],
     [
       'handle on a timer beside it',
       (source) => rx.merge(source.pipe(rx.mergeMap(handle(enrich))), rx.timer(1).pipe(rx.mergeMap(handle(second)))),
@@ -274,21 +231,7 @@ describe('what follows a handler', () => {
         ),
       false,
     ],
-    [
-      'a promise of an Observable',
-      (source) =>
-        pipe(
-          source,
-          mergeMap(async () => rx.timer(1), 1),
-        ),
-      true,
-    ],
     ['mergeMapSettled first', (source) => pipe(source, mergeMapSettled(enrich, 2), mergeMap(second, 2)), false],
-    [
-      'mergeMapSettled in only one branch',
-      (source) => pipe(source, broadcast([mergeMapSettled(enrich, 2), mergeMap(enrich, 2)]), mergeMap(second, 2)),
-      true,
-    ],
     [
       'an empty buffer for the only handler',
       (source) => pipe(source, rx.bufferTime(2), rx.concatMap(handle(() => wait(5)))),

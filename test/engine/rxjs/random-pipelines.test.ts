@@ -92,7 +92,11 @@ async function play(plan: Plan, { testQueue }: MarbleHelpers): Promise<void> {
   const flow = (pipe as (...parts: unknown[]) => rx.Observable<unknown>)(merged, ...operators)
   const stopping = new AbortController()
   if (stop?.by === 'signal') rx.timer(stop.at).subscribe(() => stopping.abort())
-  await run(stop?.by === 'unsubscribe' ? flow.pipe(rx.takeUntil(rx.timer(stop.at))) : flow, { signal: stopping.signal })
+  await run(stop?.by === 'unsubscribe' ? flow.pipe(rx.takeUntil(rx.timer(stop.at))) : flow, {
+    signal: stopping.signal,
+  }).catch((error) => {
+    if (error.phase !== 'unfinished' || !stopping.signal.aborted) throw error
+  })
 
   const bound = (lanes + WORKERS[plan.worker].ahead * queues.length) * (plan.isBatched ? BATCH_SIZE : 1)
   expect(mostHeld).toBeLessThanOrEqual(bound)

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest'
 import { crash } from '../../support/marbles/handlers.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 import { claimedAt, never, recorder } from '../../support/stages/calls.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 /** The idle branch has one lane, and lets the router claim six more messages. */
 const allTo = (busy) => route(() => 'busy', { busy, idle: rx.pipe(batch({ size: 6, withinMs: 1 }), concatMap(never)) })
@@ -30,7 +31,8 @@ it.each([
       retryLater(() => 1_100),
       allTo(concatMap(charge)),
     )
-    await run(flow, { signal: stopAt(1_300), ...quiet })
+    const running = run(flow, { signal: stopAt(1_300), ...quiet })
+    await (sourceOptions.until ? expectUnfinished(running) : running)
     expect(await delayed).toBe(postponed)
   }),
 )

@@ -132,18 +132,18 @@ it('after a cancel, mapBatch runs again without the members that it has settled'
     expect(call.calls).toEqual(['0,1,2@0', '1@10'])
   }))
 
-it('without returnsErrors, an error from mapBatch is a result like any other, with a warning', () =>
+it('with returnsErrors: false, an error from mapBatch is a result like any other', () =>
   marbles(async (helpers) => {
     const [{ queue, seen }, save, cleanUp, error] = [await numbers(helpers, 1), recorder(), vi.fn(), new Error('odd')]
     await drain(
       queue.source().pipe(
         batchesOf(1),
-        mapBatch(() => [error], { cleanUp }),
+        mapBatch(() => [error], { cleanUp, returnsErrors: false }),
         concatMap(save),
       ),
     )
     expect([save.calls, cleanUp.mock.calls]).toEqual([['Error: odd@0'], [[error]]])
-    expect(seen).toMatchObject({ acks: ['0'], warnings: ['MILLRACE_ACKS_EARLY'] })
+    expect(seen).toMatchObject({ acks: ['0'], warnings: [] })
   }))
 
 it('an Observable that a stage returns after the stop gets no subscriber', () =>

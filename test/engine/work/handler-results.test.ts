@@ -1,7 +1,7 @@
 /** The result of a handler: whether it counts, where it is stored, and when it causes a warning. */
 import { getEventListeners } from 'node:events'
 import { runInNewContext } from 'node:vm'
-import { batch, collect, drain, mapBatch, mapParts, merge, mergeMap, mergeMapSettled, RetryAfter, run } from 'millrace'
+import { batch, collect, drain, mapBatch, mapParts, merge, mergeMap, mergeMapSettled, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
@@ -23,19 +23,17 @@ async function warningsOf({ testQueue }, ...steps): Promise<string[]> {
 
 describe('a returned error', () => {
   it.each([
-    ['an Error', new Error('no'), /returned an error, .* return \{ error \}/],
-    ['an Error of another realm', runInNewContext('new Error("no")'), /returned an error/],
-    ['a DOMException', new DOMException('no'), /returned an error/],
-    ['a RetryAfter', new RetryAfter(1), /returned a RetryAfter, /],
-  ])('causes a warning if the result for a member is %s', (_, error, text) =>
+    ['an Error', new Error('no')],
+    ['an Error of another realm', runInNewContext('new Error("no")')],
+    ['a DOMException', new DOMException('no')],
+  ])('fails its member if it is %s', (_, error) =>
     marbles(async (helpers) => {
-      expect(
-        await warningsOf(
-          helpers,
-          batchOf(1),
-          mergeMap(() => [error], 1),
-        ),
-      ).toEqual([expect.stringMatching(text)])
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      const flow = queue.source().pipe(
+        batchOf(1),
+        mergeMap(() => [error], 1),
+      )
+      expect(await drain(flow)).toMatchObject({ acked: 0, deadLettered: 1 })
     }),
   )
 
@@ -54,25 +52,21 @@ describe('a returned error', () => {
 describe('after the abort', () => {
   const late = ({ signal }) => wait(10).then(() => signal.aborted)
 
-  it('the warning of a return does not speak of a cursor', () =>
-    marbles(async (helpers) => {
-      expect(await warningsOf(helpers, mergeMap(late, 1))).toEqual([expect.stringContaining('counts as done')])
-    }))
-
   it.each([
-    ['0', ['MILLRACE_AFTER_ABORT']],
-    ['1', []],
-  ])('of member %s, a batch that has read the signal of member 0 warns with %j', (id, warnings) =>
+    ['0', 2],
+    ['1', 1],
+  ])('of member %s, a batch that has read the signal of member 0 gets %i calls', (id, calls) =>
     marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 2)
+      const { queue } = await numbers(helpers, 2)
+      let count = 0
       void wait(5).then(() => queue.cancel(id))
       await drain(
         queue.source().pipe(
           batchOf(2),
-          mergeMap(([first]) => late(first), 1),
+          mergeMap(([first]) => late(first).then(() => (count += 1)), 1),
         ),
       )
-      expect(seen.warnings).toEqual(warnings)
+      expect(count).toBe(calls)
     }),
   )
 

@@ -52,7 +52,9 @@ describe('a time limit', () => {
   it('does not replace the reason of an earlier stop', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
-      const flow = queue.source().pipe(mergeMap((each) => wait(15).then(() => each.signal.reason.name), 1, LIMIT))
+      const flow = queue
+        .source()
+        .pipe(mergeMap((each) => wait(15).then(() => each.signal.reason.name), 1, { ...LIMIT, afterAbort: 'keep' }))
       expect(await collect(flow, { signal: stopAt(5) })).toEqual(['AbortError'])
     }))
 
@@ -121,7 +123,7 @@ describe('a handler that is given up', () => {
       const { queue } = await numbers(helpers, 3)
       const work = recorder((delivery) => wait(50).then(() => ({ delivery })))
       void wait(5).then(() => queue.cancel('0'))
-      const ends = await collect(queue.source(SOURCE).pipe(operator(work, 1)), { signal: stopAt(110) })
+      const ends = await collect(queue.source({ graceMs: 20 }).pipe(operator(work, 1)), { signal: stopAt(110) })
       expect([ends.map(({ delivery }) => delivery.id), work.calls]).toEqual([emitted, ['0@0', '1@25', '2@75']])
       expect(helpers.scheduler.now()).toBe(125)
     }),
@@ -145,7 +147,9 @@ it('a handler that returns within the grace after its lost lease still emits its
 it('an outcome waits for a release that is on its way when the handler returns', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1, { latencies: { settle: { request: 5, reply: 5 } } })
-    const ends = await collect(queue.source(SOURCE).pipe(mergeMapSettled(() => wait(28), 1)), { signal: stopAt(5) })
+    const ends = await collect(queue.source({ graceMs: 20 }).pipe(mergeMapSettled(() => wait(28), 1)), {
+      signal: stopAt(5),
+    })
     expect(ends).toMatchObject([{ outcome: 'released' }])
   }))
 

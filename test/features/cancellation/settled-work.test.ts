@@ -4,6 +4,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
 import { filled, memoryQueue } from '../../support/queues.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 /** A mail that takes `ms`, and obeys its signal. */
 function mailer(ms: number) {
@@ -230,7 +231,7 @@ describe('a handler that begins after its consumer has ended', () => {
       const { ends, flow } = await lateFlow((work) => mergeMap(work, 1))
       const stop = new AbortController()
       void pass(500).then(() => stop.abort())
-      await run(flow, { [option]: stop.signal })
+      await expectUnfinished(run(flow, { [option]: stop.signal }))
       expect(ends).toEqual([toldAt])
       expect(vi.getTimerCount()).toBe(0)
     }),
@@ -259,6 +260,6 @@ it('a stop gives drainMs to a handler that has begun after the end of its consum
     const source = queue.source({ autoAck: true, until: 'empty', graceMs: 1_000 })
     const stop = new AbortController()
     void pass(500).then(() => stop.abort())
-    await run(pipe(source, rx.delay(100), mergeMap(send, 1)), { signal: stop.signal, drainMs: 5_000 })
+    await expectUnfinished(run(pipe(source, rx.delay(100), mergeMap(send, 1)), { signal: stop.signal, drainMs: 5_000 }))
     expect(sent).toEqual(['a'])
   }))

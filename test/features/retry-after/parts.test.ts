@@ -232,10 +232,10 @@ describe('a RetryAfter of the handler behind a paid stage', () => {
     return { repeats: enrich.done.length - 30, warnings: seen.warnings }
   }
 
-  it('repeats that stage, and warns', () =>
+  it('repeats that stage', () =>
     marbles(async (helpers) => {
       const { repeats, warnings } = await play(helpers, {})
-      expect([repeats > 0, warnings]).toEqual([true, ['MILLRACE_STALLED']])
+      expect([repeats > 0, warnings]).toEqual([true, []])
     }))
 
   it('repeats nothing with inPlace', () =>

@@ -13,6 +13,7 @@ async function deploy(helpers, before: string, after: string, splitOf, arrange =
     a: ({ payload }) => wait(10).then(() => done.a.push(payload)),
     b: ({ payload }) => wait(10).then(() => done.b.push(payload)),
     c: ({ payload }) => wait(10).then(() => done.c.push(payload)),
+    B: ({ payload }) => wait(10).then(() => done.b.push(payload + 0)),
     A: ({ payload }) => wait(10).then(() => done.a.push(payload + 0)),
   }
   const stepsOf = (names) => [
@@ -62,13 +63,18 @@ describe.each([
 
 it.each([
   ['a', 'A', []],
-  ['ab', 'Ab', [expect.stringContaining('cannot tell whether they have changed places')]],
+  ['ab', 'Ab', []],
 ])('a split whose code is corrected repeats no row: %s to %s', (before, after, warned) =>
   marbles(async (helpers) => {
     const { done, warnings } = await deploy(helpers, before, after, unnamed)
     expect([done.a, warnings]).toEqual([upTo(10), warned])
   }),
 )
+
+it('no row is skipped if a deploy swaps two splits and corrects both', () =>
+  marbles(async (helpers) => {
+    expect((await deploy(helpers, 'ab', 'BA', unnamed)).done.b).toEqual(upTo(10))
+  }))
 
 it.each([
   ['have the same code', alike, undefined],

@@ -42,7 +42,7 @@ describe.each(['one backend', 'two backends'])('deadLetter({ to, all: true }) on
     return { orders, wanted, onWarning, to: new Queue('dead', { backend: other, ...ofTarget }) }
   }
 
-  describe.each(Object.entries(ENDS))('after %s', (_, [body, handler, reason]) => {
+  describe.each(Object.entries(ENDS))('after %s', (end, [body, handler, reason]) => {
     it('moves the stored bytes, with the reason', async () => {
       const { orders, wanted, to } = await setUp(body)
       const flow = pipe(orders.source(), wanted, deadLetter({ to, all: true }), mergeMap(handler, 1))
@@ -62,11 +62,14 @@ describe.each(['one backend', 'two backends'])('deadLetter({ to, all: true }) on
       expect(enqueue).toHaveBeenCalledOnce()
     })
 
-    it('leaves the dead letter in its own queue without the option', async () => {
-      const { orders, wanted, to } = await setUp(body, {})
-      await drain(pipe(orders.source(), deadLetter({ to }), wanted, mergeMap(handler, 1)))
-      expect([await orders.stats(), await to.stats()]).toMatchObject([{ dead: 1 }, { ready: 0 }])
-    })
+    it.runIf(end !== 'a requeue of the last attempt')(
+      'leaves the dead letter in its own queue without the option',
+      async () => {
+        const { orders, wanted, to } = await setUp(body, {})
+        await drain(pipe(orders.source(), deadLetter({ to }), wanted, mergeMap(handler, 1)))
+        expect([await orders.stats(), await to.stats()]).toMatchObject([{ dead: 1 }, { ready: 0 }])
+      },
+    )
 
     it('leaves the dead letter in its own queue, and warns, if the other queue is full', async () => {
       const { orders, wanted, to, onWarning } = await setUp(body, { limits: { maxLength: 1 } })

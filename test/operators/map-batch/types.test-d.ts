@@ -9,17 +9,16 @@ declare const ids: Flow<Delivery<number>>
 declare const loadMany: (ids: number[]) => Promise<(Contact | RangeError)[]>
 const batches = pipe(ids, batch({ size: 9, withinMs: 1 }))
 
-it('returnsErrors takes the errors out of the type of the payloads', () => {
+it('the type of the payloads has no errors', () => {
   const loaded = pipe(
     batches,
     mapBatch((all) => loadMany(all), {
       concurrency: 1,
-      returnsErrors: true,
       cleanUp: (row) => expectTypeOf(row).toEqualTypeOf<Contact>(),
     }),
   )
   expectTypeOf(loaded).toEqualTypeOf<Flow<Delivery<Contact>>>()
-  expectTypeOf(pipe(batches, mapBatch(loadMany, { concurrency: 1 }))).toEqualTypeOf<
+  expectTypeOf(pipe(batches, mapBatch(loadMany, { concurrency: 1, returnsErrors: false }))).toEqualTypeOf<
     Flow<Delivery<Contact | RangeError>>
   >()
 })
@@ -38,8 +37,7 @@ it('cleanUp gets one result', () => {
   )
 })
 
-it('the errors stay in the type if the options may lack returnsErrors', () => {
+it('the errors stay in the type if returnsErrors may be false', () => {
   type Loaded = Flow<Delivery<Contact | RangeError>>
-  expectTypeOf(pipe(batches, mapBatch(loadMany, JSON.parse('{}')))).toEqualTypeOf<Loaded>()
   expectTypeOf(pipe(batches, mapBatch(loadMany, { returnsErrors: Boolean(1) }))).toEqualTypeOf<Loaded>()
 })

@@ -1,4 +1,13 @@
-import { collect, concatMap, type Delivery, mergeMap, pipe, mergeMapSettled as processed, run } from 'millrace'
+import {
+  collect,
+  concatMap,
+  type Delivery,
+  mergeMap,
+  mergeMapSettled,
+  pipe,
+  mergeMapSettled as processed,
+  run,
+} from 'millrace'
 import { map, NEVER, of, take, throwError, timer } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
@@ -169,12 +178,12 @@ describe('mergeMap', () => {
     await source.stop()
   })
 
-  it('works on the results of another mergeMap, and fails the stream when its handler fails', async () => {
+  it('works on the results of mergeMapSettled, and fails the stream when its handler fails', async () => {
     const { source } = await filled(1, 2, 3)
     const doubled = pipe(
       source,
-      mergeMap(({ payload }) => payload * 2, 1),
-      concatMap((value) => {
+      mergeMapSettled(({ payload }) => payload * 2, 1),
+      concatMap(({ value }) => {
         if (value === 6) throw new Error('no sixes')
         return value + 1
       }),

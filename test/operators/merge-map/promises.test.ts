@@ -2,9 +2,8 @@
 import { batch, collect, drain, mapPayload, mergeMap, mergeMapSettled, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
-import { untilAborted } from '../../support/stages/calls.js'
 
 it.each([
   ['all are promises', {}, (save) => save],
@@ -107,12 +106,4 @@ it('the end of a message is emitted if its handler acks it and then throws', () 
       .source({ until: 'empty' })
       .pipe(mergeMapSettled((each) => each.ack().then(() => Promise.reject('late')), 1))
     expect(await collect(flow, quiet)).toMatchObject([{ outcome: 'acked', error: 'late' }])
-  }))
-
-it('the warning of a plain handler that returns after its abort names no cursor', () =>
-  marbles(async (helpers) => {
-    const onWarning = vi.fn()
-    const work = (each) => untilAborted(each).catch(() => {})
-    await run(helpers.testQueue('a', undefined, { onWarning }).source().pipe(mergeMap(work, 1)), { signal: stopAt(5) })
-    expect(onWarning.mock.calls).toMatchObject([[{ message: expect.not.stringContaining('cursor') }]])
   }))

@@ -1,4 +1,4 @@
-import { type Delivery, type Flow, mergeMapSettled, pipe, type QueueSource, type Settled } from 'millrace'
+import { type Delivery, type Flow, mergeMap, mergeMapSettled, pipe, type QueueSource, type Settled } from 'millrace'
 import { of } from 'rxjs'
 import { describe, expectTypeOf, it } from 'vitest'
 
@@ -8,6 +8,27 @@ async function* crawl({ payload }: Delivery<string>) {
   yield payload
   return 7
 }
+
+it('an async handler that returns an Observable or a generator has their values as its results', () => {
+  expectTypeOf(
+    pipe(
+      source,
+      mergeMap(async () => of(1), 1),
+    ),
+  ).toEqualTypeOf<Flow<number>>()
+  expectTypeOf(
+    pipe(
+      source,
+      mergeMap(async (delivery) => crawl(delivery), 1),
+    ),
+  ).toEqualTypeOf<Flow<string>>()
+  expectTypeOf(
+    pipe(
+      source,
+      mergeMap(async () => [1], 1),
+    ),
+  ).toEqualTypeOf<Flow<number[]>>()
+})
 
 describe('the value of mergeMapSettled', () => {
   it('is what a resumable generator returns, and not its cursor', () => {

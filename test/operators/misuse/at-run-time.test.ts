@@ -15,7 +15,6 @@ import {
   oneAtATime,
   pipe,
   Queue,
-  RetryAfter,
   rateLimit,
   route,
   run,
@@ -64,30 +63,6 @@ describe('a function that must answer at once', () => {
         ])
       }),
   )
-})
-
-describe('a handler that returns its RetryAfter or BatchError, and does not throw it', () => {
-  async function warningsOf(handler, options = {}): Promise<string[]> {
-    const messages: string[] = []
-    const queue = await queueOf('q', { ...options, onWarning: ({ message }) => messages.push(message) })
-    expect(await consume(queue.source({ until: 'idle' }), handler)).toMatchObject({ acked: 1 })
-    return messages
-  }
-
-  it.each([
-    ['RetryAfter', () => new RetryAfter(100), {}],
-    ['BatchError', async () => new BatchError('down'), { middleware: [{ work: (_, next) => next() }] }],
-  ])('gets a warning that names the %s', (name, handler, options) =>
-    inTime(async () => {
-      expect(await warningsOf(handler, options)).toEqual([expect.stringContaining(`has returned a ${name}`)])
-    }),
-  )
-
-  it('gets none if it has settled its message, or for a plain error', () =>
-    inTime(async () => {
-      expect(await warningsOf(({ ack }: Delivery<string>) => ack().then(() => new RetryAfter(100)))).toEqual([])
-      expect(await warningsOf(() => new Error('a result'))).toEqual([])
-    }))
 })
 
 describe('BatchError', () => {
@@ -226,17 +201,6 @@ it('the warning of a pause does not hide a stall of the same minute', () =>
     await run(pipe(queue.source(), stage, handler), { signal: stopAt(100) })
     await run(queue.source({ graceMs: 0 }), { signal: stopAt(1_000) })
     expect(events).toEqual(['backend-warning', 'stalled'])
-  }))
-
-it('a resumable job that yields after the abort is not said to be done', () =>
-  marbles(async ({ testQueue }) => {
-    const texts: string[] = []
-    const queue = testQueue('a', undefined, { onWarning: ({ message }) => texts.push(message) })
-    async function* job({ signal }) {
-      for (let row = 1; !signal.aborted; row += 1) yield await wait(10).then(() => row)
-    }
-    expect(await consume(queue.source(), job, { resumable: true, signal: stopAt(15) })).toMatchObject({ released: 1 })
-    expect(texts).toEqual([expect.stringMatching(/^(?!.*counts as done).*will go on from that cursor/)])
   }))
 
 it("a source in RxJS's own TestScheduler names marbles()", () => {

@@ -62,7 +62,7 @@ it('a pipeline with an empty queue ends at once, although another one has used u
     for (const count of [1, 0]) {
       const { queue } = await numbers(helpers, count)
       await run(
-        queue.source({ until: 'idle' }).pipe(limit, mergeMap(recorder(), 2)),
+        queue.source(count ? {} : { until: 'idle' }).pipe(limit, mergeMap(recorder(), 2)),
         count ? { signal: stopAt(5) } : {},
       )
     }

@@ -5,6 +5,7 @@ import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
 import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
 import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 const save = mergeMap(() => {}, 1)
 
@@ -51,7 +52,7 @@ it.each([
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)
     const claimed = claimedAt(queue, 9, 11)
-    await drain(queue.source().pipe(...steps), { signal: stopAt(5) })
+    await expectUnfinished(drain(queue.source().pipe(...steps), { signal: stopAt(5) }))
     expect(await claimed).toEqual([1, 0])
   }),
 )

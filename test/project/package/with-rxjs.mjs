@@ -21,8 +21,7 @@ async function main() {
   assert.deepEqual(warnings, [])
   await queue.enqueue('for a stream')
   const write = (delivery, _, done) => delivery.ack().then(() => done())
-  await pipeline(queue.source({ until: 'empty' }), new Writable({ objectMode: true, write }))
-  assert.deepEqual(warnings, ['MILLRACE_BARE_PIPELINE'])
+  await assert.rejects(pipeline(queue.source(), new Writable({ objectMode: true, write })), /toReadable/)
 
   await queue.close()
   console.log('one RxJS')

@@ -141,7 +141,7 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
     const expected = [
       DROPPED,
       plan.failing !== undefined && /^MILLRACE_FAILED/,
-      isCancelled && /^MILLRACE_(AFTER_ABORT|RESULTS_CUT)/,
+      isCancelled && /^MILLRACE_RESULTS_CUT/,
       isCancelled && plan.ack !== 'last' && ACKED_WORK_CUT,
       endsEarly && /finished parts will run again/,
       isCancelled && facts.handler?.isHandle && /has not ended within graceMs/,

@@ -173,13 +173,13 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   'half-result-of-closure': {
     family: 'programs',
     file: 'src/workflow/closures/attempt.ts',
-    changes: { "if (afterAbort === 'discard') throw reason": '' },
+    changes: { '&& this.#mayBeUnfinished()': '&& false' },
     rule: 'a result goes to the call that made it',
   },
   'half-result-of-handler': {
     family: 'programs',
     file: 'src/engine/work/after-abort.ts',
-    changes: { "if (afterAbort === 'discard') return false": '' },
+    changes: { "afterAbort !== 'discard' && !deliveries.some(mayBeUnfinished)": 'true' },
     rule: 'a result goes to the call that made it',
     from: 452,
   },

@@ -11,11 +11,15 @@ it('counts each settlement of one transaction as settled during the grace', asyn
   const summary = await run(
     pipe(
       queue.source(),
-      mergeMap(async ({ signal }) => {
-        started += 1
-        if (started === 4) stop.abort()
-        if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve))
-      }, 4),
+      mergeMap(
+        async ({ signal }) => {
+          started += 1
+          if (started === 4) stop.abort()
+          if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve))
+        },
+        4,
+        { afterAbort: 'keep' },
+      ),
     ),
     { signal: stop.signal },
   )

@@ -53,7 +53,7 @@ export const workers: Record<string, Case> = {
       Promise.all([
         run.do('gives up', closure, { maxDeliveries: 1 }),
         run
-          .do('ends', (context) => closure(context).catch(() => 'old'))
+          .do('ends', (context) => closure(context).catch(() => 'old'), { afterAbort: 'keep' })
           .then((text) => run.do('next', note(`${text}`))),
       ])
     const stop = deploy(order, version(hang))

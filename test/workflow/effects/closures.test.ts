@@ -33,12 +33,12 @@ describe('a closure that returns after its abort', () => {
   const [discard, keep] = [{ afterAbort: 'discard' }, { afterAbort: 'keep' }] as const
 
   it.each([
-    [discard, {}, 'whole', [], answer],
-    [{}, discard, 'whole', [], answer],
-    [keep, discard, 'half', [], answer],
-    [{}, {}, 'half', ['MILLRACE_AFTER_ABORT'], answer],
-    [{}, {}, 'whole', [], deaf],
-  ])('with %j, in a worker with %j, stores the %s answer and warns of %j', (ofStep, ofWorker, result, codes, closure) =>
+    [discard, {}, 'whole', answer],
+    [{}, discard, 'whole', answer],
+    [keep, discard, 'half', answer],
+    [{}, {}, 'whole', answer],
+    [{}, {}, 'whole', deaf],
+  ])('with %j, in a worker with %j, stores the %s answer', (ofStep, ofWorker, result, closure) =>
     inVirtualTime(async ({ flow, deploy, log }) => {
       const order = flow(undefined, { onWarning: ({ code }) => log.push(code) })
       const work = (run: Run) => run.do('model', closure, { ...ofStep, maxDeliveries: 1 })
@@ -46,7 +46,7 @@ describe('a closure that returns after its abort', () => {
       await order.start(null, { id: 'r' })
       await wait(500).then(stop)
       deploy(order, work, ofWorker)
-      expect([await order.outcome('r'), log]).toEqual([{ state: 'done', result }, codes])
+      expect([await order.outcome('r'), log]).toEqual([{ state: 'done', result }, []])
     }),
   )
 

@@ -56,7 +56,7 @@ export const SPLITS = {
         'Let the split yield checkpoint(cursor), and seek to that cursor.',
     ),
   },
-  /** Resumable splits share a name, and their code does not tell them apart. Each resumes by its position. */
+  /** Resumable splits have the same name and the same code. Each resumes by its position. */
   'ambiguous-splits': {
     code: 'MILLRACE_STALLED',
     per: 'name',

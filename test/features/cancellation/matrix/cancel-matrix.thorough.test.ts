@@ -1,8 +1,9 @@
 /**
- * A cancel reaches all user code, and work on a settled message first has its whole grace. The matrix crosses:
+ * A cancel reaches all user code, and work on a settled message first has its whole grace. No unfinished work counts as done.
+ * The matrix crosses:
  *
  *   places.ts   where the code runs, by export
- *   code.ts     its form: an async function that obeys its signal or hangs, an Observable or a generator
+ *   code.ts     its form: an async function that rejects at its abort, ends quietly or hangs, an Observable or a generator
  *   cases.ts    the state of its message, the cancel, and the instant at which the code must be told
  */
 import * as millrace from 'millrace'
@@ -25,7 +26,10 @@ const rows = Object.entries(PLACES).flatMap(([exported, places]) =>
   places.flatMap((place) => {
     const title = [exported, place.name].filter(Boolean).join(', ')
     // The body of a loop may hold up a stop for as long as it likes.
-    const forms = [...(place.forms ?? ['an async function']), ...(place.isLoop ? [] : ['a function that hangs'])]
+    const forms = [
+      ...(place.forms ?? ['an async function']),
+      ...(place.isLoop ? [] : ['a function that hangs', 'a function that ends quietly']),
+    ]
     return forms.map((form) => [form, title, place] as [Form, string, Place])
   }),
 )

@@ -16,11 +16,13 @@ const STOP_MS = BOUNDS.drainMs + BOUNDS.graceMs
 interface State {
   readonly is: 'held' | 'settled' | 'lost'
   readonly autoAck?: boolean
+  readonly until?: 'idle'
   readonly begin?: (delivery: m.Delivery<unknown>, tools: Tools) => Promise<unknown>
 }
 
 export const STATES: Record<string, State> = {
   unsettled: { is: 'held' },
+  'in a script': { is: 'held', until: 'idle' },
   acked: { is: 'settled', begin: ({ ack }) => ack() },
   'under autoAck': { is: 'settled', autoAck: true },
   requeued: { is: 'settled', begin: ({ requeue }) => requeue() },
@@ -76,6 +78,8 @@ export const CANCELS: Record<string, Cancel> = {
 export function isPlayed(place: Place, form: Form, state: State, cancel: Cancel): boolean {
   // A hang tests only that the sink ends. For that, one settlement can stand for all.
   if (form === 'a function that hangs' && state !== STATES.unsettled && state !== STATES.acked) return false
+  if (form === 'a function that ends quietly' && state.is !== 'held') return false
+  if (state.until && place.hasOwnSource) return false
   if (state.autoAck && place.lacksAutoAck) return false
   if (state.is === 'settled' && place.cannotSettle) return false
   if (cancel.kind === 'timeout') return place.hasTimeout === true
@@ -125,7 +129,13 @@ export async function play(place: Place, form: Form, state: State, cancel: Cance
   const onEnded = (): void => {
     endedAt = now()
   }
-  void sinking?.then(onEnded, onEnded)
+  let hasResolved = false
+  void sinking
+    ?.then(
+      () => (hasResolved = true),
+      () => {},
+    )
+    .then(onEnded)
   await pass(CANCEL_AT)
   act()
   // A generator may pass one more `yield` after its abort.
@@ -134,11 +144,14 @@ export async function play(place: Place, form: Form, state: State, cancel: Cance
 
   const due = dueOf(place, form, state, cancel)
   const isStop = cancel.kind === 'stop' || cancel.kind === 'kill'
+  const { claimed, ackedTotal, forwardedTotal } = await observer.stats()
   const faults = [
     faultOf(code, due, lateMs),
     isStop && sinking && due && endedAt === undefined && 'the sink has not ended',
     !place.isLoop && code.toldAt > endedAt + lateMs && 'the sink has ended before the code was told',
-    isStop && (await observer.stats()).claimed > 0 && 'the message is still claimed',
+    isStop && claimed > 0 && 'the message is still claimed',
+    state.is === 'held' && ackedTotal + forwardedTotal > 0 && 'the unfinished message is acked',
+    state.until && hasResolved && cancel !== CANCELS['source.stop()'] && 'the unfinished script has resolved',
   ]
   code.end()
   await Promise.all([queue, observer, other].map((each) => each.close({ graceMs: 0 })))
@@ -147,11 +160,11 @@ export async function play(place: Place, form: Form, state: State, cancel: Cance
 }
 
 /** Starts the flow. Returns the promise of its sink, unless the cancel needs a subscription, and the function that cancels. */
-function start(place: Place, { autoAck = false }: State, cancel: Cancel, tools: Tools) {
+function start(place: Place, { autoAck = false, until }: State, cancel: Cancel, tools: Tools) {
   const { queue } = tools
   const controller = new AbortController()
   const { signal } = controller
-  const source = queue.source({ ...BOUNDS, autoAck, ...cancel.source?.(signal) })
+  const source = queue.source({ ...BOUNDS, autoAck, until, ...cancel.source?.(signal) })
   const input = cancel.input?.(source, signal) ?? source
   const options = { ...BOUNDS, ...cancel.sink?.(signal) }
   const flow = place.steps && rx.pipe(...(place.steps(tools) as []))(input)

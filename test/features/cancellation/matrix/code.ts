@@ -1,8 +1,13 @@
-/** User code that never ends by itself, in four forms. Each form records when a cancel has reached it. */
+/** User code that never ends by itself, in five forms. Each form records when a cancel has reached it. */
 import type { Delivery } from 'millrace'
 import * as rx from 'rxjs'
 
-export type Form = 'an async function' | 'a function that hangs' | 'an Observable' | 'a generator'
+export type Form =
+  | 'an async function'
+  | 'a function that ends quietly'
+  | 'a function that hangs'
+  | 'an Observable'
+  | 'a generator'
 
 /** The pause between two values of a stream. A generator can end only at a `yield`, so it hears of a cancel that much later. */
 export const TICK_MS = 70
@@ -33,6 +38,7 @@ export class Code {
 
   readonly forms: Record<Form, (delivery: Delivery<unknown>) => unknown> = {
     'an async function': (delivery) => this.wait(delivery),
+    'a function that ends quietly': (delivery) => this.wait(delivery).catch(() => 'half'),
     'a function that hangs': (delivery) => this.wait(delivery).catch(() => new Promise(() => {})),
     'an Observable': (delivery) =>
       rx.merge(this.#begin(delivery), rx.interval(TICK_MS)).pipe(rx.takeUntil(this.#ended), rx.finalize(this.#onTold)),

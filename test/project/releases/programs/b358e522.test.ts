@@ -8,12 +8,10 @@ import {
   mergeMap,
   oneAtATime,
   pipe,
-  Queue,
   RetryAfter,
   rateLimit,
   retryInPlace,
   run,
-  toQueue,
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
@@ -63,17 +61,6 @@ it('a program gives up a service that refuses connections after its attempts', (
     await drain(pipe(queue.source(), call), { ...quiet, until: 'idle' })
     expect([calls, (await queue.stats()).dead]).toEqual([8, 4])
   }))
-
-it('toQueue stores no key, so the limits of the target for that key do not apply', async () => {
-  const backend = memoryBackend()
-  await using uploads = new Queue<number>('uploads', { backend })
-  await using jobs = new Queue<number>('jobs', { backend, perKey: { concurrency: 1 } })
-  await uploads.enqueueAll(upTo(2).map((payload) => ({ payload, key: 'anna' })))
-  await toQueue(uploads.source({ until: 'empty' }), jobs)
-  const keys: unknown[] = []
-  for await (const { key } of jobs.peek()) keys.push(key)
-  expect(keys).toEqual([undefined, undefined])
-})
 
 it('an ordered stage keeps all its lanes for a service that prepares some messages after their first call', () =>
   marbles(async (helpers) => {

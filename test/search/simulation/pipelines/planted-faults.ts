@@ -38,13 +38,6 @@ export const PIPELINE_FAULTS = {
     rule: 'nothing is lost behind a handler in silence',
     from: 122,
   },
-  'silent-second-handler': {
-    family,
-    file: 'src/engine/consumer/tail.ts',
-    changes: { 'this.#mustWarn = !emitsEnds': '' },
-    rule: 'a second handler warns before the first ack',
-    from: 33,
-  },
   'idle-stage-before-a-batch': {
     family: 'chains',
     file: 'src/operators/batch/batches.ts',

@@ -1,8 +1,7 @@
 /** What must hold for each stop, and for the work behind a handler. */
 import { missing } from '../../workload/pipelines/model.js'
 import { type Handler, handlersIn, isFork, type Pipeline, type Steps } from '../../workload/pipelines/pipeline.js'
-import { type Claim, type Life, type Rule, warningOf } from './facts.js'
-import type { Entry } from './journal.js'
+import { type Life, type Rule, warningOf } from './facts.js'
 import { stopBoundMs } from './worker.js'
 
 /** With these stops the program itself walks away from the flow. It gets no more results, and no promise for the end of the stop. */
@@ -56,35 +55,18 @@ export const STOP_RULES: Readonly<Record<string, Rule>> = {
       }
     }
   },
-
-  *'a second handler warns before the first ack'({ workers, scenario: { pipeline } }) {
-    const seconds = tailsIn(pipeline.steps).filter(({ isHandler }) => isHandler)
-    // Behind `mergeMapSettled`, a second handler is intended.
-    const firsts = seconds.flatMap(({ behind }) => behind.filter(({ operator }) => operator !== 'mergeMapSettled'))
-    const isEarly = ({ settled, finished }: Claim): boolean =>
-      settled?.as === 'ack' && firsts.some(({ name }) => finished.some((call) => call.startsWith(`${name} `)))
-    for (const worker of workers) {
-      const warnedAt = warningOf(worker, 'MILLRACE_ACKS_EARLY')?.index ?? Number.POSITIVE_INFINITY
-      const early = worker.claims.find((claim) => isEarly(claim) && (claim.settled as Entry).index < warnedAt)
-      if (early) yield `${worker.name} has acked ${early.name} without a warning`
-      if (firsts.length === 0 && Number.isFinite(warnedAt)) yield `${worker.name} has warned without a cause`
-    }
-  },
 }
 
 /** A step that saves results, and the handlers whose results it gets. */
 interface Tail {
   readonly name: string
-  readonly isHandler: boolean
   readonly behind: readonly Handler[]
 }
 
 function tailsIn(steps: Steps): Tail[] {
   return steps.flatMap((step) => {
     if (isFork(step)) return step.branches.flatMap(tailsIn)
-    return step.kind === 'tail'
-      ? [{ name: step.name, isHandler: step.operator === 'mergeMap', behind: handlersIn(steps) }]
-      : []
+    return step.kind === 'tail' ? [{ name: step.name, behind: handlersIn(steps) }] : []
   })
 }
 
@@ -93,7 +75,7 @@ function tailsOf({ steps, way, stop }: Pipeline): Tail[] {
   // The signal of a source ends the flow with an error, at which a stream of Node drops its buffers.
   const dropsBuffers = (way === 'Readable.from' || way === 'stream.pipeline') && stop === 'source signal'
   const hasBody = way !== 'run' && way !== 'collect' && !dropsBuffers
-  return [...tailsIn(steps), ...(hasBody ? [{ name: 'body', isHandler: false, behind: handlersIn(steps) }] : [])]
+  return [...tailsIn(steps), ...(hasBody ? [{ name: 'body', behind: handlersIn(steps) }] : [])]
 }
 
 function ackedResults({ claims }: Life, handlers: readonly Handler[]): string[] {

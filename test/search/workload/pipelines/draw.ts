@@ -3,6 +3,7 @@ import type { Random } from '../../../support/random.js'
 import {
   type Batch,
   type Handler,
+  handlersIn,
   type Input,
   type Pipeline,
   type Rate,
@@ -91,7 +92,9 @@ class Drawing {
     if (!hasHandlers) return steps
     steps.push(depth < MAX_DEPTH && random.chance(0.3) ? this.#fork(depth, true) : this.#handler())
     if (this.#rejoins === 0 && random.chance(depth === 0 ? 0.3 : 0.05)) {
-      const operator = random.pick(['rx.concatMap', 'rx.bufferTime', 'mergeMap'] as const)
+      const drawn = random.pick(['rx.concatMap', 'rx.bufferTime', 'mergeMap'] as const)
+      const isRefused = drawn === 'mergeMap' && handlersIn(steps).some(({ operator }) => operator !== 'mergeMapSettled')
+      const operator = isRefused ? 'rx.concatMap' : drawn
       steps.push({ kind: 'tail', name: this.#name('save'), operator, work: { ms: random.span(20) } })
     }
     return steps

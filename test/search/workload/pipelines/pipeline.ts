@@ -127,7 +127,7 @@ export type Step =
   | { readonly kind: 'policy' | 'rxjs'; readonly code: string }
   | Fork
   | Handler
-  /** Saves the results of the handlers before it. Our `mergeMap` is a second handler there. */
+  /** Saves the results of the handlers before it. Our `mergeMap` may follow only `mergeMapSettled`. */
   | ({ readonly kind: 'tail'; readonly operator: 'rx.concatMap' | 'rx.bufferTime' | 'mergeMap' } & Working)
 
 export type Steps = readonly Step[]

@@ -148,7 +148,7 @@ function consuming(pipeline: Pipeline): string {
     const leaving = stop === 'unsubscribe' ? '\nsignal.onabort = () => complete(subscription.unsubscribe())' : ''
     return `${declared}\nawait new Promise((complete, error) => {\n${indent(subscribing + leaving)}\n})`
   }
-  const reader = way === 'Readable.from' ? 'stream.Readable.from(flow)' : 'flow'
+  const reader = way === 'Readable.from' ? 'stream.Readable.from(flow)' : 'toReadable(flow)'
   const writer = `app.writable(body${stop === 'writer fails' ? ', signal' : ''})`
   return `${declared}\nawait stream.promises.pipeline(${reader}, ${writer}${options})`
 }

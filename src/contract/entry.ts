@@ -5,7 +5,7 @@ import type { EnqueueStatus } from './driver.js'
 
 export interface EnqueueOptions {
   /**
-   * Deduplicates the message: it is stored once, however often you enqueue it. Default: a new unique id.
+   * Deduplicates the message: it is stored once, however often you enqueue it. Default: a new id that cannot be guessed.
    *
    * The enqueue reports `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
    * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (10,000)

@@ -17,8 +17,7 @@ export interface RepairOptions {
   repair?(input: unknown): unknown
   /**
    * The whole new payload, as `enqueue` takes it: the input of the queue's schema. A listing shows the schema's output.
-   * If `payload` keeps a value of that output which the schema converts again, the queue warns with
-   * `MILLRACE_PAYLOAD_CHANGED`.
+   * If `payload` keeps a value of that output which the schema converts again, the call rejects with a `PayloadError`.
    */
   readonly payload?: unknown
 }

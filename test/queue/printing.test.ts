@@ -110,9 +110,9 @@ describe('as JSON', () => {
     [7n, '7n'],
     [loop, 'an instance of Object'],
     [new Date(0), '1970-01-01T00:00:00.000Z'],
-  ])('an error has its message, and the value %o that the codec has refused', async (value, shown) => {
+  ])('an error has its message, and the value %o of a wrong option', async (value, shown) => {
     const error = await memoryQueue()
-      .queue.enqueue(value)
+      .queue.enqueue(1, { priority: value })
       .catch((thrown) => thrown)
     const { name, code, field, message } = error
     expect(asJson(error)).toEqual({ name, code, field, message, value: shown })

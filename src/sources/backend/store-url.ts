@@ -147,6 +147,28 @@ export function parametersOf(query: string): Map<string, string> {
   return parameters
 }
 
+/** Whether a parameter of this or another client demands TLS. */
+export function asksForTls(name: string, value: string): boolean {
+  const isOff = /^(?:|false|0|no|off|none|disabled?|allow|prefer)$/i.test(value)
+  return !isOff && /ssl|tls|channel_?binding|^(?:ca|cert|key|encrypt|secure)$/i.test(name)
+}
+
+/** Shows no value. A name without a value may be the end of a password. */
+export function describeParameter(name: string, value: string): string {
+  return value !== '' && /^[\w-]{1,40}$/.test(name) ? `the parameter ${name}` : 'a parameter'
+}
+
+/** The error for a parameter without which the backend would have no TLS, or would use the queues of another program. */
+export function ignoredParameter(name: string, value: string, cure: string, field?: string): InvalidOptionError {
+  return badTarget(`has ${describeParameter(name, value)}, which has no effect. ${cure}`, field)
+}
+
+/** The one of `known` that a name means, in any case and with any `_` or `-`. */
+export function meantAmong(known: readonly string[], name: string): string | undefined {
+  const bare = (text: string): string => text.toLowerCase().replaceAll(/[_-]/g, '')
+  return known.find((each) => bare(each) === bare(name))
+}
+
 /** Expands `~/`, which a shell does only at the beginning of a word. */
 export function withHome(path: string): string {
   return /^~[/\\]/.test(path) ? homedir() + path.slice(1) : path

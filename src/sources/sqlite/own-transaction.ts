@@ -4,12 +4,14 @@
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import type { Operation } from '../backend/store-driver.js'
+import { badTarget } from '../backend/store-url.js'
 import { proposeSettings } from '../lifecycle/administration.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { settle } from '../lifecycle/settling.js'
 import { runWithUpkeep } from '../lifecycle/upkeep.js'
 import type { Connection, Target } from './connection.js'
 import {
+  hasTransaction,
   inTransaction,
   isOpenDatabase,
   packageOf,
@@ -23,6 +25,8 @@ import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
 import { prepareTables } from './schema.js'
 import { Transaction } from './transaction.js'
 
+const NO_TRANSACTION = 'must be in an open transaction, or no rollback could undo the ack. Without one, call ack()'
+
 /** The prepared statements of each connection. */
 const prepared = new WeakMap<object, Statements>()
 /** The files that each connection had open at its first request. */
@@ -32,11 +36,12 @@ const files = new WeakMap<object, OpenFiles>()
 export function ownTransactionOf(queue: string, backend: Connection): OwnTransaction {
   const { target } = backend
   const checked = new WeakSet<object>()
-  function run<T>(connection: object, operation: Operation<T>): T {
+  function run<T>(connection: object, operation: Operation<T>, { needsTransaction = false } = {}): T {
     if (!checked.has(connection)) checkConnection(connection, target)
     checked.add(connection)
     const database = connection as SqliteDatabase
     try {
+      if (needsTransaction && !hasTransaction(database)) throw badTarget(NO_TRANSACTION, 'connection')
       return inTransaction(database, () => {
         if (!target.shared) checkFiles(database, backend)
         return inSavepoint(database, queue, operation)
@@ -49,7 +54,8 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
     settings: (connection, proposed: Partial<SharedSettings>) =>
       run(connection, (store) => proposeSettings(store, proposed)),
     enqueue: (connection, batch: readonly NewMessage[]) => run(connection, (store) => planEnqueue(store, batch)()),
-    settle: (connection, command: SettleCommand) => run(connection, (store) => settle(store, command)),
+    settle: (connection, command: SettleCommand) =>
+      run(connection, (store) => settle(store, command), { needsTransaction: true }),
   }
 }
 

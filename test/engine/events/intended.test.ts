@@ -16,7 +16,7 @@ import {
 import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
-import { NonRetryableError, type Run, Schedules, Workflow } from 'millrace/workflow'
+import { NonRetryableError, type Run, Workflow } from 'millrace/workflow'
 import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { frames } from '../../support/marbles/handlers.js'
@@ -140,12 +140,6 @@ const GENERAL_WAY: Record<string, (onWarning: OnWarning) => Promise<unknown>> = 
       (run) => run.sleep('rest', 100),
       (flow) => flow.post('r', 'vote', 'yes'),
     ),
-  MILLRACE_CRON_DIALECT: async (onWarning) => {
-    const backend = memoryBackend()
-    await new Schedules('timers', { backend, onWarning }).set('s', new Queue('q', { backend }), null, {
-      cron: '0 0 12 ? * 1',
-    })
-  },
   async MILLRACE_NO_LOGS(onWarning) {
     const messages = [{ id: 'a', receipt: 1, bytes: Buffer.from('1') }]
     const broker = { receive: () => messages.splice(0), ack() {}, release() {}, extend() {} }

@@ -1,29 +1,45 @@
 /** The caller's transaction may be missing, old or lost. */
 import pg from 'pg'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { startRig } from './rig.js'
 
 const { server, open, connect, begin } = await startRig()
 
 describe.each(['a client', 'an adapter', 'a pool'])('through %s', (kind) => {
-  it.each(['enqueueWithin', 'ackWithin'])('%s warns only outside a transaction, and counts', async (method) => {
-    const warnings: Error[] = []
-    const queue = queueOn(connect(), { onWarning: (warning) => warnings.push(warning) })
-    const [client, pool] = [await begin(), new pg.Pool({ connectionString: server.url })]
-    onTestFinished(() => pool.end())
-    const tx = kind === 'an adapter' ? { query: client.query.bind(client) } : client
-    await queue.enqueueAll([1, 2, 3].map((payload) => ({ payload })))
-    const call = async (via) =>
-      method === 'ackWithin' ? (await queue.receive()).ackWithin(via) : queue.enqueueWithin(via, 4)
-    await call(tx)
-    await call(tx)
-    await client.query('COMMIT')
-    expect(warnings).toEqual([])
-    await call(kind === 'a pool' ? pool : tx)
-    expect(warnings).toMatchObject([{ code: 'MILLRACE_NO_TRANSACTION', message: expect.stringContaining(method) }])
-    await expectStats(queue, { ready: method === 'ackWithin' ? 0 : 6, claimed: 0 })
-  })
+  it.each(['enqueueWithin', 'ackWithin'])(
+    '%s refuses only outside a transaction, and writes nothing',
+    async (method) => {
+      const queue = open()
+      const [client, pool] = [await begin(), new pg.Pool({ connectionString: server.url })]
+      onTestFinished(() => pool.end())
+      const tx = kind === 'an adapter' ? { query: client.query.bind(client) } : client
+      await queue.enqueueAll([1, 2, 3].map((payload) => ({ payload })))
+      const [first, second, third] = [await queue.receive(), await queue.receive(), await queue.receive()]
+      const call = (via, delivery) => (method === 'ackWithin' ? delivery.ackWithin(via) : queue.enqueueWithin(via, 4))
+      await call(tx, first)
+      await call(tx, second)
+      await client.query('COMMIT')
+      await expect(call(kind === 'a pool' ? pool : tx, third)).rejects.toMatchObject({
+        name: 'InvalidOptionError',
+        message: expect.stringContaining('not the pool'),
+      })
+      expect(await third.release()).toBe('settled')
+      await expectStats(queue, method === 'ackWithin' ? { ready: 1, ackedTotal: 2 } : { ready: 3, ackedTotal: 0 })
+    },
+  )
+})
+
+it('an adapter needs a second statement only if its transaction has not written yet', async () => {
+  const [queue, client] = [open(), await begin()]
+  await queue.stats()
+  const query = vi.fn(client.query.bind(client))
+  await queue.enqueueWithin({ query }, 1)
+  expect(query).toHaveBeenCalledTimes(2)
+  await queue.enqueueWithin({ query }, 2)
+  expect(query).toHaveBeenCalledTimes(3)
+  await client.query('COMMIT')
+  await expectStats(queue, { ready: 2 })
 })
 
 describe.each(['REPEATABLE READ', 'SERIALIZABLE'])('in %s', (level) => {

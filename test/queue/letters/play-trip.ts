@@ -21,7 +21,9 @@ const WAYS_BACK = {
       shown: async () => ({ payload: repaired((await listed(home, from)).payload ?? payload) }),
       right: () => ({ payload: repaired(payload) }),
     }
-    const answer = await home.deadLetters.requeue(id, { ...(from && { from }), ...(await options[repair]()) })
+    const answer = await home.deadLetters
+      .requeue(id, { ...(from && { from }), ...(await options[repair]()) })
+      .catch((error) => (error.name === 'PayloadError' ? false : Promise.reject(error)))
     return from ? answer.requeued === 1 : answer
   },
 
@@ -145,8 +147,9 @@ function mayRefuse(trip): boolean {
   const [own, other] = [homeCodec, otherCodec].map((codec) => CODECS[codec].name)
   if (repair !== 'none' && isTool) return own !== 'json'
   if (wayBack === 'worker' && fate === 'refused') return trip.hasReachedNoWorker || repair === 'shown'
-  if (wayBack === 'worker') return fate === 'changed'
-  if (repair === 'shown' || repair === 'right') return false
+  if (wayBack === 'worker') return hasLostInput(trip)
+  if (repair === 'shown') return trip.schema === 'converts'
+  if (repair === 'right') return false
   const hasOwnFormat = other === own || (wayOut === 'all' && (other === 'bytes' || fate === 'refused'))
   return hasLostInput(trip) || (isTool && Boolean(from) && !hasOwnFormat)
 }
@@ -177,9 +180,8 @@ async function play(trip): Promise<void> {
   expect({ ...fields, payload: expected.payload }, 'the letter keeps its fields').toEqual(expected)
   if (warnings.length === 0) expect(delivered, 'the letter keeps its payload').toStrictEqual(expected.payload)
   else {
-    const isShownOutput = repair === 'shown' && trip.schema === 'converts' && back.wayBack === 'library'
     const isShownWrapping = repair !== 'none' && back.wayBack === 'worker' && trip.fate === 'refused'
-    expect(isShownOutput || isShownWrapping || hasLostInput(back), 'a warning has a cause').toBe(true)
+    expect(isShownWrapping || hasLostInput(back), 'a warning has a cause').toBe(true)
   }
   await expectState(home, id, 'done')
 }

@@ -3,7 +3,6 @@ import { bytes, consume, DecodeError, InvalidOptionError, RetryAfter } from 'mil
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
 import { operatorOf } from '../../support/http/routes/operator.js'
-import { intercepted } from '../../support/intercepted.js'
 import { quiet } from '../../support/pipelines.js'
 import { failAll } from '../../support/queue/letters/routing.js'
 import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.js'
@@ -73,27 +72,27 @@ describe('a new payload', () => {
     ],
     ['is the input, with a value that the output has too', () => basket, undefined],
     ['changes each converted value', (shown) => ({ ...shown, prices: [7] }), undefined],
-  ])('that %s warns only if the schema converts twice', async (_, edit, field) => {
-    const { home, warnings } = await shop({ schema: prices }, {}, basket)
-    expect(await home.deadLetters.requeue('a', { payload: edit(await bury(home)) })).toBe(true)
-    expect(warnings).toEqual(field ? [expect.stringContaining(field)] : [])
+  ])('that %s is refused only if the schema converts twice', async (_, edit, field) => {
+    const { home } = await shop({ schema: prices }, {}, basket)
+    const answer = await home.deadLetters.requeue('a', { payload: edit(await bury(home)) }).catch((error) => error)
+    expect(answer).toEqual(field ? expect.objectContaining({ name: 'PayloadError', field }) : true)
+    await expectStats(home, { dead: field ? 1 : 0 })
   })
 
-  it('gets no warning if the letter is purged before the payload is stored', async () => {
-    const { backend, home } = await shop()
-    const takeBack = (send) => home.deadLetters.purge('a').then(send)
-    const warnings: unknown[] = []
-    const options = { schema: SCHEMAS.converts, onWarning: (warning) => warnings.push(warning) }
-    const late = queueOn(intercepted({ takeBack }, backend), options, 'orders')
-    expect([await late.deadLetters.requeue('a', { payload: await bury(home) }), warnings]).toEqual([false, []])
+  it('may be the output of the schema, if repair returns it', async () => {
+    const { home } = await shop()
+    const shown = await bury(home)
+    await home.deadLetters.requeue('a', { repair: () => shown })
+    expect(await home.tryTake()).toMatchObject({ amount: 250_000 })
   })
 
-  it('gets a warning if a worker forwards the output of its own schema', async () => {
-    const { home, from, warnings } = await shop({}, { schema: SCHEMAS.converts })
+  it('is refused if a worker forwards the output of its own schema', async () => {
+    const { home, from } = await shop({}, { schema: SCHEMAS.converts })
     await failAll(home, from, { all: true })
     const letter = await from.tryReceive()
-    await letter.forward(home, letter.payload, { id: 'a' })
-    expect(warnings).toEqual([expect.stringContaining('payload.amount')])
+    await expect(letter.forward(home, letter.payload, { id: 'a' })).rejects.toMatchObject({ field: 'payload.amount' })
+    await letter.release()
+    expect([await home.size(), await from.size()]).toEqual([0, 1])
   })
 })
 

@@ -48,16 +48,6 @@ describe('an enqueue without an id', () => {
     expect(reads.mock.calls.join()).not.toContain('millrace_messages')
   })
 
-  it('takes its id at once, also for the rest of its transaction', async () => {
-    const queue = await opened()
-    const id = (await queue.enqueue(1)).id.replace(/1$/, '2')
-    using _clock = stepClock(0)
-    expect(await Promise.all([queue.enqueue(2), queue.enqueue(3, { id })])).toEqual([
-      { id, status: 'enqueued' },
-      { id, status: 'duplicate' },
-    ])
-  })
-
   it('lets the event loop run in a loop of awaited calls', async () => {
     const queue = await opened()
     for (const payload of [1, 2, 3]) {

@@ -233,11 +233,13 @@ it('a loop that is left after a rolled-back ack releases the message', async () 
   expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0, ackedTotal: 0 })
 })
 
-it('without a transaction of the caller, each request runs in its own', async () => {
+it('without a transaction of the caller, enqueueIn runs in its own, and ackIn refuses', async () => {
   const queue = opened()
   queue.enqueueIn(db, 'a')
-  expect((await queue.receive()).ackIn(db)).toBe('settled')
-  expect(await queue.stats()).toMatchObject({ ready: 0, claimed: 0, ackedTotal: 1 })
+  const delivery = await queue.receive()
+  expect(() => delivery.ackIn(db)).toThrow('must be in an open transaction')
+  expect(await delivery.release()).toBe('settled')
+  expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0, ackedTotal: 0 })
 })
 
 it('a database in memory can do both', async () => {

@@ -78,15 +78,31 @@ describe('a PostgreSQL target', () => {
   ])('%j is refused with its cause', (target, cause) => expectRefusal(postgresBackend, target, cause))
 
   it.each<[string, RegExp]>([
-    ['dbname=shop', /dbname .* has no effect. Name the database in the path/],
-    ['schema=public?millraceSchema=jobs', /schema .* second \?/],
-    ['sslMode=require', /sslMode .* has no effect. Write sslmode$/],
-    ['tls=true', /tls .* has no effect.*sslmode=verify-full/],
-    ['channel_binding=require', /channel_binding .* has no effect/],
-    ['sslmode=disabled', /sslmode .* unknown value/],
-    ['ssl=true&sslmode=disable', /ssl .* has no effect beside/],
-    ['host=a&host=b', /host .* comes twice/],
-    [`password=a&${SECRET}`, /^a parameter of the PostgreSQL URL has no effect$/],
+    ['dbname=other', /dbname, which has no effect. Name the database in the path/],
+    ['currentSchema=jobs', /currentSchema, which has no effect.*millraceSchema/],
+    ['schema=public?sslmode=require', /second \? in the parameter schema/],
+    ['sslMode=verify-full', /sslMode, which has no effect.*sslmode=verify-full/],
+    ['tls=true', /tls, which has no effect.*sslmode=verify-full/],
+    ['channel_binding=require', /channel_binding, which has no effect/],
+    ['ssl=true&sslmode=disable', /ssl, which has no effect/],
+    ['sslmode=verify-full&sslmode=disable', /sslmode, which has no effect/],
+  ])('?%s is refused, because it would be ignored', (query, cause) => {
+    const url = `postgres://u:${SECRET}@h/shop?${query}`
+    expectRefusal(postgresBackend, url, cause)
+    expectRefusal(postgresBackend, new pg.Pool({ connectionString: url }), /^target has/)
+    expectRefusal((listenUrl) => postgresBackend('postgres://h', { listenUrl }), url, /^listenUrl has/)
+  })
+
+  it('takes a pool whose own options give the TLS that its URL asks for', () => {
+    const pool = new pg.Pool({ connectionString: 'postgres://h/shop?channel_binding=require', ssl: true })
+    expect(postgresBackend(pool).name).toBe('postgres')
+  })
+
+  it.each<[string, RegExp]>([
+    ['applicationName=shop', /applicationName .* has no effect. Write application_name$/],
+    ['sslmode=verify-full&channel_binding=require&sslaccept=strict', /^$/],
+    ['connection_limit=5&pool_timeout=2&connect_timeout=9&channel_binding=prefer&tls=false&dbname=shop', /^$/],
+    [`password=a&${SECRET}`, /^$/],
     ['schema=public&pgbouncer=true&sslmode=verify-full&application_name=shop&millraceSchema=jobs&password=a?b=', /^$/],
   ])('?%s has the warning %s', async (query, warning) => {
     const warnings: string[] = []
@@ -179,18 +195,31 @@ describe('a Redis target', () => {
     [{ host: 'h:7' }, /^target.host /],
     [{ socket: { host: 'h' }, password: SECRET }, /no option socket/],
     [Promise.resolve(), /a client of ioredis/],
+    ['redis://h?hashtag=t', /hashtag, which has no effect. Write hashTag/],
+    ['redis://h?key_prefix=staging:', /key_prefix, which has no effect. Write keyPrefix/],
+    ['redis://h?namespace=staging', /Write keyPrefix/],
+    ['redis://h?database=2', /Name the database in the path/],
+    ['redis://h/1?db=2', /Name the database in the path/],
+    [`redis://:${SECRET}@h?TLS=true`, /TLS, which has no effect.*rediss:/],
+    ['redis://h?ssl_cert_reqs=required', /rediss:/],
+    ['redis://h?tls=false&ssl=true', /rediss:/],
   ])('is refused with the cause: %j', (target, cause) => expectRefusal(addressOf, target, cause))
 
   it.each<[unknown, string]>([
-    ['redis://h?hashtag=t', 'the parameter hashtag of the Redis URL has no effect. Write hashTag'],
     [`redis://h?Password=${SECRET}%40x`, 'the parameter Password of the Redis URL has no effect. Write password'],
     [`redis://h?Password=${SECRET}@x`, 'the parameter Password of the Redis URL has no effect. Write password'],
-    [`redis://h?auth=${SECRET}%40x`, 'the parameter auth of the Redis URL has no effect'],
-    ['redis://h?pool_size=5', 'the parameter pool_size of the Redis URL has no effect'],
-    [`redis://h?${SECRET}`, 'a parameter of the Redis URL has no effect'],
     [{ host: 'h', url: 'redis://other' }, expect.stringContaining('the url has no effect')],
   ])('means what it meant in a release, with a warning: %j', (target, warning) => {
     expect(addressOf(target as never)).toMatchObject({ options: h, warnings: [warning] })
+  })
+
+  it.each([
+    `redis://h?auth=${SECRET}%40x`,
+    `redis://h?${SECRET}`,
+    'redis://h?pool_size=5&ssl_cert_reqs=none&database=0',
+    'rediss://h?ssl_cert_reqs=required',
+  ])('lets the parameters of other clients pass: %s', (url) => {
+    expect(addressOf(url)).toMatchObject({ options: h, warnings: [] })
   })
 })
 

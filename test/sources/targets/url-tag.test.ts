@@ -39,9 +39,6 @@ it('warns if the queue exists with the tag and without it', async () => {
   expect(warnings).toMatchObject([{ code: 'MILLRACE_TARGET' }])
 })
 
-it('gives way to the option, with a warning', async () => {
-  const { queue, warnings } = open('two', '?hashTag=t', { hashTag: 'u' })
-  await queue.enqueue('a')
-  expect(await open('two', '', { hashTag: 'u' }).queue.tryTake()).toBe('a')
-  expect(warnings).toMatchObject([{ code: 'MILLRACE_TARGET' }])
+it('is refused if the option names another one', () => {
+  expect(() => open('two', '?hashTag=t', { hashTag: 'u' })).toThrow('differs from the option hashTag')
 })

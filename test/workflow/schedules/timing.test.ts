@@ -18,6 +18,7 @@ describe('a pattern', () => {
     ['0/20 * * * *', '2027-01-01T00:20'],
     ['*/10 * * * * *', '2027-01-01T00:00:10'],
     ['0 0 15 * 1', '2027-01-04T00:00'],
+    ['0 0 1-31/2 * MON', '2027-01-03T00:00'],
     ['0 0 15 * +MON', '2027-02-15T00:00'],
     ['0 0 L * *', '2027-01-31T00:00'],
     ['0 0 29 2 *', '2028-02-29T00:00'],
@@ -29,8 +30,8 @@ describe('a pattern', () => {
     }),
   )
 
-  it('of another dialect gets a warning with a pattern that needs none', () =>
-    inVirtualTime(async ({ schedules, queue, warnings }) => {
+  it('of another dialect is refused with a pattern that has that meaning', () =>
+    inVirtualTime(async ({ schedules, queue }) => {
       for (const [cron, advised] of [
         ['0 12 * * ? *', '0 12 * * *'],
         ['0 12 ? * 2-6 *', '0 12 * * MON-FRI'],
@@ -38,9 +39,8 @@ describe('a pattern', () => {
         ['0 0 */2 * MON', '0 0 */2 * +MON'],
         ['0 0 9 1-7 * MON', '0 0 9 1-7 * +MON'],
       ] as const) {
-        await schedules.set('report', queue, null, { cron })
+        await expect(schedules.set('report', queue, null, { cron })).rejects.toThrow(`write "${advised}"`)
         await schedules.set('report', queue, null, { cron: advised })
-        expect(warnings.splice(0)).toEqual([expect.stringContaining(`write "${advised}"`)])
       }
     }))
 })

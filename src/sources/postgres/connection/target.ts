@@ -29,6 +29,8 @@ export class Target {
   /** Names the server in errors. */
   readonly name: string
   readonly address: ServerAddress
+  readonly database: string | undefined
+  readonly hasTls: boolean
   /** It only explains a failed login. `pg` may not need the file, or may find a new one at its next connection. */
   readonly tlsFlaw: string | undefined
   readonly charset = new Charset()
@@ -51,12 +53,14 @@ export class Target {
     this.#config = typeof given === 'string' ? configOf(given) : given.options
     try {
       // The caller's `stream` may connect at once, as the connector of Cloud SQL does.
-      const { host, port, ssl } = new this.#clientClass({ ...this.#config, stream: () => new Socket() })
+      const { host, port, ssl, database } = new this.#clientClass({ ...this.#config, stream: () => new Socket() })
       // `pg` would throw later, in an event of its socket, and end the process.
       if (ssl && typeof ssl === 'string')
         throw new Error('ssl has an unknown value. Write sslmode=verify-full or sslmode=disable')
       if (typeof given === 'string') this.tlsFlaw = flawOfSsl(Object(ssl))
       this.address = { address: host, port }
+      this.database = database
+      this.hasTls = Boolean(ssl)
       this.name = `the PostgreSQL server at ${host.includes(':') ? `[${host}]` : host}:${port}`
     } catch (error) {
       throw badTarget(`is refused by the package pg: ${(error as Error).message}`, field)

@@ -4,7 +4,7 @@ import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { changed, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 
@@ -21,8 +21,9 @@ it('the grants are enough for a role that can create nothing', async () => {
   const pool = rig.pool({ connectionString: changed(server.url, { username: 'shop', password: 'shop' }) })
   const queue = rig.client(pool)
   await expectToWork(queue)
-  await queue.enqueueWithin(pool, 'a')
-  expect(await (await queue.receive()).ackWithin(pool)).toBe('settled')
+  await inTransactionOf(pool, (client) => queue.enqueueWithin(client, 'a'))
+  const delivery = await queue.receive()
+  expect(await inTransactionOf(pool, (client) => delivery.ackWithin(client))).toBe('settled')
 })
 
 it('the queries show what the page says', async () => {

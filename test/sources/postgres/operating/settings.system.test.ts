@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { changed, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
@@ -94,8 +94,9 @@ describe('the pool of a caller', () => {
     const pool = rig.pool({ connectionString: server.url, ...config })
     const queue = rig.client(pool)
     await expectToWork(queue)
-    await queue.enqueueWithin(pool, 'a')
-    expect(await (await queue.receive()).ackWithin(pool)).toBe('settled')
+    await inTransactionOf(pool, (client) => queue.enqueueWithin(client, 'a'))
+    const delivery = await queue.receive()
+    expect(await inTransactionOf(pool, (client) => delivery.ackWithin(client))).toBe('settled')
     await queue.close()
     await expect.poll(() => pool.totalCount - pool.idleCount).toBe(0)
     expect((await pool.query('SELECT')).rowCount).toBe(1)

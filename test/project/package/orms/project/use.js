@@ -1,8 +1,6 @@
 /** Takes a recipe of the manual through a commit and a rollback of each of its transactions: `node use.js RECIPE`. */
 import assert from 'node:assert/strict'
 
-process.on('warning', ({ code }) => assert.notEqual(code, 'MILLRACE_NO_TRANSACTION'))
-
 const { pool, shipments } = await import('./shop.js')
 const { placeOrder, ship } = await import(`./${process.argv[2]}`)
 const sku = `it's "$1" \\ ☃`

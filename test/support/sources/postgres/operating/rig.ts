@@ -81,3 +81,15 @@ export async function expectRefusal(queue: Queue<string>, cause: RegExp): Promis
     expect(inspect(error, { depth: 10, showHidden: true })).not.toContain('s3cr3t')
   }
 }
+
+/** Commits the work of one client of the pool. */
+export async function inTransactionOf<R>(pool: pg.Pool, work: (client: pg.PoolClient) => Promise<R>): Promise<R> {
+  const client = await pool.connect()
+  try {
+    await client.query('BEGIN')
+    return await work(client)
+  } finally {
+    await client.query('COMMIT')
+    client.release()
+  }
+}

@@ -62,7 +62,8 @@ class Play {
   #open(process: Process, latencyMs: number) {
     const { queues, perKey } = this.program
     const backend = new Link(process, this.#store, { ...NETWORK, latencyMs }, this.jitter.split())
-    const options = { backend, ...(perKey && { perKey }), onWarning() {} }
+    // The releases differ in the default of `maxDeliveries`, which would hide each other difference of a failing message.
+    const options = { backend, maxDeliveries: 5, ...(perKey && { perKey }), onWarning() {} }
     return { backend, queues: Array.from({ length: queues }, (_, at) => new Queue<Item>(`queue${at}`, options)) }
   }
 

@@ -1,4 +1,4 @@
-/** Programs that were right on 0.8.0, and that the fix of a nearby fault could break. */
+/** Ordinary programs that the fix of a nearby fault could break. */
 import {
   type Delivery,
   drain,
@@ -16,7 +16,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 it('a handler keeps state in the payload of a part, across a retry in place', () =>
   marbles(async (helpers) => {

@@ -1,4 +1,4 @@
-/** Programs that were right on 0.7.0, and that a later change has once broken. */
+/** Ordinary programs that the fix of a nearby fault could break. */
 import {
   concatMap,
   type Delivery,
@@ -20,9 +20,9 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
-import { Random } from '../../../support/random.js'
-import { limitedApi } from '../../../support/stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { Random } from '../../support/random.js'
+import { limitedApi } from '../../support/stages/limited-api.js'
 
 it.each([
   ['concatMap', (save) => concatMap(save)],
@@ -169,7 +169,7 @@ it.each([
           await wait(2_700)
         }
         await running
-        // As on 0.8.0, the messages of that endpoint use up their attempts.
+        // The messages of that endpoint use up their attempts.
         expect(await queue.stats()).toMatchObject({ dead: 4 })
       },
       { maxFrames: 700_000 },

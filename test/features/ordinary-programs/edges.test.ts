@@ -1,4 +1,4 @@
-/** Programs that were right on 0.6.0, and that a later change has once broken. */
+/** Ordinary programs that the fix of a nearby fault could break. */
 import {
   BatchError,
   concatMap,
@@ -15,7 +15,7 @@ import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt } from '../../../support/pipelines.js'
+import { numbers, quiet, stopAt } from '../../support/pipelines.js'
 
 it.each([
   ['messages', (source) => source],

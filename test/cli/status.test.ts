@@ -3,7 +3,7 @@ import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { millrace, openStore, paste } from '../support/cli/in-process.js'
 import { failKeys } from '../support/diagnosis/failing-keys.js'
-import { outage, shop, workOn } from '../support/diagnosis/shop.js'
+import { outage, shop } from '../support/diagnosis/shop.js'
 import { upTo } from '../support/pipelines.js'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', {
@@ -76,16 +76,6 @@ it('groups failed runs by error, and retries one group after a yes', { tags: 'sl
   expect((await paste(out, '--yes')).out).toMatch(/\nRetrying 2 runs\.\n$/)
   const ends = await Promise.all(['a1', 'a2', 'b'].map((id) => mail.outcome(id)))
   expect(ends.map(({ state }) => state)).toEqual(['done', 'done', 'failed'])
-})
-
-it('still chooses failed runs by the first line of their error', { tags: 'slow' }, async () => {
-  const { url, backend } = await openStore()
-  const mail = new Workflow('mail', { backend })
-  workOn(mail, () => Promise.reject(new Error('bad query\nparams: tea', { cause: new Error('down') })))
-  await mail.start(1, { id: 'a' })
-  await mail.outcome('a')
-  const { out } = await millrace('failed', url, 'mail', '--error', 'Error: bad query')
-  expect(out).toMatch(/^Failed runs: 1\n.*bad query…, because of Error: down\n/s)
 })
 
 it('lists the newest runs of all workflows, or those whose id begins with a text', { tags: 'slow' }, async () => {

@@ -5,6 +5,7 @@
  */
 import { batchOf } from '../workload/pipelines/pipeline.js'
 import type { AdviceScenario } from './advice/scenario.js'
+import type { HostScenario } from './hosts/scenario.js'
 import type { IsolationScenario } from './isolation/recipe.js'
 import type { OutageScenario } from './outages/scenario.js'
 import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
@@ -92,6 +93,14 @@ const ACCEPTED: readonly Kind[] = [
     rules: ['a troubled key delays no other'],
     fits: ({ isBroker, trouble, pipeline }: IsolationScenario, { delay }) =>
       isBroker === true && trouble === 'a backlog' && pipeline.targets !== undefined && Number(delay?.ms) < 4_000,
+  },
+  {
+    // The reports do not say whose messages a worker has got. So one that has had only bad ones looks broken after the success of another.
+    name: 'beside failing tenants and hardly any good job, one look blames a worker that has had only bad jobs',
+    families: ['hosts'],
+    rules: ['no finding blames another worker'],
+    fits: ({ trouble, traffic }: HostScenario, { violations }) =>
+      trouble === 'thirty failing tenants' && traffic === 0.02 && violations.length === 1,
   },
 ]
 

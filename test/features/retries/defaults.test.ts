@@ -19,7 +19,7 @@ async function waitsOf(options: TestQueueOptions<number>, { until, retry }: { un
     const stop = new AbortController()
     const onFailure = (failure: Failure) => {
       failures.push(failure)
-      if (failure.next !== 'retry') stop.abort()
+      if (failure.next !== 'retry' && !until) stop.abort()
     }
     await consume(queue.source(until && { until }), decline, { retry, onFailure, signal: stop.signal })
     expect(queue.inspect().stats).toMatchObject({ ready: 0, delayed: 0, claimed: 0 })

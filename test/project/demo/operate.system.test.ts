@@ -52,6 +52,10 @@ it('shows six troubles and a pipeline, and loses no message when they are mended
     .toMatchObject({ state: 'done' })
   const waiting = await call(`queues/labels/retries?${new URLSearchParams({ error: labels.error })}`)
   expect((await call('queues/labels/run-retries', waiting)).count).toBeGreaterThanOrEqual(120)
+  const stateOf = async ({ id }) => (await call(`queues/labels/explain?id=${id}`)).state
+  await expect
+    .poll(async () => new Set(await Promise.all(waiting.retries.map(stateOf))), WAITING)
+    .toEqual(new Set(['done']))
   await call('workflows/order/retry-run', { id: order.id })
   await call('workflows/order/send', { id: 'order-999', name: 'approval', value: true })
   await expect.poll(troubles, WAITING).toEqual({})

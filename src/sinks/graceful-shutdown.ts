@@ -23,7 +23,8 @@ import { ProcessSignals } from './shutdown/process-signals.js'
  * ```ts
  * await orders.work(ship, { concurrency: 8, ...gracefulShutdown() })
  *
- * for await (const order of orders.source(gracefulShutdown())) await ship(order).then(() => order.ack(), order.fail)
+ * for await (const order of orders.source(gracefulShutdown()))
+ *   await ship(order).then(() => (order.signal.aborted ? order.release() : order.ack()), order.fail)
  * ```
  */
 export function gracefulShutdown(

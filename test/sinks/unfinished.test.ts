@@ -1,4 +1,5 @@
 /** A sink that was asked to finish its queue does not take a stop for the end. */
+import { inspect } from 'node:util'
 import { collect, consume, drain, forEach, handle, merge, mergeMap, pipe, run, runWorker, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
@@ -134,6 +135,14 @@ it.each([
     expect(await run(polling, { signal: stopAt(stopMs) })).toMatchObject({ stopped: true })
   }),
 )
+
+it('an uncaught rejection prints no stack trace', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 10)
+    const error = await drain(pipe(queue.source(), saving), { signal: stopAt(25) }).catch((error) => error)
+    expect(inspect(error)).toContain('unfinished')
+    expect(inspect(error)).not.toMatch(/^ +at /m)
+  }))
 
 it('a script of two phases rejects at a stop in the second', () =>
   marbles(async (helpers) => {

@@ -1,6 +1,8 @@
 /** Appends the numbers of rows to a file, ten at a time. From the row `slowFrom` on it is slow, so that the test can interrupt it. */
+
 import { appendFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { catchAbortError } from 'abort-controller-x'
 import { consume, type Delivery, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
@@ -23,6 +25,8 @@ async function* importRows({ payload: rows, cursor = 0 }: Delivery<number>): Asy
   }
 }
 
-await consume(imports.source({ until: 'idle' }), importRows, { resumable: true, signal: stop.signal })
+await consume(imports.source({ until: 'idle' }), importRows, { resumable: true, signal: stop.signal }).catch(
+  catchAbortError,
+)
 await backend.close()
 process.disconnect()

@@ -1,5 +1,7 @@
 /** One process of the import campaign. It runs the pipeline of `examples/import`, and notes each batch that it saves. */
+
 import { appendFileSync } from 'node:fs'
+import { catchAbortError } from 'abort-controller-x'
 import { Queue, run } from 'millrace'
 import { type Customer, importCustomers, type Upload } from '../../../../examples/import/pipeline.js'
 import { backendOf, type Target } from '../../../support/campaign-target.js'
@@ -56,5 +58,7 @@ async function save(customers: readonly Customer[]): Promise<void> {
 
 const uploads = new Queue<Upload>('uploads', { backend, leaseMs }).source({ until: 'idle' })
 const importing = importCustomers(uploads, new Queue<Customer>('bad-rows', { backend }), save, () => {})
-await run(importing, { signal: stop.signal, drainMs: random.pick([0, LONG_MS]), graceMs: LONG_MS })
+await run(importing, { signal: stop.signal, drainMs: random.pick([0, LONG_MS]), graceMs: LONG_MS }).catch(
+  catchAbortError,
+)
 await backend.close()

@@ -83,6 +83,8 @@ export async function importFile(millrace, backend, name, { stopsAt, hangs = [],
   const badRows = new millrace.Queue(`${name}-bad`, { backend })
   const steps = pipelinesOf(millrace, { effect, badRows })[name]
   const flow = millrace.pipe(files.source({ until: 'empty' }), ...steps)
-  await millrace.run(flow, { signal: stop.signal, drainMs: 0, onFailure() {} })
+  await millrace.run(flow, { signal: stop.signal, drainMs: 0, onFailure() {} }).catch((error) => {
+    if (error.phase !== 'unfinished') throw error
+  })
   return { effects, fetched: effect.fetched, warnings }
 }

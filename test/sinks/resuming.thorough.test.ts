@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { numbers, stopAt, upTo } from '../support/pipelines.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 import { ignoreStalls } from '../support/steady-clock.js'
+import { expectUnfinished } from '../support/unfinished.js'
 
 ignoreStalls()
 
@@ -26,7 +27,7 @@ it('stores each of 12,000 rows once, although it stops at row 11,000', async () 
     if (payload === 11_000) stop.abort()
     return payload
   }
-  await toQueue(split, rows, stopAtRow, { signal: stop.signal })
+  await expectUnfinished(toQueue(split, rows, stopAtRow, { signal: stop.signal }))
   await expectStats(files, { ready: 1, claimed: 0 })
   const first = await takeAll(rows)
   expect(first.length).toBeGreaterThanOrEqual(11_000)

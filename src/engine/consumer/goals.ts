@@ -1,7 +1,11 @@
 /**
  * The queues that a flow was asked to finish, by `until` or by `drain`. A signal that comes before their end leaves the flow unfinished.
  */
+import { CancelledError } from '../../contract/errors.js'
 import type { SourceOptions } from '../../contract/queue.js'
+
+/** Ends the operators at a cut. It does not say that a signal has come, because `source.stop()` may cause a cut too. */
+export class CutError extends CancelledError {}
 
 export class Goals {
   readonly #isReached = new Map<string, boolean>()

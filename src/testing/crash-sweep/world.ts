@@ -29,6 +29,9 @@ const FRAMES_TO_FAKE = 3
 
 /** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
 class ScopedTime extends VirtualTime {
+  /** Each process has its own clock here, and a global timer would not end with its process. */
+  protected override readonly replacesNodeTimers = false
+
   constructor(
     startAt: number,
     readonly onTimer: () => void,

@@ -26,6 +26,7 @@ import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { expectUnfinished } from '../../support/unfinished.js'
 
 type Rows = rx.Observable<Delivery<number>>
 type Results = rx.Observable<unknown>
@@ -165,8 +166,8 @@ describe.each(PIPELINES)('behind %s', (_, build) => {
       }),
     )
 
-    it('ends each sink, and starts no next step', async () => {
-      for (const [, sink] of SINKS) await play(sink)
+    it('fails each sink, and starts no next step', async () => {
+      for (const [, sink] of SINKS) await play((results) => expectUnfinished(sink(results)))
     })
   })
 
@@ -178,7 +179,7 @@ describe.each(PIPELINES)('behind %s', (_, build) => {
     for (const [name, sink] of SINKS)
       await marbles(async (helpers) => {
         const { queue, published, thenSwap } = await importOf(helpers)
-        await sink(build(queue.source({ until: 'empty' }), thenSwap), optionsOf(stopAt(47)))
+        await expectUnfinished(sink(build(queue.source({ until: 'empty' }), thenSwap), optionsOf(stopAt(47))))
         await wait(100)
         expect([published, queue.inspect().stats.claimed], name).toEqual([[], 0])
       })
@@ -227,7 +228,7 @@ describe('the signal of a source', () => {
   ])('does not warn behind %s', (_, operator) =>
     marbles(async (helpers) => {
       const { flow, seen, thenSwap } = await aborted(helpers)
-      await run(thenSwap(flow.pipe(operator)))
+      await expectUnfinished(run(thenSwap(flow.pipe(operator))))
       expect([seen.acks.length, seen.warnings]).toEqual([4, []])
     }),
   )
@@ -238,7 +239,7 @@ describe('the signal of a source', () => {
     ['work that hangs', rx.concatMap(() => new Promise(() => {})), 140],
   ])("with whenStopped: 'flush' also ends %s", (_, operator, endsAt) =>
     marbles(async (helpers) => {
-      await run((await aborted(helpers)).flow.pipe(operator), { whenStopped: 'flush', graceMs: 100 })
+      await expectUnfinished(run((await aborted(helpers)).flow.pipe(operator), { whenStopped: 'flush', graceMs: 100 }))
       expect(helpers.scheduler.now()).toBe(endsAt)
     }),
   )
@@ -253,19 +254,20 @@ describe('the signal of a source', () => {
   it('starts no next step when the flow is run again', () =>
     marbles(async (helpers) => {
       const { flow, published, thenSwap } = await aborted(helpers)
-      for (let round = 0; round < 3; round += 1) expect((await run(thenSwap(flow))).stopped).toBe(true)
+      for (let round = 0; round < 3; round += 1) await expectUnfinished(run(thenSwap(flow)))
       expect(published).toEqual([])
     }))
 
   it.each<[string, rx.OperatorFunction<boolean, unknown>]>([
     ['retry', rx.retry()],
     ['catchError', rx.catchError(() => rx.EMPTY)],
-  ])("completes behind %s, unless the sink has whenStopped: 'cut'", (_, operator) =>
+  ])("starts no next step behind %s, also with whenStopped: 'cut'", (_, operator) =>
     marbles(async (helpers) => {
       const one = await aborted(helpers)
-      expect([(await run(one.thenSwap(one.flow.pipe(operator)))).stopped, one.published]).toEqual([true, ['swapped']])
+      await expectUnfinished(run(one.thenSwap(one.flow.pipe(operator))))
+      expect(one.published).toEqual([])
       const other = await aborted(helpers)
-      await run(other.thenSwap(other.flow.pipe(operator)), { whenStopped: 'cut' })
+      await expectUnfinished(run(other.thenSwap(other.flow.pipe(operator)), { whenStopped: 'cut' }))
       expect(other.published).toEqual([])
     }),
   )
@@ -314,7 +316,7 @@ describe('a sink', () => {
   ])('%s', (_, optionsOf, counts, warnings) =>
     marbles(async (helpers) => {
       const { queue, seen, published, counted } = await importOf(helpers)
-      const { stopped } = await drain(counted(pipe(queue.source(), mergeMap(save, 1))), optionsOf(stopAt(35)))
+      const { stopped } = await run(counted(pipe(queue.source(), mergeMap(save, 1))), optionsOf(stopAt(35)))
       expect([stopped, published, seen.warnings]).toEqual([true, counts, warnings])
     }),
   )
@@ -360,7 +362,7 @@ describe.each<[string, (stopIn: AbortSignal) => SinkOptions]>([
       const { queue, seen, published, counted } = await importOf(helpers)
       const [source, options] = [queue.source(), optionsOf(stopAt(25))]
       if (!options.signal && !options.killSignal) void wait(25).then(() => source.stop())
-      const { stopped } = await drain(counted(shared(pipe(source, mergeMap(save, 2)))), options)
+      const { stopped } = await run(counted(shared(pipe(source, mergeMap(save, 2)))), options)
       const acked = seen.acks.length
       await wait(1_000)
       expect([stopped, published, seen.acks.length, acked < 10]).toEqual([true, [], acked, true])

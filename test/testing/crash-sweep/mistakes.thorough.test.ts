@@ -223,7 +223,8 @@ describe('crashSweep reports a missed undo', () => {
 describe('crashSweep reports', () => {
   it('the error of a check, here for half a result', () =>
     expectFinding('check', 'answer', "expected 'half' to be 'whole'", {
-      workflow: () => (run) => run.do('answer', ({ signal }) => (signal.aborted ? 'half' : 'whole')),
+      workflow: () => (run) =>
+        run.do('answer', ({ signal }) => (signal.aborted ? 'half' : 'whole'), { afterAbort: 'keep' }),
       check: ({ status: { end } }) => end?.state === 'done' && expect(end.result).toBe('whole'),
     }))
 

@@ -93,7 +93,7 @@ type Due = [from: number, until: number] | undefined
 function dueOf(place: Place, form: Form, { is }: State, { kind }: Cancel): Due {
   if (is === 'lost') return [0, LEASE_MS]
   if (is === 'settled' && place.isLoop) return undefined
-  if (kind === 'maxLease' && place.showsProgress && form !== 'a function that hangs') return undefined
+  if (kind === 'maxLease' && place.showsProgress && !form.startsWith('a function that')) return undefined
   if (kind === 'timeout') return exactly(TIMEOUT_MS)
   if (kind === 'kill') return exactly(CANCEL_AT)
   if (kind === 'maxLease')
@@ -150,7 +150,7 @@ export async function play(place: Place, form: Form, state: State, cancel: Cance
     isStop && sinking && due && endedAt === undefined && 'the sink has not ended',
     !place.isLoop && code.toldAt > endedAt + lateMs && 'the sink has ended before the code was told',
     isStop && claimed > 0 && 'the message is still claimed',
-    state.is === 'held' && ackedTotal + forwardedTotal > 0 && 'the unfinished message is acked',
+    state.is === 'held' && !place.followsWork && ackedTotal + forwardedTotal > 0 && 'the unfinished message is acked',
     state.until && hasResolved && cancel !== CANCELS['source.stop()'] && 'the unfinished script has resolved',
   ]
   code.end()

@@ -22,6 +22,8 @@ export interface Tools {
 }
 
 export interface Place {
+  /** The code runs when the work on its message is done, so the message may be acked. */
+  readonly followsWork?: boolean
   readonly name?: string
   /** Default: only an async function. */
   readonly forms?: readonly Form[]
@@ -93,6 +95,7 @@ function ofSplit(
     },
     {
       name: 'its cleanUp',
+      followsWork: true,
       lacksAutoAck: true,
       cannotSettle: true,
       steps: ({ call }) => [splitBy(inParts, { cleanUp: (_, each) => call(each) }), idle],

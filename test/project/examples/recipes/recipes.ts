@@ -3,7 +3,7 @@ import { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web'
 import { abortable, all, race, spawn } from 'abort-controller-x'
-import { bytes, type Delivery } from 'millrace'
+import { bytes, type Delivery, runWorker } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
 import { type Excerpt, programOf } from '../../../support/examples/recipes/excerpt.js'
 import { upTo, wait } from '../../../support/pipelines.js'
@@ -205,7 +205,8 @@ export const RECIPES: Record<string, Recipe> = {
   },
   'a swap of tables after the last row': {
     page: 'manual/consuming',
-    from: 'const { stopped } = await runWorker',
+    from: "await runWorker(pipe(rows.source({ until: 'idle' }), mergeMap(save",
+    within: '{ const runWorker = runUntilSignal; $ }',
     queue: 'rows',
     names: ({ handler, effects }) => ({
       save: handler,
@@ -346,5 +347,7 @@ export const RECIPES: Record<string, Recipe> = {
 /** The names by which the recipes know the signal that stops them. */
 export function namesOf(signal: AbortSignal): object {
   const gracefulShutdown = () => ({ signal, killSignal: new AbortController().signal, drainMs: 1 })
-  return { signal, shutdown: { signal }, gracefulShutdown }
+  // The signal stands for SIGTERM.
+  const runUntilSignal = (flow) => runWorker(flow, { signal, handleSignals: false })
+  return { signal, shutdown: { signal }, gracefulShutdown, runUntilSignal }
 }

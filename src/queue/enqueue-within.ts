@@ -23,6 +23,8 @@ const lastCalls = new WeakMap<SqlTransaction, Promise<unknown>>()
 interface Origin {
   readonly hooked: HookedQueue
   readonly messages: readonly NewMessage[]
+  /** Runs before the write, when the settings are known. */
+  readonly check?: () => void
 }
 
 export async function enqueueWithin<T>(
@@ -42,6 +44,7 @@ export async function enqueueWithin<T>(
   const store = async (passed: Entries): Promise<Enqueued[]> => {
     const messages = await prepared
     if (!queue.settings) queue.adoptSettings(await verbs.settings(transaction, queue.proposedSettings))
+    origin?.check?.()
     if (isCodecGuessed) for (const { payload } of entries) confirmCodec(queue, payload)
     for (const { bytes } of messages) checkSize(queue, bytes)
     await verbs.enqueue(transaction, withHeaders(messages, passed), queue.proposedSettings)

@@ -10,7 +10,7 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   /** The size of all ready, delayed and claimed messages, and of the ready ones alone. */
   bytes: number
   readyBytes: number
-  /** The number of the last arrival, the last claim, the last dead letter and the last ended message. */
+  /** The number of the last arrival, the last claim, the last dead letter and the last ended message. `ends` skips numbers: see `weightOf`. */
   arrivals: number
   fence: number
   deaths: number
@@ -53,6 +53,16 @@ export function countMessage(counters: Counters, { state, size }: Message, by: 1
 export function countEnd(counters: Counters, total: Total): void {
   counters[total] += 1
   if (total === 'dropped' || total === 'expired') counters.missed += 1
+}
+
+/** The bytes that the results of a queue may take in all, unless `maxOutcomes` gives each less than `MIN_RESULT_ROOM`. */
+export const ALL_RESULTS_ROOM = 200_000_000
+export const MIN_RESULT_ROOM = 1_000
+
+/** As how many outcomes one with this result counts. So the count that bounds the outcomes also bounds their bytes. */
+export function weightOf(result: Uint8Array | null | undefined, { maxOutcomes }: Retention): number {
+  if (!result || result.byteLength <= MIN_RESULT_ROOM) return 1
+  return Math.max(1, Math.ceil(result.byteLength / Math.max(MIN_RESULT_ROOM, ALL_RESULTS_ROOM / maxOutcomes)))
 }
 
 /** The outcomes that are forgotten now: those up to a number, and those from before an instant. */

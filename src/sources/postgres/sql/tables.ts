@@ -126,3 +126,7 @@ export const WAITS_FOR_RETRY = `state = 'delayed' AND attempt > 1`
 /** The count of failed attempts, and the index of retries. */
 export const RETRIES = `ALTER TABLE queue_states ADD IF NOT EXISTS failed bigint;
 CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY};`
+
+/** The functions read the retention from `queue_states`, where a queue without one of its own has the default of an earlier release. */
+export const MORE_OUTCOMES = `UPDATE queue_states SET max_outcomes = 200000
+  WHERE max_outcomes = 10000 AND queue IN (SELECT name FROM queues WHERE settings NOT LIKE '%"retention":%');`

@@ -2,8 +2,8 @@
  * Reads JSON without rounding its numbers. `JSON.parse` checks the syntax, but Node 20 does not give it the text of a number.
  * So a second pass walks the tokens of the valid text, and copies them.
  */
-import { MAX_DEPTH, tooDeep } from './codec.js'
 import { describeValue, PayloadError } from './errors.js'
+import { MAX_DEPTH, tooDeep } from './json-depth.js'
 import { endOfString } from './json-mistakes.js'
 
 /** Returns one value without white space. Throws a `SyntaxError` if the text is no JSON. */

@@ -42,14 +42,14 @@ describe('a number with more digits than JavaScript holds', () => {
   const verbatim = { name: 'json', encode: (text: string) => Buffer.from(text), decode: String }
   const schema = { '~standard': { version: 1 as const, vendor: 'test', validate: (value: unknown) => ({ value }) } }
 
-  it.each([{}, { schema }])('reaches a handler as the nearest one, and deadLetter({ to }) whole: %o', async (more) => {
+  it.each([{}, { schema }])('reaches a handler as a string, and deadLetter({ to }) whole: %o', async (more) => {
     const { queue, backend } = memoryQueue<unknown>(more)
     await queueOn(backend, { codec: verbatim }, queue.name).enqueue(text)
     const to = queueOn<unknown>(backend, more)
     const seen: unknown[] = []
     const flow = pipe(queue.source({ until: 'empty' }), deadLetter({ to, when: () => true }))
     await consume(flow, ({ payload }) => Promise.reject(seen.push(payload)), { onFailure() {} })
-    expect(seen).toEqual([JSON.parse(text)])
+    expect(seen).toEqual([['1234567890123456789', Number.POSITIVE_INFINITY]])
     expect(await queueOn(backend, { codec: verbatim }, to.name).tryTake()).toBe(text)
   })
 })

@@ -117,13 +117,12 @@ it('obeys the stored codec and limit of a queue', async () => {
   await expect(server.query(`SELECT millrace.enqueue('small', '1234')`)).rejects.toThrow(/maxPayloadBytes \(3\)/)
 })
 
-it('keeps the digits of a bigint that is passed as text, and warns of one that is passed as a number', async () => {
+it('keeps the digits of a bigint that is passed as text or as a number', async () => {
   const row = '(SELECT 7234567890123456789 AS id) AS NEW'
   await server.query(`SELECT millrace.enqueue('ids', to_jsonb(NEW) || jsonb_build_object('id', NEW.id::text)),
     millrace.enqueue('ids', to_jsonb(NEW), priority => 9) FROM ${row}`)
   const codes: string[] = []
   const queue = open('ids', { onWarning: ({ code }: { code: string }) => codes.push(code) })
   expect([await queue.take(), codes]).toEqual([{ id: '7234567890123456789' }, []])
-  await queue.take()
-  expect(codes).toEqual(['MILLRACE_PAYLOAD_CHANGED'])
+  expect([await queue.take(), codes]).toEqual([{ id: '7234567890123456789' }, []])
 })

@@ -17,7 +17,7 @@ const BACKENDS = [
   sqliteBackend(':memory:'),
   redisBackend(redis.url),
   postgresBackend(postgres.url),
-  etcdBackend(etcd.endpoint),
+  etcdBackend({ hosts: etcd.url }),
 ]
 afterAll(async () => {
   await Promise.all(BACKENDS.map((backend) => backend.close()))
@@ -30,7 +30,8 @@ describe.each(BACKENDS)('on $name', (backend) => {
 
   it('an id and its result outlast 12,000 later messages', async () => {
     const queue = queueOn(backend)
-    for (let from = 0, all = entries(12_000); from < all.length; from += 50) await queue.enqueueAll(all.slice(from, from + 50))
+    for (let from = 0, all = entries(12_000); from < all.length; from += 50)
+      await queue.enqueueAll(all.slice(from, from + 50))
     await consume(queue.source({ until: 'idle' }), ({ id }) => id, { concurrency: 64, storeResult: true })
     expect(await queue.outcome('m0')).toEqual({ state: 'done', result: 'm0' })
     expect(await queue.enqueue(0, { id: 'm0' })).toMatchObject({ status: 'duplicate' })

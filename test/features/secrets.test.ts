@@ -86,7 +86,7 @@ describe('a queue with a codec of its own', () => {
   ]
 
   it.each(MOVES)('claims nothing if %s names no codec, and moves to one that names json()', async (field, steps) => {
-    await using backend = memoryBackend()
+    const backend = memoryBackend()
     const home = new Queue('orders', { backend, codec, maxDeliveries: 1, onWarning })
     await home.enqueue(CARD, { id: 'a' })
     const work = (to) => run(pipe(home.source({ until: 'idle' }), ...steps(to), mergeMap(fails, 1)))
@@ -98,10 +98,13 @@ describe('a queue with a codec of its own', () => {
   })
 
   it.each([
-    ['a result that the codec would change', { codec: { name: 'text', encode: (v) => Buffer.from(`${v}`), decode: String } }],
+    [
+      'a result that the codec would change',
+      { codec: { name: 'text', encode: (v) => Buffer.from(`${v}`), decode: String } },
+    ],
     ['each result under resultCodec: json()', { codec, resultCodec: json() }],
   ])('stores %s as JSON', async (_, options) => {
-    await using backend = memoryBackend()
+    const backend = memoryBackend()
     const queue = new Queue('orders', { backend, ...options })
     await queue.enqueue('a', { id: 'a' })
     await (await queue.receive()).ack({ total: 1 })
@@ -111,7 +114,7 @@ describe('a queue with a codec of its own', () => {
 })
 
 it('a process without the codec of a workflow starts no run, unless it names json()', async () => {
-  await using backend = memoryBackend()
+  const backend = memoryBackend()
   await new Workflow('order', { backend, codec }).start(CARD)
   const bare = new Workflow('order', { backend })
   await expect(bare.start(CARD, { id: 'r' })).rejects.toMatchObject({ name: 'SettingsConflictError' })

@@ -21,6 +21,13 @@ function expiring(name: string): Promise<boolean[]> {
   )
 }
 
+it('an idle queue keeps the settings that configure has given it', async () => {
+  const queue = new Queue('monthly', { backend })
+  await queue.configure({ rate: { limit: 5, perMs: 1_000 } })
+  await queue.close()
+  expect(await expiring('monthly')).toEqual([false, false, false])
+})
+
 it('an idle queue does not expire while a key has limits', async () => {
   const first = new Queue('idle', { backend })
   await first.stats()

@@ -1,4 +1,5 @@
 import { BackendError, drain, mergeMap, pipe, rateLimit, Topic } from 'millrace'
+import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
@@ -195,19 +196,23 @@ describe('a server whose memory is full', () => {
 describe('a server that may evict keys', () => {
   const args = ['--maxmemory', '100mb', '--maxmemory-policy']
 
-  it.each(['allkeys-lru', 'volatile-ttl'])('causes one warning at the start: %s', async (policy) => {
-    const server = await freshServer({ args: [...args, policy] })
-    const seen = warnings()
+  it('takes no lasting message without consent, but lets a worker handle what it has', async () => {
+    const server = await freshServer({ args: [...args, 'allkeys-lru'] })
+    const consenting = redisBackend(server.url, { allowEviction: true })
+    onTestFinished(() => consenting.close())
+    await queueOn(consenting, {}, 'q').enqueue('old')
     const backend = backendOn(server.url)
-    for (const name of ['a', 'b']) await queueOn(backend, {}, name).enqueue('x')
-    await tick()
-    const ours = seen.filter((each) => (each as Error & { code?: string }).code === 'MILLRACE_REDIS_EVICTION')
-    expect(ours).toHaveLength(1)
-    expect(ours[0]?.message).toContain(policy)
+    const queue = queueOn(backend, {}, 'q')
+    await expect(queue.enqueue('new')).rejects.toThrow(/allkeys-lru.*noeviction.*allowEviction/)
+    await queueOn(backend, { ephemeral: true }).enqueue('brief')
+    expect([await queue.tryTake(), await queue.size()]).toEqual(['old', 0])
+    await server.command('CONFIG', 'SET', 'maxmemory-policy', 'noeviction')
+    await expect.poll(() => queue.enqueue('new').catch(() => {})).toMatchObject({ status: 'enqueued' })
   })
 
   it.each([
     ['it has no bound', ['--maxmemory', '0', '--maxmemory-policy', 'allkeys-lru']],
+    ['it evicts only keys that expire', [...args, 'volatile-lru']],
     ['it refuses instead', [...args, 'noeviction']],
   ])('causes no warning if %s', async (_, given) => {
     const server = await freshServer({ args: given })

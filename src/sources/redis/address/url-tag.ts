@@ -6,7 +6,7 @@
  */
 import { BackendError } from '../../../contract/errors.js'
 import { describeName } from '../../../contract/safe-text.js'
-import { RedisBackend } from '../backend.js'
+import { type Durability, RedisBackend } from '../backend.js'
 import { Script } from '../calls/script.js'
 import type { Target } from '../connection/target.js'
 import { OLD_SUFFIX, prefixOf, SUFFIXES } from '../keys.js'
@@ -20,8 +20,8 @@ const REMEDY =
 export class UrlTagBackend extends RedisBackend {
   readonly #keyPrefix: string
 
-  constructor(target: Target, hashTag: string, replicas: number) {
-    super(target, hashTag, replicas)
+  constructor(target: Target, hashTag: string, durability: Durability) {
+    super(target, hashTag, durability)
     this.#keyPrefix = target.keyPrefix
   }
 

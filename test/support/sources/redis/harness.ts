@@ -30,7 +30,7 @@ export function backendOn(target: RedisTarget, options: RedisBackendOptions = {}
 /** Makes a backend whose connections time out only when the test advances the clock. The engine keeps its real time. */
 export function backendByHand(target: RedisTarget): { readonly backend: RedisBackend; readonly clock: HandClock } {
   const clock = new HandClock()
-  const backend = new RedisBackend(targetOf(addressOf(target), clock), undefined, 0)
+  const backend = new RedisBackend(targetOf(addressOf(target), clock), undefined, {})
   onTestFinished(async () => {
     const closing = watched(backend.close())
     await until('the backend has closed', () => {

@@ -73,8 +73,8 @@ export interface HttpOptions {
    */
   readonly keepAliveMs?: number
   /**
-   * The origins whose pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'` for all. The
-   * dashboard also lets an origin make changes, but only one that is listed by name. Default: none.
+   * The origins whose pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'` for all. The pages
+   * of other origins can make no changes. The dashboard takes changes only from an origin that is listed by name. Default: none.
    */
   readonly allowOrigins?: readonly string[]
   /** Milliseconds between the comments that keep a quiet stream open. Keep it below the read timeout of your proxy. Default 15,000. */

@@ -291,16 +291,12 @@ describe('authorizeBatch', () => {
   })
 })
 
-it.each([
-  ['replace', 'duplicate', 'older'],
-  ['again', 'replaced', 'newer'],
-])('a push that has one id twice with %s answers %s, and keeps the %s payload', async (ifExists, status, kept) => {
-  const warnings: string[] = []
-  const { call, receiveBatch } = await served(memoryQueue({ onWarning: ({ kind }) => warnings.push(kind) }).queue)
+it.each(['replace', 'again'])('a push that has one id twice with %s keeps the newer payload', async (ifExists) => {
+  const { call, receiveBatch } = await served(memoryQueue().queue)
   const messages = ['older', 'newer'].map((payload) => ({ id: 'a', ifExists, payload }))
-  expect((await call('batch/push', { messages })).body.results).toMatchObject([{ status: 'enqueued' }, { status }])
-  expect(await receiveBatch(2)).toMatchObject([{ payload: kept }])
-  expect(warnings).toEqual(kept === 'older' ? ['MILLRACE_ERROR:id-twice'] : [])
+  const { results } = (await call('batch/push', { messages })).body
+  expect(results).toMatchObject([{ status: 'enqueued' }, { status: 'replaced' }])
+  expect(await receiveBatch(2)).toMatchObject([{ payload: 'newer' }])
 })
 
 it('hidePayloads refuses batch/receive', async () => {

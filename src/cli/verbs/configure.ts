@@ -5,7 +5,8 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { TURNS } from '../../contract/names.js'
 import { onDriver, onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, SettingChanges } from '../../index.js'
-import { verb } from '../arguments.js'
+import { verb, YES } from '../arguments.js'
+import { mayGoOn } from '../confirm.js'
 import { type OutputOptions, print, table } from '../output.js'
 import { type OpenedQueue, onMessageOrRun } from '../store.js'
 import { exactOperand, milliseconds, wholeNumber } from '../values.js'
@@ -30,6 +31,7 @@ interface ConfigureOptions extends OutputOptions {
   readonly maxHistoryBytes?: Limit
   readonly keepDead?: Limit
   readonly maxDead?: Limit
+  readonly yes?: true
   readonly rate?: { readonly limit: number; readonly perMs: number } | typeof NONE
 }
 
@@ -51,6 +53,7 @@ export function addConfigure(program: Command): void {
     .option('--max-history-bytes <number|none>', 'the most bytes of finished messages to keep', limit)
     .option('--keep-dead <time|none>', 'how long to keep dead letters; none keeps them for ever', time)
     .option('--max-dead <number|none>', 'the most dead letters to keep', (text) => (text === '0' ? 0 : limit(text)))
+    .option(...YES)
     .action((url, name, json, options) =>
       onMessageOrRun(
         url,
@@ -84,6 +87,8 @@ interface Target {
   readonly name: Readonly<Record<string, string>>
   read(): Promise<object>
   change(changes: Group): Promise<void>
+  /** Says what the changes would delete, if anything. */
+  lossBy?(changes: Group): Promise<string | undefined>
 }
 
 function settingsOf({ backend, queue }: OpenedQueue): Target {
@@ -91,7 +96,18 @@ function settingsOf({ backend, queue }: OpenedQueue): Target {
     name: { queue: queue.name },
     read: () => onDriver(backend, queue.name, (driver) => driver.settings({})),
     change: (changes) => queue.configure(changes as SettingChanges<unknown>),
+    lossBy: (changes) => lossOfLetters(queue, changes as SettingChanges<unknown>),
   }
+}
+
+async function lossOfLetters(
+  queue: OpenedQueue['queue'],
+  { retention }: SettingChanges<unknown>,
+): Promise<string | undefined> {
+  const { dead } = await queue.stats()
+  const excess = dead - (retention?.maxDead ?? dead)
+  if (dead > 0 && typeof retention?.deadMs === 'number') return `delete up to ${dead} of the dead letters`
+  return excess > 0 ? `delete ${excess} of the ${dead} dead letters` : undefined
 }
 
 function limitsOf(backend: Backend, workflow: string): Target {
@@ -112,6 +128,8 @@ async function configure(target: Target, json: string | undefined, options: Conf
   if ('codec' in given) throw new Error('the command cannot change the codec. Call queue.configure() in a program')
   const changes = merged(given, changesOf(options))
   const isChanging = Object.keys(changes).length > 0
+  const loss = await target.lossBy?.(changes)
+  if (loss && !(await mayGoOn(loss, options))) return
   if (isChanging) await target.change(changes)
   const settings = isChanging ? await target.read() : before
   print({ ...target.name, settings }, options, () => {

@@ -50,7 +50,6 @@ export class Chosen {
     const isSelected = this.#selection?.filter()
     const scan = await scanOfAll(openQueueOf(queue) as OpenQueue<unknown>, {
       verb,
-      fillsFreeRoom: true,
       isChosen: (letter) => this.#fits(letter) && isSelected?.(letter) === true,
     })
     return scan.run().then(

@@ -67,7 +67,7 @@ async function runStep(context: RouteContext, selection: DeadSelection, verb?: D
   const isChosen = ({ reason, deadAt }: Candidate) =>
     deadAt !== undefined && deadAt <= diedUntil && fitsError(reason, selection)
   const start = given ?? { unread: unique?.length ?? (await scan.open.request((driver) => driver.stats())).dead }
-  const letterScan = new DeadLetterScan(scan.open, { verb, read, isChosen, fillsFreeRoom: true }, start)
+  const letterScan = new DeadLetterScan(scan.open, { verb, read, isChosen }, start)
   try {
     await letterScan.run(limit, () => scan.isSpent)
   } catch (error) {

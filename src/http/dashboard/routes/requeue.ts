@@ -2,6 +2,7 @@
  * The routes `count-dead`, `requeue-dead` and `purge-dead`. With `from` they work on the letters that have moved to another
  * queue, and with `payload` they repair one letter. `dead-steps.ts` does the rest.
  */
+import { Encoded, textOf } from '../../../contract/codec.js'
 import { describeValue } from '../../../contract/errors.js'
 import { withoutQuotes } from '../../../contract/hidden-quotes.js'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
@@ -66,7 +67,10 @@ async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Pr
   return (await holder.calls.change((driver, token) => driver.cancel(id, token))) === 'cancelled'
 }
 
-export async function requeueDead(context: RouteContext, request: DeadRequeue): Promise<DeadStep> {
+export async function requeueDead(context: RouteContext, given: DeadRequeue): Promise<DeadStep> {
+  // Many clients write `null` for a field that they leave out.
+  const isNull = given.payload instanceof Encoded && textOf(given.payload.bytes) === 'null'
+  const request = isNull ? { ...given, payload: undefined } : given
   const { from, payload, ids: [id = ''] = [] } = request
   if (from === undefined && payload === undefined) return takeStep(context, request, 'requeueDead')
   // The queue gets a payload from outside, because any producer of `from` can write the headers of a letter.

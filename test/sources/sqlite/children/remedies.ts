@@ -53,7 +53,7 @@ report['acked'] = await scans.tryReceive().then((delivery) => delivery?.ack(), S
 await pass(scans, 'none')
 report['purge'] = await millrace('purge', 'scans', '--yes')
 await pass(scans, 'deadLetter')
-report['configure'] = await millrace('configure', 'scans', '--max-dead', '5')
+report['configure'] = await millrace('configure', 'scans', '--max-dead', '5', '--yes')
 report['withMaxDead'] = await pass(scans, 'deadLetter')
 const kept = open('kept', { history: { maxBytes: 1_000_000 } })
 report['withMaxBytes'] = await kept.stats().then(() => pass(kept, 'ack'), String)

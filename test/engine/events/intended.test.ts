@@ -116,15 +116,6 @@ const OWN_WAYS: Record<string, Scene> = {
     testQueue('aa', isIntended ? { a: { payload: 'a', id: 'a' } } : undefined, { onWarning })
     await frames(2)
   },
-  MILLRACE_VALUE_LATE: (onWarning, isIntended) =>
-    working(
-      onWarning,
-      async (run) => {
-        await run.waitFor('vote', { timeoutMs: 10 }).catch(() => run.sleep('remind', 100))
-        await run.waitFor('vote', isIntended ? { whenLate: 'keep' } : {})
-      },
-      (flow) => flow.send('r', 'vote', 'yes'),
-    ),
 }
 
 /** One warning from each kind of object that takes an `onWarning`. */

@@ -1,6 +1,7 @@
 /** A wait says what happens to a value that comes after its timeout. */
 import type { Run, WaitForOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { messageForRun, sentIds } from '../../../src/workflow/stored/record.js'
 import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.js'
 
 type Rule = WaitForOptions['whenLate']
@@ -42,13 +43,35 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
   it.each([
     ['refuse', 'finished', [], []],
     ['keep', 'sent', [9_000], []],
-    [undefined, 'sent', [9_000], ['MILLRACE_VALUE_LATE']],
   ] as const)('under the rule %s gets the answer %s', { tags: 'slow' }, (rule, answer, paid, warnings) =>
     inVirtualTime(async (world) => {
       const { bills, approve, end } = await billing(world, loop(rule))
       await untilStep(bills, 'book')
       expect(await approve()).toBe(answer)
       expect(await end()).toEqual({ paid, warnings })
+    }),
+  )
+
+  it('blocks a run without the rule, until a deploy has chosen one', { tags: 'slow' }, () =>
+    inVirtualTime(async (world) => {
+      const { bills, stop, approve, end } = await billing(world, loop(undefined))
+      await untilStep(bills, 'book').then(approve)
+      await wait(6_000).then(stop)
+      expect(await bills.status('r')).toMatchObject({ state: 'running', error: expect.stringContaining('whenLate') })
+      world.deploy(bills, loop('keep'))
+      expect((await end()).paid).toEqual([9_000])
+    }),
+  )
+
+  it('goes to the next wait, with a warning, if 0.15.0 has sent it', { tags: 'slow' }, () =>
+    inVirtualTime(async (world) => {
+      const { bills, end } = await billing(world, loop(undefined))
+      await untilStep(bills, 'book')
+      const driver = world.backend.open(`@workflow/${bills.name}`, { close: async () => {} })
+      const message = messageForRun('r', sentIds('r', 'approval')[1], { name: 'approval', state: 'done', result: true })
+      await driver.enqueue([message], { session: 'old', seq: 1, floor: 1 })
+      await driver.close()
+      expect(await end()).toEqual({ paid: [9_000], warnings: ['MILLRACE_VALUE_LATE'] })
     }),
   )
 
@@ -110,3 +133,15 @@ describe("a wait with whenLate: 'refuse'", () => {
     }),
   )
 })
+
+it('a wait that has lost its race leaves the value to the newer wait', () =>
+  inVirtualTime(async ({ play }) => {
+    const end = await play(
+      async (run) => {
+        await Promise.race([run.waitFor('approval'), run.sleep('remind', 100)])
+        return run.waitFor('approval', { timeoutMs: 5_000 })
+      },
+      (flow) => wait(1_000).then(() => flow.send('r', 'approval', 'yes')),
+    )
+    expect(end).toEqual({ state: 'done', result: 'yes' })
+  }))

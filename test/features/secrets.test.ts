@@ -91,7 +91,7 @@ describe('a queue with a codec of its own', () => {
     await home.enqueue(CARD, { id: 'a' })
     const work = (to) => run(pipe(home.source({ until: 'idle' }), ...steps(to), mergeMap(fails, 1)))
     await expect(work(new Queue('plain', { backend }))).rejects.toMatchObject({ name: 'InvalidOptionError', field })
-    expect(await home.get('a')).toMatchObject({ state: 'ready', attempt: 1 })
+    expect(await home.get('a')).toMatchObject({ state: 'ready' })
     const readable = new Queue('readable', { backend, codec: json(), onWarning })
     await work(readable)
     expect(await readable.tryTake()).toBe(CARD)

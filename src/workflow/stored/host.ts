@@ -14,6 +14,8 @@ export interface Host {
   readonly codec: Codec<unknown> | undefined
   readonly checkMs: number
   readonly keepMs: number
+  /** A run for which a retry has work to do stays beyond `keepMs`, as a dead letter does. */
+  readonly keepsFailed: boolean
   readonly turns: Turns
   readonly whenWaiting: 'keep' | 'free'
   /** A run that goes on after a wait comes before all new runs, and the lanes go to the runs in the order of their requests. */

@@ -118,7 +118,9 @@ it('the command sets the bounds, and says how many dead letters they have delete
   const { url, queue } = await openStore()
   await bury(queue, ['a', 'b', 'c'])
   const flags = ['--max-dead', '1', '--keep-dead', '14d', '--max-history-bytes', '5000000']
-  expect((await millrace('configure', url, 'q', '--max-dead', '1')).err).toContain('--yes to delete 2 of the 3 dead letters')
+  expect((await millrace('configure', url, 'q', '--max-dead', '1')).err).toContain(
+    '--yes to delete 2 of the 3 dead letters',
+  )
   expect(await queue.stats()).toMatchObject({ dead: 3 })
   const { settings } = JSON.parse((await millrace('configure', url, 'q', ...flags, '--yes', '--json')).out)
   expect(settings).toMatchObject({ retention: { maxDead: 1, deadMs: 14 * 86_400_000 }, history: { maxBytes: 5e6 } })

@@ -119,7 +119,7 @@ describe('every way to store passes enqueue', () => {
     const queue = queueWith(...middleware)
     const { call } = await served(queue)
     await call('push', '{"payload":{"n":12345678901234567890}}')
-    expect(payloads()).toEqual([{ n: 12345678901234567000 }])
+    expect(payloads()).toEqual([{ n: '12345678901234567890' }])
     const [stored] = await all(queue.peek())
     expect(stored).toMatchObject(STAMPED)
     expect(Buffer.from(stored?.bytes ?? []).toString()).toBe('{"n":12345678901234567890}')

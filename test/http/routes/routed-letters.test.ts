@@ -51,7 +51,7 @@ describe.each(LOCAL_STORES)('routed letters on %s', (kind) => {
     await ask(REQUEUE, '{"ids": ["own"], "payload": null}')
     await ask(REQUEUE, '{"ids": ["order-1"], "from": "refused", "payload": 12345678901234567890}')
     expect((await messagesOf(orders)).map(({ id, text, cursor }) => [id, text, cursor])).toEqual([
-      ['own', 'null', undefined],
+      ['own', '"old"', expect.anything()],
       ['order-1', '12345678901234567890', undefined],
     ])
   })

@@ -57,7 +57,10 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
       const { bills, stop, approve, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book').then(approve)
       await wait(6_000).then(stop)
-      expect(await bills.status('r')).toMatchObject({ state: 'running', error: expect.stringContaining('whenLate') })
+      expect(await bills.status('r')).toMatchObject({
+        state: 'running',
+        blocked: { error: expect.stringContaining('whenLate') },
+      })
       world.deploy(bills, loop('keep'))
       expect((await end()).paid).toEqual([9_000])
     }),

@@ -122,11 +122,11 @@ describe('a value that the loser of a race takes', () => {
     'through an async function': async (run, name) => ({ value: await run.receive(name) }),
   }
 
-  it.each(Object.entries(receivers))('%s is reported while the loop goes on', async (_, receive) => {
+  it.each(Object.entries(receivers))('%s goes to the newest wait of the loop instead', async (_, receive) => {
     const work = async (run: Run) => {
       for (;;) await Promise.race([receive(run, 'add'), receive(run, 'remove')])
     }
-    expect(await played(work, posting('add', 'remove', 'add'))).toEqual({ unused: ['remove'] })
+    expect(await played(work, posting('add', 'remove', 'add'))).toEqual({ unused: [] })
   })
 
   it('is reported at the end of the run', async () => {

@@ -119,5 +119,7 @@ it('a process without the codec of a workflow starts no run, unless it names jso
   const bare = new Workflow('order', { backend })
   await expect(bare.start(CARD, { id: 'r' })).rejects.toMatchObject({ name: 'SettingsConflictError' })
   expect(await bare.status('r')).toBeUndefined()
+  await expect(bare.start(CARD)).rejects.toMatchObject({ name: 'SettingsConflictError' })
+  await bare.close()
   expect(await new Workflow('order', { backend, codec: json() }).start(CARD)).toMatchObject({ status: 'enqueued' })
 })

@@ -6,6 +6,7 @@ import { DEFAULT_SETTINGS } from '../../../src/contract/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { inTransactionOf } from '../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
 
@@ -59,7 +60,8 @@ async function open(settings, fieldsOf) {
     }
     return Math.min(...costs)
   }
-  const enqueueWithin = (length) => driver.asyncTransactions.enqueue(pool, messages(length), {})
+  const enqueueWithin = (length) =>
+    inTransactionOf(pool, (tx) => driver.asyncTransactions.enqueue(tx, messages(length), {}))
   return { schema, client, driver, enqueue, enqueueWithin, work, costOf }
 }
 

@@ -37,8 +37,11 @@ it('a living backend makes a dropped schema again', async () => {
   await expectToWork(queue)
   await server.query(`DROP SCHEMA ${rig.schema} CASCADE`)
   // A statement in the caller's transaction cannot be repeated.
+  await tx.query('BEGIN')
   await queue.enqueueWithin(tx, 'b', { id: 'b' }).catch(String)
+  await tx.query('ROLLBACK; BEGIN')
   await queue.enqueueWithin(tx, 'b', { id: 'b' })
+  await tx.query('COMMIT')
   await expectStats(queue, { ready: 1 })
 })
 

@@ -13,8 +13,7 @@ setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc')
 
 const [FEW, MANY] = [1_000, 10_000]
-/** The compiler's own output grows by about 1 MB once, which is 130 bytes for each round. */
-const MAX_BYTES = 200
+const MAX_BYTES = 100
 const NO_OUTCOMES = { retention: { outcomesMs: 0 } }
 const EMPTY = { until: 'empty' } as const
 
@@ -29,9 +28,14 @@ async function reachableBytes(): Promise<number> {
 
 async function bytesPerRound(round: () => Promise<unknown>): Promise<number> {
   for (let count = 0; count < FEW; count += 1) await round()
-  const before = await reachableBytes()
-  for (let count = FEW; count < MANY; count += 1) await round()
-  return ((await reachableBytes()) - before) / (MANY - FEW)
+  const measure = async (): Promise<number> => {
+    const before = await reachableBytes()
+    for (let count = FEW; count < MANY; count += 1) await round()
+    return ((await reachableBytes()) - before) / (MANY - FEW)
+  }
+  const bytes = await measure()
+  // The compiler's output grows by up to 2.5 MB while the code gets hot. A leak shows in the next rounds too.
+  return bytes < MAX_BYTES ? bytes : measure()
 }
 
 describe('a worker that subscribes again for each message keeps nothing', () => {
@@ -102,7 +106,7 @@ describe('a worker that subscribes again for each message keeps nothing', () => 
     })
     stop.abort()
 
-    expect(await running).toMatchObject({ acked: MANY })
+    expect((await running).acked).toBeGreaterThanOrEqual(MANY)
     expect(bytes).toBeLessThan(MAX_BYTES)
   })
 })

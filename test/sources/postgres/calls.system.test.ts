@@ -64,8 +64,11 @@ it('ends large expired messages in several calls, so that their copies for the h
   expect(await driver.sweep(100)).toEqual({ moved: 3 })
 })
 
-/** Commits each statement at once. */
-const transaction = { query: async (text, values) => ({ rows: await server.query(text, values) }) }
+/** Commits each statement at once, but says that it is in a transaction. */
+const transaction = {
+  query: async (text, values) => ({ rows: await server.query(text, values) }),
+  getTransactionStatus: () => 'T',
+}
 
 it('takes large acks over in several calls', async () => {
   const { client, driver, enqueue } = await open('acks', { history: { keepMs: HOUR_MS, maxMessages: 100 } })

@@ -140,10 +140,11 @@ const fakeTimers = {
 }
 const randomInt = (limit: number) => world.current.random.below(limit)
 const randomBytes = (size: number) => Buffer.from(Array.from({ length: size }, () => randomInt(256)))
+const randomUUID = () => [4, 2, 2, 2, 6].map((size) => randomBytes(size).toString('hex')).join('-')
 
 Object.assign(globalThis, fakeTimers)
 Object.assign(timers, fakeTimers)
-Object.assign(crypto, { randomInt, randomBytes })
+Object.assign(crypto, { randomInt, randomBytes, randomUUID })
 Object.defineProperty(performance, 'timeOrigin', { value: 0 })
 Date.now = () => world.now + world.current.clockOffsetMs
 performance.now = Date.now

@@ -110,7 +110,7 @@ function printWait({ kind, value, ms = 1 }: Extract<Statement, { value: string }
   if (kind === 'receiveRace')
     return `Promise.race([run.receive('add'), run.receive('remove'), run.sleep('limit', ${ms})])`
   if (kind === 'receiveAny') return `run.receive(['add', 'remove'], { timeoutMs: ${ms} })`
-  return `run.${kind}('${value}', { timeoutMs: ${ms} })`
+  return `run.${kind}('${value}', { timeoutMs: ${ms}${kind === 'waitFor' ? ", whenLate: 'keep'" : ''} })`
 }
 
 function printEffect({ kind, work, timeoutMs, undo }: Effect, name: string, at: string): string[] {

@@ -32,7 +32,7 @@ describe('cancelSweep', () => {
           mergeMap(enrich, 2),
           mergeMap(() => wait(2), 1),
         ),
-      EARLY,
+      /mergeMapSettled/,
     ],
     [
       'a tail of RxJS',
@@ -70,7 +70,7 @@ describe('cancelSweep', () => {
             ),
           ),
         ),
-      EARLY,
+      /broadcast/,
     ],
     [
       'a poison message, and names mayFail',
@@ -199,13 +199,13 @@ describe('cancelSweep', () => {
         ),
     ],
     [
-      'a second handler whose work may be lost',
+      'work behind the handler that may be lost',
       (source, { doneWhen }) => {
         doneWhen(() => true)
         return pipe(
           source,
           mergeMap(enrich, 2),
-          mergeMap(() => wait(2), 1),
+          rx.concatMap(() => wait(2)),
         )
       },
     ],

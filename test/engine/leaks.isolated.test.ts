@@ -10,6 +10,8 @@ import { describe, expect, it } from 'vitest'
 import { gate, tick } from '../support/wait.js'
 
 setFlagsFromString('--expose-gc')
+// Otherwise the forced collections drop megabytes of compiled code, which comes back in later rounds.
+setFlagsFromString('--no-flush-bytecode')
 const collectGarbage = runInNewContext('gc')
 
 const [FEW, MANY] = [1_000, 10_000]
@@ -28,14 +30,14 @@ async function reachableBytes(): Promise<number> {
 
 async function bytesPerRound(round: () => Promise<unknown>): Promise<number> {
   for (let count = 0; count < FEW; count += 1) await round()
-  const measure = async (): Promise<number> => {
+  let bytes = Number.POSITIVE_INFINITY
+  // The compiler's output grows by up to 2.5 MB while the code gets hot. A leak shows in the next rounds too.
+  for (let tries = 0; tries < 4 && bytes >= MAX_BYTES; tries += 1) {
     const before = await reachableBytes()
     for (let count = FEW; count < MANY; count += 1) await round()
-    return ((await reachableBytes()) - before) / (MANY - FEW)
+    bytes = ((await reachableBytes()) - before) / (MANY - FEW)
   }
-  const bytes = await measure()
-  // The compiler's output grows by up to 2.5 MB while the code gets hot. A leak shows in the next rounds too.
-  return bytes < MAX_BYTES ? bytes : measure()
+  return bytes
 }
 
 describe('a worker that subscribes again for each message keeps nothing', () => {

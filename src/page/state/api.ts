@@ -53,9 +53,11 @@ export function post<T>(url: string, body: object | string): Promise<T> {
 }
 
 // A link may be older than the stored key, so its key must prove itself first.
-offeredKey.subscribe(async (offered) => {
+offeredKey.subscribe((offered) => void tryKey(offered))
+
+async function tryKey(offered: string): Promise<void> {
   if (offered && (await request('about', {}, offered).catch(() => false))) key.value = offered
-})
+}
 
 async function request<T>(url: string, init: RequestInit, bearer = key.value): Promise<T> {
   const headers = new Headers(init.headers)

@@ -16,6 +16,7 @@ const { written } = await startStores({ withPostgres: true })
 
 const STORES = endsInGate(WITH_OUTAGES).flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
 const QUIET = { handleSignals: false, publishReports: false, onFailure() {} }
+const STOPPED = { name: 'AbortError', phase: 'unfinished' }
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   async function open() {
@@ -51,11 +52,8 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   it('a message waits on while its service is down', async () => {
     const { work, queue } = await open()
     const stop = new AbortController()
-    await work('lone', refuse, {
-      outlastOutages: { maxMs: CENTURY_MS },
-      signal: stop.signal,
-      onFailure: () => stop.abort(),
-    })
+    const options = { outlastOutages: { maxMs: CENTURY_MS }, signal: stop.signal, onFailure: () => stop.abort() }
+    await expect(work('lone', refuse, options)).rejects.toMatchObject(STOPPED)
     expect(await all(queue('lone').peek({ ids: ['lone'] }))).toMatchObject([{ attempt: 1 }])
     expect(await queue('lone').stats()).toMatchObject({ dead: 0 })
   })
@@ -66,7 +64,8 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     let failures = 0
     // A worker may read the log only after its first failure.
     const onFailure = () => ++failures === 2 && stop.abort()
-    await work('lone', refuse, { outlastOutages: { maxMs: 60_000 }, signal: stop.signal, onFailure })
+    const options = { outlastOutages: { maxMs: 60_000 }, signal: stop.signal, onFailure }
+    await work('lone', refuse, options).catch((error) => expect(error).toMatchObject(STOPPED))
     expect(await queue('lone').stats()).toMatchObject({ dead: 1 })
   })
 })

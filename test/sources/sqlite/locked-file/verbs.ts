@@ -31,6 +31,7 @@ export const LINES = [
   'rerun orders done',
   'resume orders',
   'resume-schedule plans yearly',
+  'retries orders',
   'retry orders dead',
   'retry orders routed --from refused',
   'retry refused routed --payload 2',

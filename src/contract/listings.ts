@@ -55,6 +55,10 @@ export interface QueueStats {
    * attempt does not. Absent until an attempt fails.
    */
   readonly failedTotal?: number
+  /** How often the queue or one of its keys was paused. Absent until the first pause. */
+  readonly pausesTotal?: number
+  /** The waits for a retry that `retries.runAll` and `retries.deadLetterAll` have ended. Absent until they end one. */
+  readonly endedRetriesTotal?: number
   /**
    * The ten keys with the most ready messages, the largest first. Only keys that take turns are counted, and one
    * ready message is not a backlog. Absent if no key has a backlog. The cost does not grow with the number of keys.

@@ -4,6 +4,8 @@ import type { Message } from './message.js'
 /** The counters that only grow, from the creation of the queue. */
 export const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
 export type Total = (typeof TOTALS)[number]
+/** The totals that `stats` leaves out while they are 0. */
+export const LATE_TOTALS = ['trimmed', 'failed', 'pauses', 'endedRetries'] as const
 
 /** The counters of a queue. They are stored with it. */
 export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delayed' | 'claimed' | 'dead', number> {
@@ -26,13 +28,17 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   trimmed: number
   /** The attempts that have failed. */
   failed: number
+  /** The pauses of the queue and of its keys, and the waits that `endRetries` has ended. */
+  pauses: number
+  endedRetries: number
 }
 
 export const COUNTERS: readonly (keyof Counters)[] = [
   ...TOTALS,
   ...(['ready', 'delayed', 'claimed', 'dead', 'bytes', 'readyBytes'] as const),
   ...(['arrivals', 'fence', 'deaths', 'ends', 'latestArrivalAt', 'forgotten', 'forgottenBefore'] as const),
-  ...(['missed', 'generation', 'followUpsDueAt', 'trimmed', 'failed'] as const),
+  ...(['missed', 'generation', 'followUpsDueAt'] as const),
+  ...LATE_TOTALS,
 ]
 
 export function newCounters(): Counters {

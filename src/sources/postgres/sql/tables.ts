@@ -123,8 +123,10 @@ export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'
 /** As `waitsForRetry` of the contract. */
 export const WAITS_FOR_RETRY = `state = 'delayed' AND attempt > 1`
 
-/** The count of failed attempts, and the index of retries. */
-export const RETRIES = `ALTER TABLE queue_states ADD IF NOT EXISTS failed bigint;
+/** The counts of failed attempts, ended retries and pauses, and the indexes of retries and paused keys. */
+export const RETRIES = `ALTER TABLE queue_states
+  ADD IF NOT EXISTS failed bigint, ADD IF NOT EXISTS ended_retries bigint, ADD IF NOT EXISTS pauses bigint;
+CREATE INDEX IF NOT EXISTS key_queues_paused ON key_queues (queue) WHERE is_paused;
 CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY};`
 
 /** The functions read the retention from `queue_states`, where a queue without one of its own has the default of an earlier release. */

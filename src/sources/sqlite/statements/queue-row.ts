@@ -57,6 +57,8 @@ export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
     followUpsDueAt: row.followUpsDueAt,
     trimmed: row.trimmed,
     failed: row.failed,
+    pauses: row.pauses,
+    endedRetries: row.endedRetries,
     id: row.id,
   }
 }

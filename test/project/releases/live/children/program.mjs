@@ -246,8 +246,8 @@ const tasks = {
         taken.push({ payload, attempt, key, headers, priority, settled: await next.ack() })
       }
       for await (const { id, reason, errors } of from.deadLetters) dead.push({ id, reason, errors })
-      // Releases before 0.16.0 do not count failures.
-      const { oldestReadyAgeMs: _, failedTotal: __, ...stats } = await from.stats()
+      // Releases before 0.16.0 do not count failures and pauses.
+      const { oldestReadyAgeMs: _, failedTotal: __, pausesTotal: ___, ...stats } = await from.stats()
       found[name] = { taken, dead, stats }
     }
     return found

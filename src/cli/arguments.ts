@@ -80,7 +80,8 @@ function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
 
 /** A shell makes an empty word of a variable that is not set. As a filter it would select everything. */
 export function refuseEmpty(verb: Command): void {
-  const isEmpty = (name: string, value: unknown) => (name === '--error' ? String(value).trim() : value) === ''
+  const isEmpty = (name: string, value: unknown) =>
+    (name === '--error' || name === '--contains' ? String(value).trim() : value) === ''
   const given = [
     ...verb.registeredArguments.map((operand, at) => [`<${operand.name()}>`, verb.args[at]] as const),
     ...verb.options.map((option) => [`--${option.name()}`, verb.getOptionValue(option.attributeName())] as const),

@@ -26,7 +26,8 @@ stderr.
 The URL ${MEMORY} starts an in-memory store for experiments. A SQLite file must
 exist.`,
   dead: `--requeue and --purge count the dead letters, ask for confirmation, and then
-change exactly those. --requeue stops and fails when the queue is full.`,
+change exactly those. --requeue stops and fails when the queue is full. Both fail
+if --error names no group, but is a part of other errors.`,
   retry: `A delayed, claimed or dead message becomes ready now. A failed run resumes at
 its failed step, or repeats its failed undos. A blocked run is replayed. In an
 open run, the messages of run.step and run.map become ready now. The delay of a

@@ -3,14 +3,14 @@
  */
 import { printable, shellWord } from '../contract/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
-import type { Choice } from '../diagnosis/dead/choice.js'
 import { asDeadLetter, beginsWithLetters, followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import { RoutedGroups } from '../diagnosis/dead/groups.js'
 import type { LetterState } from '../diagnosis/dead/routed.js'
-import { fitsError, lineOf } from '../diagnosis/matching.js'
+import { type Choice, fitsChoice, lineOf } from '../diagnosis/matching.js'
 import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
 import type { Queue } from '../index.js'
+import { flagsOfChoice } from './choice.js'
 import { describeLetter } from './letter.js'
 import { commandLine, flagsOf, table } from './output.js'
 import type { OpenedQueue } from './store.js'
@@ -67,10 +67,8 @@ export async function describeRouted({ backend, queue }: OpenedQueue, options: O
   return texts.join('\n\n')
 }
 
-function fits(letter: HeldLetter, { id = letter.id, key = letter.key, error }: Choice): boolean {
-  const { origin } = letter
-  const hasError = fitsError(origin.reason, { error }) || fitsError(origin.reason, { text: error })
-  return hasError && key === letter.key && (id === letter.id || id === origin.id)
+function fits({ id, key, origin }: HeldLetter, choice: Choice): boolean {
+  return [id, origin.id].some((each) => fitsChoice({ id: each, key, reason: origin.reason }, choice))
 }
 
 function detailsOf(letter: HeldLetter): string {
@@ -92,7 +90,7 @@ function textOf(
   options: Options,
 ): string {
   const { home, areRows, letters } = ofHome
-  const { url, id, error, key } = options
+  const { url, id, key } = options
   const { groups, ungrouped } = letters.largest()
   const sample = groups[0]?.newest
   const rows = groups.map((each) => [
@@ -110,12 +108,12 @@ function textOf(
     if (areRows) return `Next: look at the rows: ${commandLine('peek', url, [holder], flagsOf({ key }))}`
     if (id !== undefined) return `Next: send it back, also with a new --payload: ${retry([id], [])}`
     const look = commandLine('dead', url, [holder], flagsOf({ id: sample?.id }))
-    return `Next: look at one: ${look}\nOr send them back: ${retry([], ['--all', ...flagsOf({ error, key })])}`
+    return `Next: look at one: ${look}\nOr send them back: ${retry([], ['--all', ...flagsOfChoice(options)])}`
   }
   const parts = [
     `${areRows ? 'Rows' : 'Dead letters'} of ${shellWord(home)} in ${shellWord(holder)}: ${letters.count}`,
     table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows),
-    ungrouped && `${ungrouped} more have other errors: select them with --error.`,
+    ungrouped && `${ungrouped} more have other errors: select them with --contains.`,
     sample?.details,
     !(isHomeHere || areRows || options.purge) &&
       `${shellWord(home)} is not in this store. Below, replace URL with the URL of its store.`,

@@ -4,19 +4,19 @@
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/safe-text.js'
 import { choose as chooseOwn } from '../diagnosis/dead/choice.js'
-import { type ErrorFilter, fitsError } from '../diagnosis/matching.js'
+import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { count } from '../diagnosis/words.js'
 import type { DeadLetter, Queue, RequeueReport } from '../index.js'
+import { describeLeftOut, flagsOfChoice } from './choice.js'
 import { mayGoOn } from './confirm.js'
-import { commandLine, flagsOf, type OutputOptions, print } from './output.js'
+import { commandLine, type OutputOptions, print } from './output.js'
+import { describePauses } from './pauses.js'
 import { ProgressLine } from './progress.js'
 import { backendOf, type OpenedQueue, onBackend, openExisting } from './store.js'
 import { report } from './verbs/steer.js'
 
-export interface SendBackOptions extends OutputOptions {
+export interface SendBackOptions extends OutputOptions, Omit<Choice, 'id'> {
   readonly url: string
-  readonly error?: string
-  readonly key?: string
   readonly yes?: true
 }
 
@@ -60,18 +60,24 @@ export async function sendOne(
   process.exitCode = 1
 }
 
-export async function sendAll(home: Queue, from: Queue, options: SendBackOptions, signal: AbortSignal): Promise<void> {
+export async function sendAll(
+  opened: OpenedQueue,
+  from: Queue,
+  options: SendBackOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const home = opened.queue
   const [first, other] = [home.name, from.name].map(shellWord)
   const line = new ProgressLine()
   line.show(`Reading ${other}`, 0, 1)
-  const { chosen, filter } = await choose(home, from, options, signal).finally(() => line.clear())
+  const { chosen, others, filter } = await choose(home, from, options, signal).finally(() => line.clear())
   const show = (result: RequeueReport, text: string): void =>
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
-  if (chosen === 0)
-    return show(
-      { requeued: 0, left: [] },
-      `${other} has no matching letters from ${first}.${await describeOwn(home, options)}`,
-    )
+  if (chosen === 0) {
+    if (others > 0) process.exitCode = 1
+    const none = `${other} has no matching letters from ${first}. ${describeLeftOut(others)}`.trimEnd()
+    return show({ requeued: 0, left: [] }, none + (await describeOwn(home, options)))
+  }
   const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`
   if (!(await abortable(signal, mayGoOn(action, options)))) return
 
@@ -89,41 +95,36 @@ export async function sendAll(home: Queue, from: Queue, options: SendBackOptions
   const causes = result.left.map(
     (each) => `${each.count} left in ${other}, such as ${shellWord(each.id)}: ${printable(each.sentence)}.`,
   )
-  show(result, [`${result.requeued} sent back to ${first}.`, ...causes].join('\n') + (await describeOwn(home, options)))
+  const pauses = result.requeued > 0 ? await describePauses(opened, options.url, options.key) : ''
+  show(
+    result,
+    [`${result.requeued} sent back to ${first}.${pauses}`, ...causes].join('\n') + (await describeOwn(home, options)),
+  )
   if (causes.length > 0) process.exitCode = 1
 }
 
 /** Names the dead letters that the first queue keeps itself, because `--from` leaves them alone. */
-async function describeOwn(home: Queue, { url, error, key, json }: SendBackOptions): Promise<string> {
-  const choice = { ...(error !== undefined && { error }), ...(key !== undefined && { key }) }
-  const own = json ? 0 : (await chooseOwn(home, choice, false)).chosen.groups.count
+async function describeOwn(home: Queue, { url, json, ...choice }: SendBackOptions): Promise<string> {
+  const own = json ? 0 : (await chooseOwn(home, choice, false)).groups.count
   if (own === 0) return ''
-  const line = commandLine('dead', url, [home.name], [...flagsOf(choice), '--requeue'])
+  const line = commandLine('dead', url, [home.name], [...flagsOfChoice(choice), '--requeue'])
   return `\n${shellWord(home.name)} still keeps ${count(own, 'dead letter')} of its own. To requeue: ${line}`
 }
 
-/**
- * Counts the chosen letters, and returns a filter that leaves out later ones. As in the subcommand dead, the text of a
- * group chooses that group alone.
- */
+/** Counts the chosen letters, and returns a filter that leaves out later ones. */
 async function choose(
   home: Queue,
   from: Queue,
-  { error, key }: SendBackOptions,
+  choice: Choice,
   signal: AbortSignal,
-): Promise<{ chosen: number; filter: Filter }> {
-  let newestAt = 0
-  const choiceBy = (text: ErrorFilter): { chosen: number; filter: Filter } => ({
-    chosen: 0,
-    filter: (letter) =>
-      letter.deadAt <= newestAt && letter.key === (key ?? letter.key) && fitsError(letter.reason, text),
-  })
-  const [byGroup, byPart] = [choiceBy({ error }), choiceBy({ text: error })]
+): Promise<{ chosen: number; others: number; filter: Filter }> {
+  let [newestAt, chosen, others] = [0, 0, 0]
   const countOnly: Filter = (letter) => {
     newestAt = Math.max(newestAt, letter.deadAt)
-    for (const choice of [byGroup, byPart]) if (choice.filter(letter)) choice.chosen += 1
+    if (fitsChoice(letter, choice)) chosen += 1
+    if (isLeftOut(letter, choice)) others += 1
     return false
   }
   await home.deadLetters.requeueAll({ from, filter: countOnly, signal })
-  return byGroup.chosen > 0 ? byGroup : byPart
+  return { chosen, others, filter: (letter) => letter.deadAt <= newestAt && fitsChoice(letter, choice) }
 }

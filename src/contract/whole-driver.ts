@@ -55,3 +55,15 @@ export async function readRetries(driver: QueueDriver, page: RetryPage): Promise
   const delayed = await driver.list('delayed', page)
   return { ...delayed, items: delayed.items.filter(waitsForRetry) }
 }
+
+/** Resolves to whether it has resumed. Without `pausesTotal`, or with a driver that counts no pauses, it ends any pause. */
+export async function endSeenPause(
+  driver: QueueDriver,
+  key: string | undefined,
+  pausesTotal?: number,
+): Promise<boolean> {
+  if (pausesTotal !== undefined && driver.resumeUnlessPausedAgain)
+    return driver.resumeUnlessPausedAgain(key, pausesTotal)
+  await driver.resume(key)
+  return true
+}

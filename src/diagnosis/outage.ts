@@ -44,6 +44,13 @@ export function outageWaitOf(message: StoredMessage): OutageWait[] {
   ]
 }
 
+/** An outage costs no attempt, so `lastError` still names the failure before it. */
+export function newestErrorOf(
+  message: Pick<StoredMessage, 'log' | 'attempt'> & { readonly lastError?: string | undefined },
+): string | undefined {
+  return outageOf(message)?.error ?? message.lastError
+}
+
 function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): OutageWait['place'] {
   if (state !== 'claimed') return state === 'ready' ? 'cooldown' : 'delay'
   return outageOf({ attempt, log: log.filter(({ at }) => at >= claimedAt) }) ? 'lane' : 'call'

@@ -1,7 +1,8 @@
 /**
- * Names the state in which a user has seen a message. The dashboard's page uses this file, so it imports only types.
+ * Names the state in which a user has seen a message or a pause. The dashboard's page uses this file, so it imports only types.
  */
-import type { ExpectedState } from '../contract/driver.js'
+import type { ExpectedState, QueueStats } from '../contract/driver.js'
+import type { RemedyAction } from '../contract/finding.js'
 
 type Shown = { readonly state: string } & Partial<
   Readonly<Record<'dueAt' | 'claimedAt' | 'deadAt' | 'endedAt', number>>
@@ -12,4 +13,9 @@ export function seenOf({ state, dueAt, claimedAt, deadAt, endedAt }: Shown): Exp
   if (state === 'delayed') return { state, at: dueAt }
   if (state === 'claimed') return { state, at: claimedAt }
   return state === 'dead' ? { state, at: deadAt ?? endedAt } : undefined
+}
+
+/** The action that ends the present pause of a queue or a key, and no later one. */
+export function resumeOf(queue: string, { pausesTotal = 0 }: QueueStats, key?: string): RemedyAction {
+  return { verb: 'resume', queue, ...(key !== undefined && { key }), pausesTotal }
 }

@@ -27,14 +27,18 @@ export interface Trend extends Traffic {
   readonly lanes: number
 }
 
-/** A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. */
+/**
+ * A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. The retries that an operator runs
+ * at once are a backlog, and no rate with which the workers must keep up.
+ */
 export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
   const done = to.ackedTotal + to.forwardedTotal - from.ackedTotal - from.forwardedTotal
   const removed = to.purgedTotal + to.cancelledTotal - from.purgedTotal - from.cancelledTotal - trimmedBetween(from, to)
   // The totals do not say in which state a message was removed. So this takes it for delayed, as far as there were any.
   const neverDue = Math.min(Math.max(0, removed), from.delayed)
+  const byHand = (to.endedRetriesTotal ?? 0) - (from.endedRetriesTotal ?? 0)
   return {
-    arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed) - neverDue),
+    arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed) - neverDue - byHand),
     finished: Math.max(0, done) + Math.max(0, deathsBetween(from, to)),
   }
 }

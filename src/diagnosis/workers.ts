@@ -42,8 +42,9 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
 }
 
 function wasHealthyMeanwhile(peer: WorkerState, worker: WorkerState, step: StepDetails): boolean {
-  if (peer.isFailing) return false
   const { since, failedAt, reportedAt } = worker
+  // The report of a killed worker stays for a while. A peer that has begun to succeed since then has replaced that worker.
+  if (peer.isFailing || peer.since > reportedAt) return false
   if (failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS && reportedAt - failedAt <= MAX_SILENCE_MS) return true
   // Without an outage, nothing slows the worker. It may fail a whole backlog within one report, and then get only retries.
   return !step.outage && (step.failed > 0 || peer.failedAt < since - MIN_OVERLAP_MS)

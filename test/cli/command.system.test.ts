@@ -120,7 +120,7 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     const out = async (verb: string, ...args: string[]) => (await millrace(verb, urlOf(), 'orders', ...args)).out
     await bury(queue, ['a', 'b'])
     expect(await out('dead', '--id', 'b', '--purge', '--yes')).toContain('1 purged')
-    await out('dead', '--error', 'paper', '--requeue', '--yes')
+    await out('dead', '--contains', 'paper', '--requeue', '--yes')
     await out('pause')
     expect(await queue.stats()).toMatchObject({ ready: 1, dead: 0, paused: true })
     await out('resume')

@@ -39,7 +39,7 @@ it.each(['orders', 'refused'])('dead %s groups the letters, and offers the line 
   expect(out).not.toContain('\x1b')
   expect((await command('dead', name, '--id', 'order-1')).out).toContain('Payload: {"customer":"c1","zip":""}')
   expect((await command('dead', name, '--key', 'c2')).out).toContain('in refused: 1')
-  await paste((await command('dead', name, '--error', 'no zip')).out, '--yes')
+  await paste((await command('dead', name, '--contains', 'no zip')).out, '--yes')
   expect(await messagesOf(orders)).toMatchObject([{ id: 'order-0' }, { id: 'order-1' }])
 })
 
@@ -65,7 +65,7 @@ it('peek leads from a key to its letter, whose origin and error peek and why sho
 it('dead shows a row that was set aside, and offers no way back', async () => {
   const { command, orders, refused } = await setUp()
   await setRowAside(orders, refused)
-  const { out } = await command('dead', 'refused', '--error', 'no price')
+  const { out } = await command('dead', 'refused', '--contains', 'no price')
   expect(out).toMatch(/^Rows of orders in refused: 1\n/)
   expect((await paste(out)).out).toContain('failed in orders as part 1 of a.csv: Error: no price')
 })

@@ -32,6 +32,7 @@ it('escapes control characters, and keeps JSON exact', async () => {
 const EMPTY = [
   ['--error', 'dead', 'q', '--error', '', '--purge', '--yes'],
   ['--error', 'dead', 'q', '--error= ', '--requeue', '--yes'],
+  ['--contains', 'dead', 'q', '--contains= ', '--purge', '--yes'],
   ['--id', 'dead', 'q', '--id=', '--purge', '--yes'],
   ['--key', 'pause', 'q', '--key', ''],
   ['<id>', 'cancel', 'q', ''],

@@ -32,7 +32,7 @@ describe('retries', () => {
     ],
     [['--error', 'declined'], ['c']],
     [
-      ['--error', 'DECL'],
+      ['--contains', 'DECL'],
       ['c', 'd'],
     ],
     [['--key', 'b'], ['b']],

@@ -32,7 +32,7 @@ describe('retry --from', () => {
       ['--error', 'Error: declined'],
       ['-a', 'b'],
     ],
-    [['--error', 'twice'], ['c']],
+    [['--contains', 'twice'], ['c']],
     [['--key', 'b'], ['b']],
   ])('--all %j asks, and then sends %j', async (flags, expected) => {
     const { retry, ids } = await routed()

@@ -166,13 +166,13 @@ describe('dead', () => {
 
   it('requeues only that group, and says that other errors contain its text', async () => {
     const { url, queue } = await withDead()
-    expect((await millrace('dead', url, 'q', '--error', 'TIMEOUT')).out).toMatch(/^Dead letters: 4\n/)
+    expect((await millrace('dead', url, 'q', '--contains', 'TIMEOUT')).out).toMatch(/^Dead letters: 4\n/)
     expect((await millrace('dead', url, 'q', '--error', 'ink')).out).toBe('No dead letters with this error.\n')
     const { out } = await millrace('dead', url, 'q', '--error', 'timeout')
     expect(out).toContain('Left out: 3 of other groups')
     await paste(out, '--yes')
     expect(await messagesOf(queue)).toMatchObject([{ payload: 0 }])
-    expect((await millrace('dead', url, 'q', '--error', 'of order', '--purge', '--yes')).out).toContain('3 purged')
+    expect((await millrace('dead', url, 'q', '--contains', 'of order', '--purge', '--yes')).out).toContain('3 purged')
   })
 
   it('shows the key, the headers and the top of the stack of one letter', async () => {

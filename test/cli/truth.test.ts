@@ -3,7 +3,7 @@ import { Outage } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { millrace, openStore, paste } from '../support/cli/in-process.js'
-import { failKeys } from '../support/diagnosis/failing-keys.js'
+import { failKeys, waitOutOutage } from '../support/diagnosis/failing-keys.js'
 import { refuseOrders } from '../support/diagnosis/routed.js'
 import { shop, workOn } from '../support/diagnosis/shop.js'
 import { until } from '../support/wait.js'
@@ -60,4 +60,68 @@ it('why says that a routed letter is gone after its purge', async () => {
   expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('send it back')
   await refused.purge()
   expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('Its dead letter is no longer in refused.')
+})
+
+const ERRORS = ['declined', 'declined twice']
+
+async function failed(settle: (delivery, reason: string) => Promise<unknown>, options = {}) {
+  const store = await openStore(options)
+  await store.queue.enqueueAll(ERRORS.map((_, at) => ({ id: `m${at}`, key: 'acme', payload: 1 })))
+  for (const reason of ERRORS) await settle(await store.queue.receive(), reason)
+  return store
+}
+
+const dead = (options?) => failed((delivery, reason) => delivery.deadLetter(reason), options)
+const retries = (options?) => failed((delivery, reason) => delivery.requeue({ delayMs: 3_600_000, reason }), options)
+
+async function routed() {
+  const { url, backend } = await openStore()
+  return { url, queue: (await refuseOrders(backend, ERRORS)).refused }
+}
+
+it.each([
+  ['dead q --purge', dead],
+  ['dead q --requeue', dead],
+  ['retries q --give-up', retries],
+  ['retries q --run', retries],
+  ['retry orders --from refused --all', routed],
+])('a repeat of %s --error meets no other group', async (line, fill) => {
+  const { url, queue } = await fill()
+  const [verb, ...words] = line.split(' ')
+  const group = fill === routed ? 'Error: declined' : 'declined'
+  const command = () => millrace(verb, url, ...words, '--error', group, '--yes')
+  const counts = async () => ({ ...(await queue.stats()), oldestReadyAgeMs: 0 })
+  const before = await counts()
+  expect((await command()).code).toBe(0)
+  const once = await counts()
+  expect(once).not.toEqual(before)
+  const repeat = await command()
+  expect(await counts()).toEqual(once)
+  expect(repeat).toMatchObject({ code: 1, out: expect.stringMatching(/Left out: 1 of other groups.* --contains/) })
+})
+
+it.each([
+  ['retries q --run', retries, undefined],
+  ['retries q --run', retries, 'acme'],
+  ['dead q --requeue', dead, undefined],
+  ['retry q m0', dead, 'acme'],
+])('%s names the pause that holds its messages back (%#)', async (line, fill, key) => {
+  const { url, queue } = await fill({ perKey: { whenFailed: 'pass' } })
+  await queue.pause({ key })
+  const [verb, ...words] = line.split(' ')
+  const { out } = await millrace(verb, url, ...words, '--yes')
+  expect(out).toContain(`${key ? 'Key acme' : 'The queue'} is paused, so`)
+  await paste(out)
+  expect(await queue.tryTake()).toBe(1)
+})
+
+it('retries, peek and why show the outage of a message in place of the error before it', async () => {
+  const { url, queue } = await openStore()
+  await queue.enqueue(1, { id: 'a' })
+  await (await queue.receive()).requeue({ reason: 'bad deploy', delayMs: 0 })
+  await waitOutOutage(queue, 'no route to host')
+  for (const words of [['retries'], ['peek'], ['why', 'a']]) {
+    const { out } = await millrace(words[0], url, 'q', ...words.slice(1))
+    expect([words[0], out.includes('bad deploy'), out.includes('no route to host')]).toEqual([words[0], false, true])
+  }
 })

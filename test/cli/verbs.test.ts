@@ -76,7 +76,7 @@ describe('on sqlite', () => {
       await (await queue.tryReceive())?.deadLetter(reason)
     const { out } = await millrace('dead', url, 'orders')
     expect(out).toMatch(/^Dead letters: 4\n\nCOUNT .*\n +2 .* c +no paper\n/)
-    await millrace('dead', url, 'orders', '--error', 'paper', '--requeue', '--yes')
+    await millrace('dead', url, 'orders', '--contains', 'paper', '--requeue', '--yes')
     expect(await queue.stats()).toMatchObject({ ready: 2, dead: 2 })
     const purged = await millrace('dead', url, 'orders', '--id', 'd', '--purge', '--json', '--yes')
     expect(JSON.parse(purged.out)).toMatchObject({ count: 1, purged: 1, groups: [{ error: 'no glue' }] })

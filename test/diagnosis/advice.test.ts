@@ -2,6 +2,7 @@ import { bytes, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { adviseOnMessage } from '../../src/diagnosis/advice.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 
 function open(options = {}) {
   const backend = memoryBackend()
@@ -64,7 +65,7 @@ it('offers to resume a paused queue', async () => {
   await queue.pause()
   expect((await adviceOn('a')).remedy).toEqual({
     text: 'Resume the queue.',
-    action: { verb: 'resume', queue: 'orders' },
+    action: { verb: 'resume', queue: 'orders', pausesTotal: 1 },
   })
 })
 
@@ -93,3 +94,17 @@ it('speaks of an end in the past, also if the clock of the store is ahead', asyn
   vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 5_000)
   expect((await adviceOn('done')).reason).toBe('was done 0 s ago.')
 })
+
+it('advises to start a worker if no message is claimed, although one has waited', () =>
+  onFakeClock(async () => {
+    const { queue, adviceOn } = open()
+    await queue.enqueueAll(['first', 'second', 'third'].map((id) => ({ id, payload: id })))
+    await pass(1_000)
+    expect(await adviceOn('third')).toMatchObject({
+      reason: 'is number 3 in line.',
+      notes: [expect.stringMatching(/^No worker seems to take messages/)],
+      remedy: { text: expect.stringMatching(/^Start a worker for this queue/) },
+    })
+    await queue.receive()
+    expect((await adviceOn('third')).remedy.text).toBe('Wait, or let more consumers work.')
+  }))

@@ -93,6 +93,15 @@ describe('failing', () => {
     }),
   )
 
+  it('says how many of the retries its action runs', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(5)
+      work(1, fail, { retry: { baseMs: MINUTE } })
+      await frames(SECOND)
+      const [{ remedy }] = await queue.diagnose()
+      expect(remedy.text).toBe('Fix the cause, and then run the retries with this error (4 of 5).')
+    }))
+
   it('is found before the first message dies', () =>
     scene({}, async ({ queue, send, work }) => {
       await send(3)

@@ -19,7 +19,7 @@ it('follows a run through its child to the message that holds it up', async () =
   await pass(1)
   expect(await ship.stats()).toMatchObject({ ready: 2 })
   const { advice, waits } = await adviseOnRun(backend, 'order', 'a')
-  const remedy = { text: 'Resume the queue.', action: { verb: 'resume', queue: 'ship' } }
+  const remedy = { text: 'Resume the queue.', action: { verb: 'resume', queue: 'ship', pausesTotal: 1 } }
   expect(advice).toEqual({ reason: 'is running, and waits for one step.', notes: [], remedy })
   expect(waits.map(({ advice }) => advice)).toEqual([
     {

@@ -22,3 +22,13 @@ it('counts a ready message as an arrival although it is purged', async () => {
   await queue.purge()
   expect(trafficBetween(before, await queue.stats())).toEqual({ arrived: 1, finished: 0 })
 })
+
+it.each(['runAll', 'deadLetterAll'])('counts no retry as an arrival whose wait %s has ended', async (verb) => {
+  const { queue } = memoryQueue()
+  await queue.enqueue('failed')
+  await (await queue.receive()).requeue({ delayMs: 60_000 })
+  const before = await queue.stats()
+  await queue.retries[verb]()
+  await queue.enqueue('now')
+  expect(trafficBetween(before, await queue.stats()).arrived).toBe(1)
+})

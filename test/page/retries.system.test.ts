@@ -32,3 +32,23 @@ it('the finding names the error among reminders, and a double click on its butto
   await tab.get('link', 'Retries').click()
   await tab.sees('No message waits for a retry')
 })
+
+it('a finding says that its button runs one group, and the tab runs all', async () => {
+  const { backend, watched } = await onSqlite()
+  const queue = queueOf(backend)
+  await queue.enqueueAll(['a', 'a', 'a', 'b', 'c'].map((payload) => ({ payload })))
+  let isFixed = false
+  const { reach } = worker(queue, ({ payload }) => isFixed || Promise.reject(new Error(`no ${payload}`)))
+  await reach(5)
+  isFixed = true
+  const tab = await newTab(await serve(watched))
+  await tab.load('')
+  await tab.sees('run the retries with this error (3 of 5).')
+  await tab.follow('Show retries')
+  await tab.press('Run now', tab.get('list', 'Findings'))
+  await tab.sees('Made 3 messages ready. Left 2 messages with another error waiting.')
+  await tab.sees('2 messages wait for a retry.')
+  await tab.get('button', 'Run all').dblclick()
+  await tab.sees('Made 2 messages ready.')
+  await reach(10)
+})

@@ -1,17 +1,18 @@
 import { type Command, Option } from 'commander'
 import { shellWord } from '../../contract/safe-text.js'
+import type { Choice } from '../../diagnosis/matching.js'
 import { type ChosenRetries, chooseRetries } from '../../diagnosis/retries.js'
 import { when } from '../../diagnosis/words.js'
 import type { Queue } from '../../index.js'
 import { queueVerb, YES } from '../arguments.js'
+import { describeLeftOut, flagsOfChoice, withChoice } from '../choice.js'
 import { mayGoOn } from '../confirm.js'
-import { commandLine, flagsOf, type OutputOptions, print, table } from '../output.js'
-import { onQueue } from '../store.js'
+import { commandLine, type OutputOptions, print, table } from '../output.js'
+import { describePauses } from '../pauses.js'
+import { type OpenedQueue, onQueue } from '../store.js'
 
-interface RetriesOptions extends OutputOptions {
+interface RetriesOptions extends OutputOptions, Omit<Choice, 'id'> {
   readonly url: string
-  readonly error?: string
-  readonly key?: string
   readonly run?: true
   readonly giveUp?: true
   readonly yes?: true
@@ -23,55 +24,60 @@ interface Found {
   /** `dueAt` is that of the group's next retry, and `id` names one of its messages. */
   readonly groups: readonly { error: string; count: number; id: string; dueAt: number }[]
   readonly ungrouped?: number
+  /** How many errors of other groups contain the text of the chosen group. */
+  readonly others?: number
 }
 
 const RUN = { end: 'ready', verb: 'run', field: 'ran', done: 'made ready' } as const
 const GIVE_UP = { end: 'dead', verb: 'give up', field: 'gaveUp', done: 'given up, and kept as dead letters' } as const
 
 export function addRetries(program: Command): void {
-  queueVerb(program, 'retries', 'show the messages that wait for a retry by error, run them now or give them up')
-    .option('--error <text>', 'only this group, or those whose last error contains this text')
-    .option('--key <key>', 'only those with this key')
+  const description = 'show the messages that wait for a retry by error, run them now or give them up'
+  withChoice(queueVerb(program, 'retries', description))
     .addOption(new Option('--run', 'make them ready now').conflicts('giveUp'))
     .option('--give-up', 'make them dead letters')
     .option(...YES)
-    .action((url, name, options) => onQueue(url, name, ({ queue }) => retries(queue, { ...options, url })))
+    .action((url, name, options) => onQueue(url, name, (opened) => retries(opened, { ...options, url })))
 }
 
 /** Prints the selected retries by error. With `--run` or `--give-up`, it then ends exactly these waits. */
-async function retries(queue: Queue, options: RetriesOptions): Promise<void> {
+async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<void> {
+  const { queue } = opened
   const chosen = await chooseRetries(queue, options)
   const found = describe(queue, chosen)
   const action = options.run ? RUN : options.giveUp && GIVE_UP
+  if (action && found.count === 0 && found.others) process.exitCode = 1
   if (!action || found.count === 0) return print(found, options, () => textOf(found, options))
   // JSON output is one document, so it is printed once, with the result.
   if (!options.json) print(found, options, () => textOf(found, options))
   if (!(await mayGoOn(`${action.verb} ${found.count} of the retries of ${shellWord(queue.name)}`, options))) return
   const changed = await chosen.end(action.end)
   const gone = changed < found.count ? ` The waits of the other ${found.count - changed} had ended meanwhile.` : ''
-  print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}`)
+  const pauses = options.run && changed > 0 ? await describePauses(opened, options.url, options.key) : ''
+  print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${pauses}`)
 }
 
-function describe(queue: Queue, { groups: all }: ChosenRetries): Found {
+function describe(queue: Queue, { groups: all, others }: ChosenRetries): Found {
   const { groups: largest, ...ungrouped } = all.largest()
   const groups = largest.map(({ line, error, count, newest, firstDeadAt }) => {
     return { error: line ?? error, count, id: newest, dueAt: firstDeadAt }
   })
-  return { queue: queue.name, count: all.count, groups, ...ungrouped }
+  return { queue: queue.name, count: all.count, groups, ...ungrouped, ...(others > 0 && { others }) }
 }
 
-function textOf({ queue, count, groups, ungrouped }: Found, options: RetriesOptions): string {
-  const { url, error, key } = options
-  if (count === 0) return `No ${(error ?? key) === undefined ? '' : 'such '}message waits for a retry.`
+function textOf({ queue, count, groups, ungrouped, others = 0 }: Found, options: RetriesOptions): string {
+  const [{ url }, flags, leftOut] = [options, flagsOfChoice(options), describeLeftOut(others)]
+  if (count === 0) return `No ${flags.length > 0 ? 'such ' : ''}message waits for a retry. ${leftOut}`.trimEnd()
   const rows = groups.map((group) => [group.count, when(group.dueAt), shellWord(group.id), group.error])
   const next = [
     `Next: look at one: ${commandLine('why', url, [queue, groups[0]?.id ?? ''])}`,
-    `Or, after the fix, run them now: ${commandLine('retries', url, [queue], [...flagsOf({ error, key }), '--run'])}`,
+    `Or, after the fix, run them now: ${commandLine('retries', url, [queue], [...flags, '--run'])}`,
   ]
   const parts = [
     `Retries: ${count}`,
     table(['COUNT', 'NEXT', 'AN ID', 'LAST ERROR'], rows),
-    ungrouped && `${ungrouped} more have other errors: select them with --error.`,
+    ungrouped && `${ungrouped} more have other errors: select them with --contains.`,
+    leftOut,
     !options.run && !options.giveUp && next.join('\n'),
   ]
   return parts.filter(Boolean).join('\n\n')

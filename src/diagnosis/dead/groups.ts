@@ -18,6 +18,7 @@ export interface LetterGroup<Sample> {
 
 export class LetterGroups<Sample> {
   count = 0
+  lastDeadAt = 0
   readonly #groups = new Map<string, LetterGroup<Sample>>()
 
   /** Errors that quote a name may all differ, and all their groups would not fit in memory. */
@@ -26,6 +27,7 @@ export class LetterGroups<Sample> {
   /** Takes the letters in the order of their deaths. `shown` is the reason as the user sees it. */
   add({ reason, deadAt }: { readonly reason: string; readonly deadAt: number }, newest: Sample, shown = reason): void {
     this.count += 1
+    this.lastDeadAt = Math.max(this.lastDeadAt, deadAt)
     const [error, line] = [groupOf(shown).trimEnd(), lineOf(reason)]
     const before = this.#groups.get(error) ?? { line, count: 0, firstDeadAt: deadAt, lastDeadAt: deadAt }
     if (before.count === 0 && this.#groups.size === this.maxGroups) return

@@ -1,9 +1,17 @@
 /**
  * Decides whether the workers of a queue have gone.
  */
+import type { QueueStats } from '../../contract/driver.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.js'
+
+export const START_WORKER = 'Start a worker for this queue, or check that yours uses this store and this name.'
+
+/** All that one sample can show. A worker that waits for its `rateLimit` looks the same. */
+export function seemsAbandoned({ claimed, oldestReadyAgeMs }: QueueStats): boolean {
+  return claimed === 0 && oldestReadyAgeMs >= WAIT_MS
+}
 
 /** No sample shows a consumer or a limit, or the last such sign is long ago. */
 export function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {

@@ -5,7 +5,7 @@ import type { Finding } from '../../contract/finding.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
-import { isAbandoned } from './abandoned.js'
+import { isAbandoned, START_WORKER } from './abandoned.js'
 import { findBlocker, isolationAdvice } from './blocker.js'
 import { type Facts, FEW, LONG_WAIT_MS, WAIT_MS, waiting } from './facts.js'
 import { describeLetters, keptLetters } from './failing.js'
@@ -57,9 +57,7 @@ function noConsumer(facts: Facts): Finding {
     severity: stats.oldestReadyAgeMs < MINUTE_MS ? 'warning' : 'alarm',
     sentence: `No worker takes messages from this queue. ${waiting(stats)} ${describeLetters(facts) ?? ''}`.trimEnd(),
     remedy: {
-      text: obstacle
-        ? `Start a worker if none is running. The last report says: ${obstacle}`
-        : 'Start a worker for this queue, or check that yours uses this store and this name.',
+      text: obstacle ? `Start a worker if none is running. The last report says: ${obstacle}` : START_WORKER,
     },
   }
 }

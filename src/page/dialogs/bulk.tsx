@@ -66,7 +66,10 @@ function useJob({ queue, verb, selection, others }: Job) {
 
   useLayoutEffect(() => {
     countLetters({ selection, send: sender('count-dead'), signal: closed.signal, onProgress: setProgress }).then(
-      (found) => setPhase({ name: 'counted', ...found }),
+      (found) => {
+        setPhase({ name: 'counted', ...found })
+        if (found.total === 0) readAgain()
+      },
       (error: RequestError) => setPhase({ name: 'failed', error }),
     )
     return () => closed.abort()
@@ -137,6 +140,9 @@ function BulkDialog(job: Job) {
         <p class="invalid" role="alert">
           <Text>{sentence(phase.error.message)}</Text> Nothing changed.
         </p>
+      )}
+      {phase.name === 'counted' && total === 0 && (
+        <p role="alert">No letter that this page has shown matches any more. Nothing changed.</p>
       )}
       {isAsking && (
         <p>

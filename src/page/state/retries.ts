@@ -17,8 +17,11 @@ export type RetryChoice = Omit<RetryQuery, 'after'>
 export interface Listed {
   readonly steps: readonly RetryList['retries'][]
   readonly total: number
+  /** How many retries have other errors. */
+  readonly others: number
 }
 
+const GONE = 'These messages have run, or were given up meanwhile.'
 const RESULTS = {
   'run-retries': (messages: string) => `Made ${messages} ready.`,
   'give-up-retries': (messages: string) => `Gave up ${messages}. The dead letters have the errors.`,
@@ -29,35 +32,48 @@ export async function runRetries(queue: string, choice: RetryChoice): Promise<vo
   if (listed) await endRetries(queue, 'run-retries', listed)
 }
 
-/** Tells the user, and resolves to `undefined`, if the listing fails or is empty. */
-export async function listRetries(queue: string, { error, dueUntil }: RetryChoice): Promise<Listed | undefined> {
+/** Tells the user, and resolves to `undefined`, if the listing fails or is empty, or if a colleague was first. */
+export async function listRetries(
+  queue: string,
+  { error, endedRetriesTotal }: RetryChoice,
+): Promise<Listed | undefined> {
+  let others = 0
   const steps: RetryList['retries'][] = []
   const { signal } = new AbortController()
   try {
     let after: string | undefined
     do {
-      const url = urlOf(['queues', queue, 'retries'], { error, dueUntil: dueUntil?.toString(), after })
+      const url = urlOf(['queues', queue, 'retries'], {
+        error,
+        endedRetriesTotal: endedRetriesTotal?.toString(),
+        after,
+      })
       const step = await get<RetryList>(url, signal, SLOW_MS)
+      if (step.isOutdated) return refuse('Retries of this queue were run or given up since this page was read.')
       if (step.retries.length > 0) steps.push(step.retries)
+      others += step.others ?? 0
       after = step.after
     } while (after !== undefined)
   } catch (failure) {
     notify([`The retries cannot be read: ${(failure as RequestError).message}. Nothing changed.`, 'alarm'])
     return undefined
   }
-  if (steps.length > 0) return { steps, total: steps.reduce((sum, { length }) => sum + length, 0) }
-  notify(describeEnd('run-retries', 0, 0))
+  return steps.length > 0 ? { steps, others, total: steps.reduce((sum, { length }) => sum + length, 0) } : refuse(GONE)
+}
+
+function refuse(reason: string): undefined {
+  notify([`${reason} Nothing changed.`, 'warning'])
   readAgain()
   return undefined
 }
 
-export async function endRetries(queue: string, action: keyof typeof RESULTS, { steps, total }: Listed): Promise<void> {
+export async function endRetries(queue: string, action: keyof typeof RESULTS, listed: Listed): Promise<void> {
   let changed = 0
   unfinished.value++
   try {
-    for (const retries of steps)
+    for (const retries of listed.steps)
       changed += (await post<{ count: number }>(urlOf(['queues', queue, action]), { retries })).count
-    notify(describeEnd(action, changed, total))
+    notify(describeEnd(action, changed, listed))
   } catch (failure) {
     const [text] = describeFailure(failure as RequestError)
     notify([
@@ -69,8 +85,9 @@ export async function endRetries(queue: string, action: keyof typeof RESULTS, { 
   readAgain()
 }
 
-function describeEnd(action: keyof typeof RESULTS, changed: number, total: number): Label {
-  if (changed === 0) return ['These messages have run, or were given up meanwhile. Nothing changed.', 'warning']
-  const others = changed < total ? ` The waits of the other ${count(total - changed)} had ended meanwhile.` : ''
-  return [RESULTS[action](counted(changed, 'message')) + others, 'good']
+function describeEnd(action: keyof typeof RESULTS, changed: number, { total, others }: Listed): Label {
+  if (changed === 0) return [`${GONE} Nothing changed.`, 'warning']
+  const gone = changed < total ? ` The waits of the other ${count(total - changed)} had ended meanwhile.` : ''
+  const left = others > 0 ? ` Left ${counted(others, 'message')} with another error waiting.` : ''
+  return [RESULTS[action](counted(changed, 'message')) + gone + left, 'good']
 }

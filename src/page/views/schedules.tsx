@@ -92,7 +92,7 @@ function Actions({ owner, name, nextAt, pausedAt, manual }: Schedule) {
   return (
     <>
       {(isPaused || nextAt !== null) && (
-        <Action onClick={() => (isPaused ? resumeSchedule : pauseSchedule)(owner, name)}>
+        <Action onClick={() => (isPaused ? resumeSchedule(owner, name, pausedAt) : pauseSchedule(owner, name))}>
           {isPaused ? 'Resume' : 'Pause'}
         </Action>
       )}{' '}

@@ -66,7 +66,12 @@ describe('requests for the same scan', () => {
       expect(await ask('/queues/q/dead-groups')).toMatchObject({ total: 1, staleFrom: expect.any(Number) })
       expect(callsOf('deadLetters')).toBe(1)
       await pass(10_000)
-      expect(await ask('/queues/q/dead-groups')).toEqual({ groups: expect.anything(), searched: 2, total: 2 })
+      expect(await ask('/queues/q/dead-groups')).toEqual({
+        groups: expect.anything(),
+        diedUntil: expect.any(Number),
+        searched: 2,
+        total: 2,
+      })
     }))
 
   it('do not get the failure of an earlier one', async () => {

@@ -1,5 +1,6 @@
 import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
+import { waitOutOutage } from '../../support/diagnosis/failing-keys.js'
 import { LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 
@@ -29,10 +30,12 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
       { count: 4, isCut: false },
     ])
     const list = (query: object) => ask(`/queues/q/retries?${new URLSearchParams({ ...query })}`)
-    const early = await list({ error: 'no order #', dueUntil: groups[0].lastDueAt - 1 })
-    expect(early.retries.map(({ id }) => id)).toEqual(['r0', 'r2'])
-    expect(await ask('/queues/q/run-retries', early)).toEqual({ count: 2 })
-    expect(await ask('/queues/q/give-up-retries', await list({ error: 'declined' }))).toEqual({ count: 1 })
+    const { retries, others } = await list({ error: 'no order #', endedRetriesTotal: totals.endedRetriesTotal })
+    expect([retries.map(({ id }) => id), others]).toEqual([['r0', 'r2', 'r3'], 1])
+    expect(await ask('/queues/q/run-retries', { retries: retries.slice(0, 2) })).toEqual({ count: 2 })
+    expect(await list({ endedRetriesTotal: totals.endedRetriesTotal })).toEqual({ retries: [], isOutdated: true })
+    const declined = await list({ error: 'declined' })
+    expect(await ask('/queues/q/give-up-retries', { retries: declined.retries })).toEqual({ count: 1 })
     await expectStats(queue, { ready: 2, delayed: 2, dead: 1 })
     expect(await ask('/queues/q/retry-groups')).toMatchObject({ count: 1 })
   })
@@ -43,6 +46,16 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     const last = await ask(`/queues/q/retries?after=${first.after}`)
     expect([first.retries.length, last.retries.length, last.after]).toEqual([1_000, 50, undefined])
     expect(await ask('/queues/q/run-retries', { retries: first.retries })).toEqual({ count: 1_000 })
+  })
+
+  it('shows a retry that has met an outage since under the error of that outage', async () => {
+    const { queue, ask } = await setUp(['bad deploy'])
+    await queue.retry('r0')
+    await waitOutOutage(queue, 'no route')
+    const { groups } = await ask('/queues/q/retry-groups')
+    expect(groups).toMatchObject([{ error: 'no route', example: { errors: ['no route'] } }])
+    expect((await ask('/queues/q/retries?error=no%20route')).retries).toHaveLength(1)
+    expect((await ask('/queues/q/message?id=r0')).message.errors).toEqual(['bad deploy'])
   })
 
   it('hides payloads, and the errors that may quote one', async () => {

@@ -1,6 +1,7 @@
 /** Leaves a store as workers do after the calls of some keys have met an outage. */
 import type { Queue } from 'millrace'
 import { openQueueOf } from '../../../src/engine/store/open-queue.js'
+import { outageLine } from '../../../src/engine/store/stored-wait.js'
 
 const HOUR = 3_600_000
 
@@ -13,4 +14,11 @@ export async function failKeys(queue: Queue, keys: readonly string[], error: str
     const command = { id, token, kind: 'requeue', delayMs: HOUR, countAttempt: false, isWait: true, outage } as const
     await openQueueOf(queue).request((driver, request) => driver.settle([command], request))
   }
+}
+
+/** Lets the next message wait for an hour without an attempt, as a worker does whose call has met an outage. */
+export async function waitOutOutage(queue: Queue, error: string): Promise<void> {
+  const delivery = await queue.receive()
+  delivery.log(outageLine({ step: 'handler', ms: HOUR, error }))
+  await delivery.requeue({ delayMs: HOUR, countAttempt: false })
 }

@@ -15,7 +15,9 @@ export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): 
     const stats = await statsOf(scan)
     const own = new LetterGroups<Message>()
     const routed = new RoutedGroups<Message>(MAX_ROWS)
+    let diedUntil = 0
     const add = (stored: Stored): void => {
+      if ('deadAt' in stored) diedUntil = Math.max(diedUntil, stored.deadAt)
       const origin = originIn(view.queue, stored)
       if ('deadAt' in stored && fitsError(stored.reason, { text })) own.add(stored, showListed(stored, view))
       if (origin && fitsError(origin.reason, { text })) routed.add(origin, stored.enqueuedAt, showListed(stored, view))
@@ -30,10 +32,13 @@ export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): 
         for await (const stored of scan.messagesIn(state, stats[state])) add(stored)
     }
     const homes = routed.homes.map(({ home, areRows, letters }) => {
-      return { origin: home, areRows, count: letters.count, isCut: scan.isSpent, ...largestOf(letters) }
+      const isCut = scan.isSpent
+      // A scan that is cut has not met the newest routed letter.
+      const until = Math.max(letters.lastDeadAt, isCut ? Date.now() : 0)
+      return { origin: home, areRows, count: letters.count, isCut, diedUntil: until, ...largestOf(letters) }
     })
     const total = Math.max(stats.dead, searched)
-    return { ...largestOf(own), searched, total, ...(homes.length > 0 && { routed: homes }) }
+    return { ...largestOf(own), searched, total, diedUntil, ...(homes.length > 0 && { routed: homes }) }
   }
   return shareScan(context, ['dead-groups', text], read, ({ routed }) => (routed ? undefined : ['dead']))
 }

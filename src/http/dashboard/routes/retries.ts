@@ -15,10 +15,10 @@ import type { Message, RetryGroups, RetryList, RetryQuery } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { MAX_STEP_LETTERS } from './dead-steps.js'
-import { MAX_ROWS, shareScan } from './messages.js'
+import { MAX_ROWS, shareScan, statsOf } from './messages.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
-import { showListed, type View } from './show.js'
+import { lastErrorOf, showListed, type View } from './show.js'
 
 type StoredRetry = StoredMessage & SeenRetry
 
@@ -33,41 +33,49 @@ export const seenRetries: Rule = (value, field) => {
 
 export function groupRetries(context: RouteContext): Promise<RetryGroups> {
   const read = async (scan: Scan, view: View): Promise<RetryGroups> => {
+    const { endedRetriesTotal = 0 } = await statsOf(scan)
     const all = new LetterGroups<Message>()
     let after: string | undefined
     do {
       const { items, next } = await scan.read<StoredRetry>('retries', { after })
       for (const retry of items)
-        all.add({ reason: retry.lastError ?? '', deadAt: retry.dueAt }, showListed(retry, view))
+        all.add({ reason: lastErrorOf(retry) ?? '', deadAt: retry.dueAt }, showListed(retry, view))
       after = next
     } while (after !== undefined && !scan.isSpent)
     const { groups: largest, ...rest } = all.largest(MAX_ROWS)
     const groups = largest.map(({ error, count, firstDeadAt, lastDeadAt, newest }) => {
       return { error, count, firstDueAt: firstDeadAt, lastDueAt: lastDeadAt, example: newest }
     })
-    return { groups, ...rest, count: all.count, isCut: after !== undefined }
+    return { groups, ...rest, count: all.count, isCut: after !== undefined, endedRetriesTotal }
   }
-  return shareScan(context, ['retry-groups'], read, () => ['delayed', 'failedTotal'])
+  return shareScan(context, ['retry-groups'], read, () => ['delayed', 'failedTotal', 'endedRetriesTotal'])
 }
 
 export function listRetries(context: RouteContext, query: RetryQuery): Promise<RetryList> {
-  const { error, dueUntil = Number.POSITIVE_INFINITY } = query
-  const listing = [context.name, 'retries', error]
   return readsOf(context).admit(async () => {
     const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
-    const retries: SeenRetry[] = []
-    let after = query.after === undefined ? undefined : decodeCursor<string>(listing, query.after)
-    do {
-      const { items, next } = await scan.read<StoredRetry>('retries', {
-        after,
-        limit: MAX_STEP_LETTERS - retries.length,
-      })
-      for (const { id, dueAt, lastError } of items)
-        if (dueAt <= dueUntil && fitsError(lastError, { error })) retries.push({ id, dueAt })
-      after = next
-    } while (after !== undefined && retries.length < MAX_STEP_LETTERS && !scan.isSpent)
-    return { retries, ...(after !== undefined && { after: encodeCursor(listing, after) }) }
+    const step = await listStep(scan, query)
+    // The count comes after the scan, so that no listed retry can stem from a colleague's click.
+    const seen = query.endedRetriesTotal
+    if (seen === undefined || seen === ((await statsOf(scan)).endedRetriesTotal ?? 0)) return step
+    readsOf(context).invalidate(context.name)
+    context.monitor.invalidate(context.name)
+    return { retries: [], isOutdated: true }
   })
+}
+
+async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promise<RetryList> {
+  const listing = [scan.open.name, 'retries', error]
+  const retries: SeenRetry[] = []
+  let after = cursor === undefined ? undefined : decodeCursor<string>(listing, cursor)
+  do {
+    const { items, next } = await scan.read<StoredRetry>('retries', { after, limit: MAX_STEP_LETTERS - retries.length })
+    for (const retry of items)
+      if (fitsError(lastErrorOf(retry), { error })) retries.push({ id: retry.id, dueAt: retry.dueAt })
+    after = next
+  } while (after !== undefined && retries.length < MAX_STEP_LETTERS && !scan.isSpent)
+  const others = scan.messages - retries.length
+  return { retries, ...(others > 0 && { others }), ...(after !== undefined && { after: encodeCursor(listing, after) }) }
 }
 
 /** Returns the route that ends the waits of the given retries in this state. */

@@ -7,8 +7,9 @@ import type { Enqueued } from '../../../contract/queue.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
 import { Refusal } from '../../errors.js'
-import type { ScheduleList } from '../answers.js'
-import type { Route, RouteContext } from '../route.js'
+import type { Resumed, ScheduleList } from '../answers.js'
+import type { RouteContext } from '../route.js'
+import { answerOfResume } from './pauses.js'
 import { noteCounts, readsOf } from './shared-reads.js'
 
 type Row = ScheduleList['schedules'][number]
@@ -51,11 +52,16 @@ export function runNow(context: RouteContext, { name, after }: { name: string; a
   return change(context, name, (schedules) => schedules.runNow(name, { after }))
 }
 
-export function setSchedulePaused(verb: 'pause' | 'resume'): Route['run'] {
-  return async (context, { name }) => {
-    await change(context, name, (schedules) => schedules[verb](name))
-    return { paused: verb === 'pause' }
-  }
+export async function pauseSchedule(context: RouteContext, { name }: { name: string }): Promise<{ paused: true }> {
+  await change(context, name, (schedules) => schedules.pause(name))
+  return { paused: true }
+}
+
+export async function resumeSchedule(
+  context: RouteContext,
+  { name, pausedAt }: { name: string; pausedAt?: number },
+): Promise<Resumed> {
+  return answerOfResume(await change(context, name, (schedules) => schedules.resumeUnlessPausedAgain(name, pausedAt)))
 }
 
 async function change<R>(context: RouteContext, name: string, work: (schedules: Schedules) => Promise<R>): Promise<R> {

@@ -7,6 +7,7 @@ import { asBuffer, storedJson } from '../../../contract/codec.js'
 import { originIn } from '../../../diagnosis/dead/routed.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import type { SeenClaim } from '../../../diagnosis/evidence.js'
+import { newestErrorOf } from '../../../diagnosis/outage.js'
 import { describeParts } from '../../../diagnosis/parts.js'
 import { advancedIn } from '../../../engine/store/stored-cursor.js'
 import { resultErrorIn } from '../../../engine/store/stored-result.js'
@@ -57,13 +58,13 @@ export function showClaim(seen: SeenClaim): QueueHistory['claims'][number] {
 
 export function lastErrorOf(stored: Stored): string | undefined {
   if ('endedAt' in stored) return stored.errors.at(-1)
-  return 'reason' in stored ? stored.reason : stored.lastError
+  return 'reason' in stored ? stored.reason : newestErrorOf(stored)
 }
 
 /** Oldest first. A letter may die of another reason than its last attempt: its time to live has ended, say. */
 function errorsOf(stored: Stored): readonly string[] {
   const errors = 'errors' in stored ? stored.errors : []
-  const last = lastErrorOf(stored)
+  const last = 'reason' in stored || 'endedAt' in stored ? lastErrorOf(stored) : stored.lastError
   return last === undefined || last === errors.at(-1) ? errors : [...errors, last]
 }
 

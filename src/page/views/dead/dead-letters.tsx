@@ -98,7 +98,7 @@ interface AllGroupsProps {
 
 /** The buttons stand in the card, because they leave the letters of the other cards alone. */
 function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
-  const { groups, ungrouped, searched, total, routed } = found
+  const { groups, ungrouped, searched, total, routed, diedUntil } = found
   const errors = counted(groups.length, 'error')
   const isOnlyCard = !routed && holders.length === 0
   const mayMatch = groups.length > 0 || searched < total
@@ -122,7 +122,7 @@ function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
     <Card
       title={isOnlyCard ? errors : `${routed ? 'Failed in' : 'In'} ${quoted(queueTitle(queue))}`}
       hint={isOnlyCard ? `in ${read}` : read}
-      tools={mayMatch && <BulkButtons queue={queue} selection={selectionOf(text)} others={holders} />}
+      tools={mayMatch && <BulkButtons queue={queue} selection={{ ...selectionOf(text), diedUntil }} others={holders} />}
     >
       {searched < total && (
         <p class="card-note">The groups count only these. A requeue or a purge counts all letters first.</p>
@@ -131,7 +131,7 @@ function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
       <ul class="groups">
         {groups.map((group) => (
           <Group key={group.error} queue={queue} group={group}>
-            {!text && <BulkButtons queue={queue} selection={{ error: group.error }} others={holders} />}
+            {!text && <BulkButtons queue={queue} selection={{ error: group.error, diedUntil }} others={holders} />}
           </Group>
         ))}
       </ul>
@@ -156,10 +156,11 @@ function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
   const lists = origin ? (found.routed ?? []).filter((letters) => letters.origin === origin) : [own]
   const group = lists.flatMap(({ groups }) => groups).find((each) => each.error === error)
   const mayHaveMore = lists.some(({ isCut, ungrouped }) => isCut || ungrouped)
+  const diedUntil = Math.max(0, ...lists.map((list) => list.diedUntil))
   const buttons = origin ? (
-    <BulkButtons queue={origin} selection={{ error, from: queue }} />
+    <BulkButtons queue={origin} selection={{ error, diedUntil, from: queue }} />
   ) : (
-    <BulkButtons queue={queue} selection={{ error }} others={holders} />
+    <BulkButtons queue={queue} selection={{ error, diedUntil }} others={holders} />
   )
   if (!group) {
     return (

@@ -19,20 +19,19 @@ interface RoutedCardProps {
 }
 
 export function RoutedCard({ title, holder, letters, text, others = [] }: RoutedCardProps) {
-  const { origin, areRows, count, isCut, groups, ungrouped } = letters
+  const { origin, areRows, count, isCut, groups, ungrouped, diedUntil } = letters
+  const seen = { from: holder, diedUntil }
   return (
     <Card
       title={title}
       hint={`${isCut ? 'at least ' : ''}${counted(count, areRows ? 'row' : 'dead letter')}`}
-      tools={
-        !areRows && <BulkButtons queue={origin} selection={{ ...selectionOf(text), from: holder }} others={others} />
-      }
+      tools={!areRows && <BulkButtons queue={origin} selection={{ ...selectionOf(text), ...seen }} others={others} />}
     >
       {areRows && <p class="card-note">A row is only a part of its message, so it cannot go back. Import it again.</p>}
       <ul class="groups">
         {groups.map((group) => (
           <Group key={group.error} queue={holder} origin={origin} group={group}>
-            {!areRows && !text && <BulkButtons queue={origin} selection={{ error: group.error, from: holder }} />}
+            {!areRows && !text && <BulkButtons queue={origin} selection={{ error: group.error, ...seen }} />}
           </Group>
         ))}
       </ul>

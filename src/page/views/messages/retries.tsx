@@ -14,17 +14,24 @@ export function Retries({ queue }: { queue: string }) {
   const answer = useAnswer<RetryGroups>(urlOf(['queues', queue, 'retry-groups']), 'scan')
   return (
     <Loaded answer={answer} isPart>
-      {(_, { groups, ungrouped, count: total, isCut }) => (
+      {(_, { groups, ungrouped, count: total, isCut, endedRetriesTotal }) => (
         <>
           {total === 0 && !isCut && <Empty icon="inbox" title="No message waits for a retry" />}
-          {isCut && (
-            <p class="card-note">
-              The groups count only the {counted(total, 'message')} that are due next. A button reaches the whole group.
-            </p>
+          {(total > 0 || isCut) && (
+            <div class="card-foot">
+              <p>
+                {isCut
+                  ? `The groups count only the ${counted(total, 'message')} that are due next. The buttons reach the others too.`
+                  : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
+              </p>
+              <Action icon="play" onClick={() => runRetries(queue, { endedRetriesTotal })}>
+                Run all
+              </Action>
+            </div>
           )}
           <ul class="groups">
             {groups.map((group) => (
-              <Group key={group.error} {...{ queue, group, isCut }} />
+              <Group key={group.error} {...{ queue, group, endedRetriesTotal }} />
             ))}
           </ul>
           {ungrouped && <p class="card-note">Rarer errors have {counted(ungrouped, 'more message')}.</p>}
@@ -34,11 +41,10 @@ export function Retries({ queue }: { queue: string }) {
   )
 }
 
-function Group({ queue, group, isCut }: { queue: string; group: RetryGroup; isCut: boolean }) {
+function Group({ queue, group, endedRetriesTotal }: { queue: string; group: RetryGroup; endedRetriesTotal: number }) {
   const { error, firstDueAt, lastDueAt, example } = group
   const isOne = group.count === 1
-  // If a colleague has run the group and it has failed again, it is due later than this view shows.
-  const choice = { error, ...(!isCut && { dueUntil: lastDueAt }) }
+  const choice = { error, endedRetriesTotal }
   return (
     <li>
       <p class="group-count">

@@ -6,27 +6,27 @@ import { confirmPurgeKey } from '../../dialogs/purge-key.js'
 import { Action, SearchField } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
 import { Table } from '../../parts/table.js'
-import { Count, None, Snippet, When } from '../../parts/text.js'
+import { Badge, Count, None, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { pause, probe, resume } from '../../state/actions.js'
 
 interface KeysProps {
   queue: string
   stats: QueueStats
+  paused: readonly string[]
   canPause: boolean
 }
 
-/** Shows which keys have the backlog of a queue, and steers these or any other key. */
-export function Keys({ queue, stats: { largestKeys = [], ready: total }, canPause }: KeysProps) {
+/** Shows which keys are paused or have the backlog of a queue, and steers these or any other key. */
+export function Keys({ queue, stats: { largestKeys = [], ready: total, pausesTotal }, paused, canPause }: KeysProps) {
   const [named, setNamed] = useState('')
   const { isReadOnly } = useAbout()
-  if (isReadOnly && largestKeys.length === 0) return null
-  const rows: readonly { key: string; ready?: number }[] = named
-    ? [largestKeys.find(({ key }) => key === named) ?? { key: named }]
-    : largestKeys
+  const keys = named ? [named] : [...new Set([...largestKeys.map(({ key }) => key), ...paused])]
+  if (isReadOnly && keys.length === 0) return null
+  const rows = keys.map((key) => ({ key, ready: largestKeys.find((each) => each.key === key)?.ready }))
   const hint =
-    largestKeys.length > 0
-      ? 'Those with the most ready messages'
+    keys.length > 0
+      ? `Those with the most ready messages${paused.length > 0 ? ', and the paused ones' : ''}`
       : `Name a key to ${canPause ? 'pause or ' : ''}purge it`
   return (
     <Card
@@ -41,6 +41,11 @@ export function Keys({ queue, stats: { largestKeys = [], ready: total }, canPaus
           keyOf={({ key }) => key}
           columns={[
             { title: 'Key', cell: ({ key }) => <Snippet text={key} /> },
+            paused.length > 0 && {
+              title: 'State',
+              width: 'medium',
+              cell: ({ key }) => (paused.includes(key) ? <Badge label={['Paused', 'warning']} /> : <None />),
+            },
             {
               title: 'Ready',
               width: 'medium',
@@ -57,11 +62,11 @@ export function Keys({ queue, stats: { largestKeys = [], ready: total }, canPaus
               title: 'Actions',
               width: 'widest',
               look: 'actions',
-              // A store tells no pause from a cooldown, so the row has both buttons. Each is harmless the second time.
+              // A resume also ends a cooldown, so each row has both buttons. Each is harmless the second time.
               cell: ({ key }) => (
                 <>
                   {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}
-                  {canPause && <Action onClick={() => resume(queue, key)}>Resume</Action>}{' '}
+                  {canPause && <Action onClick={() => resume(queue, pausesTotal, key)}>Resume</Action>}{' '}
                   <Action onClick={() => confirmPurgeKey(queue, key)}>Purge</Action>
                 </>
               ),

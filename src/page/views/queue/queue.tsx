@@ -46,7 +46,10 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
           </Action>
         )}
         {fresh && !isOffered && (
-          <Action icon={isPaused ? 'play' : 'pause'} onClick={() => (isPaused ? resume(queue) : pause(queue))}>
+          <Action
+            icon={isPaused ? 'play' : 'pause'}
+            onClick={() => (isPaused ? resume(queue, fresh.stats.pausesTotal) : pause(queue))}
+          >
             {isPaused ? 'Resume queue' : 'Pause queue'}
           </Action>
         )}
@@ -73,6 +76,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             <Keys
               queue={queue}
               stats={steady.stats}
+              paused={steady.pausedKeys ?? []}
               canPause={!!(steady.settings.perKey || steady.settings.rate?.perKey)}
             />
             <KeyLimitsCard key={queue} path={['queues', queue, 'key-limits']} />

@@ -1,0 +1,22 @@
+/**
+ * The flags by which `dead`, `retries` and `retry --all` choose messages.
+ */
+import type { Command } from 'commander'
+import type { Choice } from '../diagnosis/matching.js'
+import { flagsOf } from './output.js'
+
+export function withChoice(command: Command, condition = ''): Command {
+  return command
+    .option('--error <text>', `${condition}only the group with this text`)
+    .option('--contains <text>', `${condition}only those whose error contains this text`)
+    .option('--key <key>', `${condition}only those with this key`)
+}
+
+export function flagsOfChoice({ error, contains, key }: Choice): string[] {
+  return flagsOf({ error, contains, key })
+}
+
+export function describeLeftOut(others: number): string {
+  const cure = 'To select those, write --contains for --error.'
+  return others > 0 ? `Left out: ${others} of other groups, whose errors contain this text. ${cure}` : ''
+}

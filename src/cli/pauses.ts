@@ -1,0 +1,29 @@
+/**
+ * Warns that a pause holds back the messages which a subcommand has just made ready.
+ */
+import { printable, shellWord } from '../contract/safe-text.js'
+import { onDriver } from '../diagnosis/open.js'
+import { readPausedKeys } from '../diagnosis/paused-keys.js'
+import { commandLine } from './output.js'
+import type { OpenedQueue } from './store.js'
+
+/** Resolves to a line to append, or to `''`. With `key`, only the pause of that key counts. */
+export async function describePauses(opened: OpenedQueue, url: string, key?: string): Promise<string> {
+  const { backend, queue, settings } = opened
+  const resume = (...flags: string[]): string => commandLine('resume', url, [queue.name], flags)
+  if ((await queue.stats()).paused)
+    return `\nThe queue is paused, so no message starts until you resume it: ${resume()}`
+  const paused = await onDriver(backend, queue.name, (driver) => readPausedKeys(driver, settings))
+  const [first] = paused.filter((each) => each === (key ?? each))
+  if (first === undefined) return ''
+  const effect = `Key ${shellWord(first)} is paused, so none of its messages starts until you resume it`
+  return `\n${printable(`${effect}: ${resume('--key', first)}`)}`
+}
+
+/** The same for one message. */
+export async function describePauseOf(opened: OpenedQueue, id: string, url: string): Promise<string> {
+  const { backend, queue } = opened
+  if ((await queue.explain(id)).state !== 'paused') return ''
+  const message = await onDriver(backend, queue.name, (driver) => driver.inspect(id, { withoutPayload: true }))
+  return describePauses(opened, url, message?.key)
+}

@@ -1,0 +1,41 @@
+/**
+ * Pauses and resumes a queue, a key or a workflow.
+ */
+import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
+import { endWaits, resumeUnlessPausedAgain } from '../../../queue/one-key.js'
+import { wakeRuns } from '../../../workflow/pause.js'
+import type { Resumed, ResumeRequest } from '../answers.js'
+import type { RouteContext } from '../route.js'
+
+export async function pause({ queue }: RouteContext, options: { key?: string }): Promise<{ paused: true }> {
+  await (await queue()).pause(options)
+  return { paused: true }
+}
+
+export async function resume(
+  context: RouteContext,
+  { keepPause, pausesTotal, ...options }: ResumeRequest & { key?: string },
+): Promise<Resumed> {
+  const queue = await context.queue()
+  if (keepPause) return endWaits(queue, options.key).then(() => ({}))
+  if (pausesTotal === undefined) return queue.resume(options).then(() => ({ paused: false }))
+  return answerOfResume(await resumeUnlessPausedAgain(queue, options.key, pausesTotal))
+}
+
+export async function pauseWorkflow({ backend, name }: RouteContext): Promise<{ paused: true }> {
+  await onWorkflow(backend, name, (workflow) => workflow.pause())
+  return { paused: true }
+}
+
+export async function resumeWorkflow(
+  { backend, name }: RouteContext,
+  { keepPause, pausesTotal }: ResumeRequest,
+): Promise<Resumed & { woken: number }> {
+  if (keepPause) return { woken: await onRecords(backend, name, wakeRuns) }
+  const resumed = await onWorkflow(backend, name, (workflow) => workflow.resumeUnlessPausedAgain(pausesTotal))
+  return { ...answerOfResume(resumed !== undefined), woken: resumed?.woken ?? 0 }
+}
+
+export function answerOfResume(isResumed: boolean): Resumed {
+  return isResumed ? { paused: false } : { wasPausedAgain: true }
+}

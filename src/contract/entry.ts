@@ -26,7 +26,7 @@ export interface EnqueueOptions {
    * A message that is enqueued deletes the old outcome or dead letter.
    * A message that replaces another has its own payload, delay and priority, and begins at attempt 1.
    *
-   * If one `enqueueAll` or one batch has an id twice, `'replace'` stores the first entry and warns, while `'again'` stores the last.
+   * If one `enqueueAll` or one batch has an id twice, `'replace'` and `'again'` store the last entry.
    *
    * A follow-up waits until the old claim ends, and for the rest of its own `delayMs`. An id has one follow-up at most: a newer
    * one replaces it. If the old handler fails meanwhile, the old message gets no retry and leaves no dead letter, and `stats()`

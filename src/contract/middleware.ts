@@ -38,6 +38,9 @@ export interface HandlerRun {
  *
  * Call `next` once, and before your function ends. Any other call rejects with a `MiddlewareError`, and does nothing.
  *
+ * Handlers, operators and `onFailure` inherit the async context of the call that started the worker. A workflow's function, a schedule's
+ * enqueues, and Millrace's own calls to the store inherit none. A handler's `enterWith` does not reach later handlers.
+ *
  * @example
  * ```ts
  * const withRequestId: Middleware = {

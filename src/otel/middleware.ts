@@ -22,6 +22,12 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  *
  * It uses the global providers and the global propagator, also if you register them later. Without an SDK it records nothing.
  *
+ * | span | lasts for | its parent |
+ * |---|---|---|
+ * | `send orders` | an enqueue | the active span. Each message of a schedule begins a new trace |
+ * | `process orders` | one call of the handler | `send orders`. The span of a batch only links to those of its messages |
+ * | `step charge` | one attempt of `run.do('charge', …)` | the `send` span that started the run |
+ *
  * **Traces.** A `traceparent` that is already in the headers of a message is kept. If the context would make the headers too
  * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
  * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts

@@ -1,6 +1,6 @@
 /**
  * The errors of real clients, recorded on loopback, so that a test needs no client. `record.mjs` writes the lines of `errors.jsonl`, and
- * `docs/manual/clients.md` names the versions and the servers. Each `truth` is model-labelled, from what was done to the server.
+ * `docs/contributing/client-errors.md` names the versions and the servers. Each `truth` is model-labelled, from what was done to the server.
  */
 import { readFileSync } from 'node:fs'
 

@@ -15,12 +15,13 @@ const pagesIn = (folder: string) =>
     .filter((name) => name.endsWith('.md'))
     .map((name) => `${folder}/${name}`)
 const { folder, programs } = writePrograms([...pagesIn('docs'), ...pagesIn('docs/manual')])
-/** The other programs need a server or a test runner. */
+/** The other programs need a server or Vitest. */
 const runnable = programs.filter(({ code }) => !/'(millrace\/(postgres|redis|etcd)|vitest)'/.test(code))
 const lessons = pagesIn('docs/guide')
   .filter((page) => /\/\d/.test(page))
   .map((page) => [page, writeLesson(page, folder)] as const)
-const files = [...runnable, ...lessons.flatMap(([, commands]) => commands)].map(({ file }) => file)
+const tests = programs.filter(({ code }) => /^\/\/ \S+\.test\.ts\n/.test(code))
+const files = [...runnable, ...tests, ...lessons.flatMap(([, commands]) => commands)].map(({ file }) => file)
 const bundles = await allBundled(files)
 
 /** The fragments with `receive` compile too, because its result may be `undefined` for the compiler. */
@@ -54,6 +55,11 @@ describe('the programs in the documents', () => {
       else expect(await run(STEADY, bundle)).toBe(output)
     },
   )
+
+  it.each(tests)('$name passes in Vitest', async ({ file }) => {
+    const bundle = bundles[files.indexOf(file)] as string
+    expect(await vitestLineOf(bundle, mkdtempSync(join(folder, 'test-')))).toMatch(/^ ✓/)
+  })
 
   it.each(lessons)('%s shows the output of its commands', async (_, commands) => {
     expect(commands).not.toEqual([])

@@ -57,7 +57,7 @@ export async function transcriptOf(program: string, expected: string, cwd: strin
 
 /** Runs a bundled test in Vitest. Fulfils with the line of that file, without its duration. Rejects if a test fails. */
 export async function vitestLineOf(bundle: string, cwd: string): Promise<string> {
-  const name = `${basename(bundle, '.mjs')}.ts`
+  const name = `${basename(bundle, '.mjs').replace(/\.test$/, '')}.test.ts`
   writeFileSync(join(cwd, name), `import ${JSON.stringify(bundle)}`)
   const args = [VITEST, 'run', name, '--reporter=default', '--no-color', '--no-cache', '--testTimeout=0']
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd })

@@ -123,14 +123,20 @@ it('the worker of step 1 lets a silent job of three hours finish, also after a s
     expect([await worker, calls]).toMatchObject([{ acked: 1, lost: 0 }, [0]])
   }))
 
-it.each([0, 2, 3])("the manual's hook hears of a message that fails after %i crashes", (crashes) =>
+it.each([0, 2, 3])('with a spare attempt, onFailure hears of a message that fails after %i crashes', (crashes) =>
   inHours(async () => {
     const [backend, marked, calls] = [memoryBackend(), [], []]
     await new Queue('videos', { backend, maxDeliveries: 4 }).enqueue({ row: 7 })
     await crash(backend, 'videos', crashes)
-    const recipe = programOf({ page: 'manual/failures', from: 'const ATTEMPTS' })
-    const encode = () => calls.push(now()) && fail()
-    await recipe({ backend, encode, markFailed: (row) => marked.push(row), signal: stopAt(MINUTE) })
+    const encode = ({ attempt }) => {
+      if (attempt <= 3) calls.push(now())
+      return fail()
+    }
+    await new Queue('videos', { backend }).runWorker(encode, {
+      signal: stopAt(MINUTE),
+      deadLetter: { when: (_error, { attempt }) => attempt >= 3 },
+      onFailure: ({ payload, next }) => next === 'dead-letter' && marked.push(payload.row),
+    })
     expect([calls.length, marked]).toEqual([3 - crashes, [7]])
   }),
 )

@@ -24,17 +24,20 @@ const samplesOf = (page: string) => blocksOf(readFileSync(join(ROOT, page), 'utf
 const [worker, cancel, loop, retries, steps, marbleTest, hooks, ...untested] = samplesOf('README.md')
 const asLastLine = (sample: string) => worker.replace(/.*\n$/, () => sample)
 
+const FAILURES = outputOf(retries).trim().split(', ')
+
 const IMPORTS = /^import \{ (.*) \} from '(.*)'.*\n/gm
 const ENQUEUE_ORDERS = worker.match(/^for .*enqueue.*\n/m)[0]
 
 /**
  * All samples in one program, each in a block of its own. They share the queue `orders`, so that queue gets the
- * settings of all samples. The worker for production comes last, because it runs until SIGTERM.
+ * settings of all samples. Each ends when its orders are done, but the last one runs until SIGTERM.
  */
 function combined(): string {
   const inOrders = hooks.replace(/^const backend.*\n/m, '').replace("('hooks',", "('orders',")
   const recommended = hooks.match(/^await hooks\.configure.*\n/m)[0].replace('hooks', 'orders')
-  const samples = [recommended, cancel, loop, ENQUEUE_ORDERS + retries, ENQUEUE_ORDERS + steps, inOrders]
+  const asScript = (sample: string) => ENQUEUE_ORDERS + sample.replace('.source()', ".source({ until: 'idle' })")
+  const samples = [recommended, cancel, loop, asScript(retries), asScript(steps), inOrders]
   const code = asLastLine(samples.map((sample) => `{\n${sample}}\n`).join(''))
   const imports = [...code.matchAll(IMPORTS)]
     .filter(([, , from]) => from !== 'millrace/redis')
@@ -105,17 +108,17 @@ it('the marble test passes in Vitest', async () => {
 })
 
 describe.concurrent.each(KINDS)('on %s', (kind) => {
-  /** Starts a program on an empty store. It gets SIGTERM when it has printed `last`, and must exit with 0. */
+  /** Starts a program on an empty store. It gets a Ctrl-C when it has printed `last`, and must exit with 0. */
   function start(test: TestContext, name: keyof typeof PROGRAMS, { last = '', hookUrl = '' } = {}) {
     const url = NEW_URL[kind]()
     const bundle = bundles.find((path) => path.endsWith(`${name}-${kind}.mjs`))
     const running = node(STEADY, '--disable-warning=ExperimentalWarning', bundle, url, hookUrl)
     test.onTestFinished(() => void running.child.kill('SIGKILL'))
-    if (last) running.child.stdout.on('data', (output) => output.includes(last) && running.child.kill('SIGTERM'))
+    if (last) running.child.stdout.on('data', (output) => output.includes(last) && running.child.kill('SIGINT'))
     return running
   }
 
-  it('the first worker ships each order, and ends at SIGTERM', async (test) => {
+  it('the first worker ships each order, and ends cleanly at Ctrl-C', async (test) => {
     const { stdout, stderr } = await start(test, 'worker', { last: 'salt' })
     expect([linesOf(stdout).sort(), stderr]).toEqual([SHIPPED.toSorted(), ''])
   })
@@ -129,14 +132,13 @@ describe.concurrent.each(KINDS)('on %s', (kind) => {
     expect([linesOf(stdout), stderr]).toEqual([SHIPPED, ''])
   })
 
-  it('the bad order becomes a dead letter', async (test) => {
-    const { stdout, stderr } = await start(test, 'retries')
-    expect(linesOf(stdout).sort()).toEqual([...SHIPPED, ...linesOf(outputOf(retries))].sort())
-    expect(stderr).toContain('too hot')
+  it('the bad order becomes a dead letter, and the worker ends cleanly at Ctrl-C', async (test) => {
+    const { stdout, stderr } = await start(test, 'retries', { last: 'dead-letter' })
+    expect([linesOf(stdout).sort(), stderr]).toEqual([[...SHIPPED, ...FAILURES].sort(), ''])
   })
 
-  it('the pipeline saves each item', async (test) => {
-    const { stdout, stderr } = await start(test, 'steps')
+  it('the pipeline saves each item, and ends cleanly at Ctrl-C', async (test) => {
+    const { stdout, stderr } = await start(test, 'steps', { last: 'OIL' })
     expect([stdout.match(/\w+/g).sort(), stderr]).toEqual([['OIL', 'RICE', 'SALT', 'TEA'], ''])
   })
 
@@ -163,11 +165,11 @@ describe.concurrent.each(KINDS)('on %s', (kind) => {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const running = start(test, 'combined', { hookUrl: `http://127.0.0.1:${server.address().port}` })
     const wordsOf = (output: string) => output.match(/\w+/g).sort()
-    const expected = [outputOf(cancel), SHIPPED, SHIPPED, outputOf(retries), 'TEA RICE SALT OIL']
+    const expected = [outputOf(cancel), SHIPPED, SHIPPED, FAILURES, 'TEA RICE SALT OIL']
     expect([wordsOf((await running).stdout), body]).toEqual([wordsOf(expected.join()), 'paid'])
   })
 
-  it("the guide's import saves each row, and ends at SIGTERM", async (test) => {
+  it("the guide's import saves each row, and ends cleanly at Ctrl-C", async (test) => {
     const { stdout, stderr } = await start(test, 'import', { last: 'RICE' })
     expect([stdout.match(/\w+/g), stderr]).toEqual([['TEA', 'RICE', 'stopped'], ''])
   })

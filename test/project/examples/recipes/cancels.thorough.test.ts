@@ -27,7 +27,7 @@ const CANCELLED: Record<string, Recipe> = {
     names: ({ call }) => ({ post: ({ signal }) => abortable(signal, call()).then(() => ({ ok: true })) }),
   },
   'a pool of threads': {
-    page: 'manual/recipes',
+    page: 'manual/production',
     from: 'await images.runWorker(',
     queue: 'images',
     names: ({ call }) => ({ pool: { maxThreads: 2, run: (_, { signal }) => abortable(signal, call()) } }),

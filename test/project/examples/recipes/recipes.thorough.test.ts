@@ -9,8 +9,6 @@ import { NUMBERS, namesOf, RECIPES } from './recipes.js'
 /** A part of each other block that settles messages, and why a bad week says nothing about that block. */
 const EXEMPT = {
   autoAck: 'The page says that it delivers at most once',
-  'context.with(contextOf(delivery)': 'It does no work',
-  'letter.forward(orders': 'It does no work. See the scenarios of routed letters in the conformance suite',
   'ackWithin(':
     'The ack and the work are one transaction of PostgreSQL. See test/features/transactions and test/project/package/orms',
   'ackIn(': 'The ack and the work are one transaction of SQLite. See test/features/transactions',

@@ -204,7 +204,7 @@ export const RECIPES: Record<string, Recipe> = {
     names: ({ call, handler }) => ({ enrich: (row) => call().then(() => row), save: handler }),
   },
   'a swap of tables after the last row': {
-    page: 'manual/consuming',
+    page: 'manual/production',
     from: "await runWorker(pipe(rows.source({ until: 'idle' }), mergeMap(save",
     within: '{ const runWorker = runUntilSignal; $ }',
     queue: 'rows',

@@ -12,7 +12,7 @@ import { stopAt, upTo } from '../../../support/pipelines.js'
 const TROUBLE_MS = 600_000
 const unauthorised = programOf({ page: 'manual/outages', from: 'if (response.status === 401)' })
 const sdk = programOf({ page: 'manual/outages', from: 'await openai.' })
-const produce = programOf({ page: 'manual/recipes', from: 'const enqueue =' })
+const produce = programOf({ page: 'manual/queue', from: 'const enqueue =' })
 
 /** Runs a worker on a message of one attempt, whose service fails for ten minutes. Fulfils with the instants of the calls. */
 async function callsUntilDone(work: (orders: Queue, fails: () => boolean, signal: AbortSignal) => Promise<unknown>) {

@@ -1,4 +1,4 @@
-/** The conditions and exceptions of `docs/guarantees.md`. The simulator avoids or excuses these cases, so each has a test here. */
+/** The conditions and exceptions of the guarantees. The simulator avoids or excuses these cases, so each has a test here. */
 import {
   batch,
   checkpoint,

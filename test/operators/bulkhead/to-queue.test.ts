@@ -1,4 +1,4 @@
-/** Ben's message follows 20 of Anna's, and each write to the target queue takes 10 ms. See `docs/manual/many-tenants.md`. */
+/** Ben's message follows 20 of Anna's, and each write to the target queue takes 10 ms. */
 import { bulkhead, mergeMap, run, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'

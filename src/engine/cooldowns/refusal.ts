@@ -3,11 +3,11 @@
  */
 import { cooldownMsOf } from '../../contract/checks.js'
 import { RetryAfter } from '../../contract/errors.js'
-import { UNPRINTED } from '../../contract/printing.js'
 import { withGuessedWait } from '../../contract/retry-after.js'
 import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { Decision, Policies } from '../claims/policies.js'
+import { Passage } from '../claims/passage.js'
+import type { Decision } from '../claims/policies.js'
 import { cooldownsOf } from './consumer-cooldowns.js'
 import { limitsOf } from './passed-limits.js'
 import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
@@ -62,7 +62,4 @@ function onRefused(delivery: AnyDelivery, error: unknown): Decision | undefined 
 }
 
 /** The policies of a delivery that has passed no operator. */
-export const FROM_SOURCE: { readonly policies: Policies } = Object.freeze({
-  ...UNPRINTED,
-  policies: Object.freeze({ onRefused }),
-})
+export const FROM_SOURCE: Passage = new Passage(Object.freeze({ onRefused }))

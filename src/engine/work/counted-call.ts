@@ -10,7 +10,7 @@ import type { LaneTimer, Meter } from '../events/meter.js'
 import type { CallEnd } from './call-end.js'
 import type { TimeLimit } from './time-limit.js'
 
-/** A step recognises the repeats of at least this many of its latest messages. */
+/** A step recognises the repeats of at least this many of the latest messages that it has left unacked. */
 const REMEMBERED = 10_000
 
 /** Returns the function to run at the end of the call. `isRepeat`: the lane has called these members before. */
@@ -23,9 +23,13 @@ export function countCall(
   const { outcomes } = timer.meter
   const visits = Visits.of(timer.meter)
   outcomes.timeoutMs = limit?.timeoutMs
-  outcomes.onCall(members.length || 1, members.filter(({ held }) => visits.isRepeat(held) || isRepeat).length)
+  let repeated = 0
+  for (const { held } of members) if (isRepeat || visits.isRepeat(held)) repeated += 1
+  outcomes.onCall(members.length || 1, repeated)
   timer.beginCall()
   return ({ as, succeeded, errors }) => {
+    // An acked message never returns. To remember each one would cost more than all the rest of a report.
+    for (const { held, root } of members) if (root.endedAs !== 'acked') visits.add(held)
     // `../cooldowns/refusal.ts` counts a `RetryAfter`.
     for (const error of errors)
       if (cooldownMsOf(error) === undefined)
@@ -50,15 +54,21 @@ class Visits {
   #old = new Map<string, Visit>()
 
   static of(meter: Meter): Visits {
-    if (!Visits.#ofMeter.has(meter)) Visits.#ofMeter.set(meter, new Visits())
-    return Visits.#ofMeter.get(meter) as Visits
+    return Visits.#ofMeter.get(meter) ?? (Visits.#ofMeter.set(meter, new Visits()).get(meter) as Visits)
   }
 
-  /** Also notes this visit. */
   isRepeat(held: HeldClaim): boolean {
     const { id, deliveryCount } = held.claim
+    const visit = deliveryCount > 1 && this.#find(id)
+    if (!visit || deliveryCount < visit.deliveryCount) return false
     const [index = 0] = indexesOf(held)
-    const visit = this.#young.get(id) ?? this.#old.get(id) ?? { deliveryCount, reached: -1, reachedBefore: -1 }
+    return index <= (deliveryCount === visit.deliveryCount ? visit.reachedBefore : visit.reached)
+  }
+
+  add(held: HeldClaim): void {
+    const { id, deliveryCount } = held.claim
+    const [index = 0] = indexesOf(held)
+    const visit = this.#find(id) ?? { deliveryCount, reached: -1, reachedBefore: -1 }
     // With a lower count, a new message has taken the id.
     if (deliveryCount < visit.deliveryCount) visit.reached = -1
     if (deliveryCount !== visit.deliveryCount) visit.reachedBefore = visit.reached
@@ -66,6 +76,9 @@ class Visits {
     visit.reached = Math.max(visit.reached, index)
     if (this.#young.size >= REMEMBERED) [this.#old, this.#young] = [this.#young, new Map()]
     this.#young.set(id, visit)
-    return index <= visit.reachedBefore
+  }
+
+  #find(id: string): Visit | undefined {
+    return this.#young.get(id) ?? this.#old.get(id)
   }
 }

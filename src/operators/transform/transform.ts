@@ -63,17 +63,30 @@ export function changeDeliveries<T, R, A>(
   return new DerivedFlow(flow.clock, read, flow.isHandled)
 }
 
-/** Makes an operator that adds a failure policy to each delivery. Error messages contain `name`. */
-export function policyOperator(name: string, add: (before: Policies) => Policies) {
+/**
+ * Makes an operator that adds a failure policy to each delivery. Error messages contain `name`. `passOn` gets each value after that, and
+ * may hold it back.
+ */
+export function policyOperator(
+  name: string,
+  add: (before: Policies) => Policies,
+  passOn: <V>(value: V, scope: Scope) => V | Promise<V | undefined> = (value) => value,
+) {
   return <V>(source: Observable<V>): BaseFlow<V> => {
     const flow = asFlow(source)
     if (flow.isHandled)
       throw new PipelineError(`${name}() comes after the handler, where it has no effect: move it before the handler`)
-    const addTo = (delivery: DeliveryHandle<unknown>) =>
-      delivery.with(delivery.payload, { policies: add(delivery.policies) })
-    // A stage and a consumer decide on failures before their deliveries have come this far.
-    const read = (scope: Scope) => flow.read(scope.withPolicy(add))
-    return transform<V, V>(new DerivedFlow(flow.clock, read), (value) => mapDeliveries(value, addTo))
+    return new DerivedFlow(flow.clock, (scope) => {
+      // The deliveries of one source share their policies.
+      let last: { readonly before: Policies; readonly policies: Policies } | undefined
+      const addTo = (delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> => {
+        if (last?.before !== delivery.policies) last = { before: delivery.policies, policies: add(delivery.policies) }
+        return delivery.with(delivery.payload, last)
+      }
+      // A stage and a consumer decide on failures before their deliveries have come this far.
+      const reader = flow.read(scope.withPolicy(add))
+      return new TransformReader<V, V>(reader, (value) => passOn(mapDeliveries(value, addTo), scope))
+    })
   }
 }
 

@@ -2,8 +2,8 @@
  * The surroundings of an activation: its workflow, and its claim.
  */
 import type { Codec } from '../../contract/codec.js'
-import { UNPRINTED } from '../../contract/printing.js'
 import { DeliveryHandle } from '../../engine/claims/delivery.js'
+import { Passage } from '../../engine/claims/passage.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
 import type { Turns } from '../turns.js'
@@ -41,6 +41,6 @@ export class RunDelivery extends DeliveryHandle<undefined> {
     { root, renewals, policies }: DeliveryHandle<unknown>,
     override readonly headers: Readonly<Record<string, string>> = {},
   ) {
-    super(root, renewals, undefined, { ...UNPRINTED, policies })
+    super(root, renewals, undefined, new Passage(policies))
   }
 }

@@ -64,7 +64,7 @@ describe('a dispatcher', () => {
       const { source, dispatcher } = oneLane('abcde', 1, (letter, onSettling) => {
         started.push(letter)
         if (letter !== 'a') return never()
-        onSettling(mayRequest)
+        onSettling(mayRequest ? 'now' : 'after-answer')
         return confirm()
       })
       void dispatcher.run()
@@ -77,7 +77,7 @@ describe('a dispatcher', () => {
     marbles(async () => {
       const onConfirmed = vi.fn()
       const work = (_, onSettling) => {
-        onSettling(true)
+        onSettling('now')
         return nextFrame().then(onConfirmed)
       }
       await oneLane('a', 1, work).dispatcher.run()

@@ -49,6 +49,15 @@ describe('a time limit', () => {
     }),
   )
 
+  it('says why it discards the late return of a handler that has read its signal', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const work = ({ signal }) => wait(15).then(() => signal.aborted)
+      const [{ error }] = await failuresOf(queue.source().pipe(mergeMap(work, 1, LIMIT)))
+      expect(error).toBeInstanceOf(HandlerTimeoutError)
+      expect(error.cause.message).toMatch(/returned after its signal had aborted.*afterAbort: 'keep'/)
+    }))
+
   it('does not replace the reason of an earlier stop', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)

@@ -25,12 +25,9 @@ async function setUp(maxDeliveries: number) {
   return { queue, base, start }
 }
 
-it.each([
-  ['A walk-through with curl', 10],
-  ['Batches', 4],
-])('the section "%s" prints what it says', async (heading, fewerLines) => {
+it('the walk-through with curl prints what it says', async () => {
   const page = readFileSync(new URL('../../docs/manual/http.md', import.meta.url), 'utf8')
-  const section = page.split(/^## /m).find((text) => text.startsWith(heading)) ?? ''
+  const section = page.split(/^## /m).find((text) => text.startsWith('A walk-through with curl')) ?? ''
   const script = [...section.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block]) => block).join('')
   const expected = [...script.matchAll(/^# (.*)$/gm)].map(([, line = '']) =>
     expect.stringMatching(new RegExp(`^${line.replaceAll(/[{}[\]]/g, '\\$&').replaceAll('…', '.*')}$`)),
@@ -40,7 +37,7 @@ it.each([
   for await (const line of createInterface(start('sh', '-ec', script).stdout))
     if (lines.push(line) === expected.length) break
   expect(lines).toEqual(expected)
-  expect(lines.length).toBeGreaterThan(fewerLines)
+  expect(lines).toHaveLength(7)
 })
 
 it('the worker in Python acks and fails messages, in 30 lines', async () => {

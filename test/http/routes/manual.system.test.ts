@@ -10,8 +10,8 @@ import { killAll, storeOf } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'
 
 it('the walk-through of the operating routes prints what it says', async () => {
-  const page = readFileSync(new URL('../../../docs/manual/http-operating.md', import.meta.url), 'utf8')
-  const [, script = ''] = /^```sh\n(.*?)^```$/ms.exec(page) ?? []
+  const page = readFileSync(new URL('../../../docs/manual/http.md', import.meta.url), 'utf8')
+  const [, script = ''] = /^## Operate over HTTP$.*?^```sh\n(.*?)^```$/ms.exec(page) ?? []
   const expected = [...script.matchAll(/^# (.*)$/gm)].map(([, line = '']) =>
     expect.stringMatching(new RegExp(`^${line.replaceAll(/[{}[\].]/g, '\\$&').replaceAll('…', '.*')}$`)),
   )

@@ -112,14 +112,18 @@ it.each(Object.entries({ mail: 12, report: 1, video: 3 }))('the hook hears of a 
   }),
 )
 
-it('the worker of step 1 lets a silent job of three hours finish, also after a stop', () =>
+it('the worker of the page on BullMQ lets a silent job of three hours finish, also after a stop', () =>
   inHours(async () => {
-    const [calls, within] = [[], '$; return { jobs, worker, stop }']
-    const start = programOf({ page: 'manual/from-bullmq', from: 'const ATTEMPTS', until: 'process.once', within })
+    const [calls, within] = [[], '$; return { jobs, worker }']
+    const start = programOf({ page: 'manual/from-bullmq', from: 'const ATTEMPTS', until: 'await jobs.enqueue', within })
     const perform = () => calls.push(now()) && wait(3 * HOUR)
-    const { jobs, worker, stop } = await start({ backend: memoryBackend(), perform })
+    class StoppedQueue extends Queue {
+      override runWorker(handler, options) {
+        return super.runWorker(handler, { ...options, signal: stopAt(2 * HOUR) })
+      }
+    }
+    const { jobs, worker } = await start({ Queue: StoppedQueue, backend: memoryBackend(), perform })
     await jobs.enqueue({ kind: 'pdf' })
-    await wait(2 * HOUR).then(() => stop.abort())
     expect([await worker, calls]).toMatchObject([{ acked: 1, lost: 0 }, [0]])
   }))
 

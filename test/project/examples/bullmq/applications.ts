@@ -7,16 +7,16 @@ import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { onTestFinished } from 'vitest'
-import { BullQueue, BullWorker, UnrecoverableError } from '../../../support/clients/bullmq.js'
+import { BullQueue, BullWorker } from '../../../support/clients/bullmq.js'
 import { programOf } from '../../../support/examples/recipes/excerpt.js'
 
-export const NAMES_PAGE = 'manual/bullmq-names'
+export const PAGE = 'manual/from-bullmq'
 const excerpt = (from: string, until: string, result: string) =>
-  programOf({ page: 'manual/from-bullmq', from, until, within: `$; return ${result}` })
+  programOf({ page: PAGE, from, until, within: `$; return ${result}` })
 const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
 const makeRunJob = excerpt('async function runJob', 'function isFinal', 'runJob')
-const startWorker = excerpt('function isFinal', 'process.once', '{ worker, stop }')
-const performAndAck = programOf({ page: NAMES_PAGE, from: 'const result = await perform' })
+const startWorker = excerpt('function isFinal', 'await jobs.enqueue', '{ worker }')
+const performAndAck = programOf({ page: PAGE, from: 'const result = await perform' })
 
 const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
 const BACKOFF = { type: 'exponential', delay: 60_000 }
@@ -148,6 +148,7 @@ export class OnMillrace extends Application {
   jobs: Queue
   #names
   #running
+  #stop: AbortController
 
   async open(): Promise<void> {
     const { name, backend, attempts: ATTEMPTS } = this
@@ -157,7 +158,7 @@ export class OnMillrace extends Application {
         super(name, { ...options, ...changes })
       }
     }
-    this.#names = { ATTEMPTS, UnrecoverableError, ...(await makeQueue({ Queue: ChangedQueue, backend, ATTEMPTS })) }
+    this.#names = { ATTEMPTS, ...(await makeQueue({ Queue: ChangedQueue, backend, ATTEMPTS })) }
     this.jobs = this.#names.jobs
     onTestFinished(() => backend.close())
   }
@@ -180,7 +181,7 @@ export class OnMillrace extends Application {
     this.#running = await startWorker({
       ...this.#names,
       runJob,
-      jobs: { work: (runJob, options) => this.#work(runJob, options) },
+      jobs: { runWorker: (runJob, options) => this.#work(runJob, options) },
       markFailed: (row) => this.marked.push(row),
     })
   }
@@ -190,11 +191,13 @@ export class OnMillrace extends Application {
       if (failure.next === 'retry') this.delays.push(failure.delayMs)
       printed.onFailure(failure)
     }
-    return this.jobs.work(runJob, { ...printed, concurrency: 1, onFailure, ...this.settings.worker?.millrace })
+    this.#stop = new AbortController()
+    const own = { concurrency: 1, onFailure, signal: this.#stop.signal, handleSignals: false }
+    return this.jobs.runWorker(runJob, { ...printed, ...own, ...this.settings.worker?.millrace })
   }
 
   stop(): Promise<unknown> {
-    this.#running.stop.abort()
+    this.#stop.abort()
     return this.#running.worker
   }
 

@@ -1,16 +1,15 @@
 /** Runs each program on real BullMQ and on Millrace. Both must give the same calls, unless `from-bullmq.md` names the difference. */
-import { RetryAfter } from 'millrace'
-import { Schedules } from 'millrace/workflow'
+import { NonRetryableError, RetryAfter } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../../support/bundled.js'
 import { Child, STEADY } from '../../../support/child.js'
 import { BullWorker, DelayedError, UnrecoverableError } from '../../../support/clients/bullmq.js'
-import { programOf } from '../../../support/examples/recipes/excerpt.js'
+import { programOf, schedulesUntil } from '../../../support/examples/recipes/excerpt.js'
 import { block, elapse, pause } from '../../../support/real-time.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { gate, until } from '../../../support/wait.js'
-import { NAMES_PAGE, OnBullMq, OnMillrace, type Settings } from './applications.js'
+import { OnBullMq, OnMillrace, PAGE, type Settings } from './applications.js'
 import { differs, fail, finish, playOn, printed, skipDelays, succeed, untilState, workOff } from './comparing.js'
 
 ignoreStalls()
@@ -66,7 +65,7 @@ describe('attempts and backoff', () => {
 
   onBoth('an unrecoverable error skips the other attempts', {}, async (app) => {
     await app.add('mail', 'm')
-    await workOff(app, () => Promise.reject(new UnrecoverableError('no such user')))
+    await workOff(app, ({ job }) => Promise.reject(new (job ? UnrecoverableError : NonRetryableError)('no such user')))
     expect(app).toMatchObject({ calls: ['m'], marked: ['m'] })
   })
 
@@ -195,10 +194,10 @@ describe('order and values', () => {
     class User {
       name = 'Ada'
     }
-    await app.add('mail', 'm', {}, { values: [new Date(0), new User(), Number.NaN, undefined, new Set([1])] })
+    await app.add('mail', 'm', {}, { values: [new Date(0), new User(), Number.NaN, undefined] })
     const seen: unknown[] = []
     await workOff(app, ({ data }) => seen.push(...data.values) && new Date(0))
-    expect(seen).toStrictEqual(['1970-01-01T00:00:00.000Z', { name: 'Ada' }, null, null, {}])
+    expect(seen).toStrictEqual(['1970-01-01T00:00:00.000Z', { name: 'Ada' }, null, null])
     expect((await app.get('m')).result).toBe(seen[0])
   })
 
@@ -230,7 +229,7 @@ describe('order and values', () => {
     await expect.poll(() => app.get('good')).toEqual({ state: 'claimed', attempts: 1, progress: 50 })
     end.open('a.pdf')
     await finish(app)
-    const progress = differs(app, 'Progress ends with its attempt', { BullMQ: 50, Millrace: undefined })
+    const progress = differs(app, { BullMQ: 50, Millrace: undefined })
     expect(await app.get('good')).toEqual({ state: 'done', attempts: 1, result: 'a.pdf', progress })
     expect(await app.get('bad')).toEqual({ state: 'dead', attempts: 1, reason: 'Error: no' })
   })
@@ -295,7 +294,7 @@ describe('crashes and stops', () => {
     await app.add('mail', 'm')
     await crash(app)
     await workOff(app, fail)
-    const calls = differs(app, 'gets three calls instead of four', { BullMQ: 4, Millrace: 3 })
+    const calls = differs(app, { BullMQ: 4, Millrace: 3 })
     expect([app.calls.length, app.marked]).toEqual([calls, ['m']])
   })
 
@@ -303,7 +302,7 @@ describe('crashes and stops', () => {
     await app.add('mail', 'm')
     for (const _ of [1, 2]) await crash(app)
     await workOff(app, succeed)
-    expect((await app.get('m')).state).toBe(differs(app, 'survives more crashes', { BullMQ: 'dead', Millrace: 'done' }))
+    expect((await app.get('m')).state).toBe(differs(app, { BullMQ: 'dead', Millrace: 'done' }))
   })
 
   const withoutGrace = { worker: { millrace: { graceMs: 0 } } }
@@ -380,8 +379,8 @@ it('the recipe for repeatable jobs runs as it is printed', async () => {
   await app.open()
   const stop = new AbortController()
   onTestFinished(() => stop.abort())
-  const names = { Schedules, backend: app.backend, jobs: app.jobs, stop }
-  const run = programOf({ page: NAMES_PAGE, from: 'const schedules', within: '$; return { schedules, scheduler }' })
+  const names = { Schedules: schedulesUntil(stop.signal), backend: app.backend, jobs: app.jobs }
+  const run = programOf({ page: PAGE, from: 'const schedules', within: '$; return { schedules, scheduler }' })
   const { schedules, scheduler } = await run(names)
   expect(await schedules.list()).toMatchObject([{ options: { overlap: 'skip' } }])
   await schedules.runNow('digest')

@@ -88,7 +88,7 @@ describe('pg-boss', () => {
     const end = gate()
     await app.start(({ id }) => id === 'a' && end.promise)
     await untilState(app, 'a', 'dead')
-    const state = differs(app, 'the next job then runs beside it', { 'pg-boss': 'ready', Millrace: 'done' })
+    const state = differs(app, { 'pg-boss': 'ready', Millrace: 'done' })
     await pause(700).then(() => untilState(app, 'b', state))
     end.open()
     await finish(app)
@@ -101,7 +101,7 @@ describe('pg-boss', () => {
     await app.start(hang)
     await until('the job runs', () => app.calls.length === 1)
     await app.stop()
-    const state = differs(app, 'An unfinished job then loses no attempt', { 'pg-boss': 'dead', Millrace: 'ready' })
+    const state = differs(app, { 'pg-boss': 'dead', Millrace: 'ready' })
     expect(await app.get('p')).toMatchObject({ state })
   })
 
@@ -128,16 +128,16 @@ describe('pg-boss', () => {
 
   const POLICIES = {
     standard: { calls: 'abc|d' },
-    exclusive: { job: { id: 'key' }, queue: printed('retention: { outcomesMs: 0, maxDead: 0 }'), calls: 'a|d' },
+    exclusive: { job: { id: 'key', ...printed("ifExists: 'keepOpen'") }, calls: 'a|d' },
     singleton: { job: { key: 'key' }, queue: ONE_AT_A_TIME, calls: 'a|bcd' },
     key_strict_fifo: { job: { key: 'key' }, queue: printed('perKey: { concurrency: 1 }'), calls: 'a|bcd' },
-    stately: { job: AGAIN, calls: 'a|bd', ours: 'a|cd', sentence: 'the last one stays instead of the first' },
-    short: { job: AGAIN, calls: 'ab|d', ours: 'a|cd', sentence: 'also waits until the running one has ended' },
+    stately: { job: AGAIN, calls: 'a|bd', ours: 'a|cd' },
+    short: { job: AGAIN, calls: 'ab|d', ours: 'a|cd' },
   }
-  for (const [policy, { job, queue, calls, ours, sentence }] of Object.entries(POLICIES)) {
+  for (const [policy, { job, queue, calls, ours }] of Object.entries(POLICIES)) {
     const settings = { queue: { peer: { policy }, millrace: queue }, worker: twoLanes }
     onBoth(`one singletonKey four times, under the policy ${policy}`, settings, async (app) => {
-      const expected = ours ? differs(app, sentence, { 'pg-boss': calls, Millrace: ours }) : calls
+      const expected = ours ? differs(app, { 'pg-boss': calls, Millrace: ours }) : calls
       expect(await addAroundOneJob(app, { peer: { singletonKey: 'key' }, millrace: job }, expected)).toBe(expected)
     })
   }
@@ -150,7 +150,7 @@ describe('pg-boss', () => {
     await app.add('pdf', 'c', { peer: { singletonKey: 'other' }, millrace: { key: 'other' } })
     await untilState(app, 'c', 'done')
     await app.stop()
-    const calls = differs(app, 'A dead letter does not block its key', { 'pg-boss': 'ac', Millrace: 'abc' })
+    const calls = differs(app, { 'pg-boss': 'ac', Millrace: 'abc' })
     expect(app.calls.join('')).toBe(calls)
   })
 
@@ -207,7 +207,7 @@ describe('graphile-worker', () => {
   const onBoth = besides(OnGraphile, {
     attempts: { mail: 25, pdf: 1 },
     queue: { history: undefined, ...printed('retention: { outcomesMs: 0 }') },
-    worker: printed('drainMs: 5_000'),
+    worker: printed("drainMs: 5_000, afterAbort: 'keep'"),
   })
   const twoLanes = { peer: { concurrency: 2 }, millrace: { concurrency: 2 } }
   const withJobKey = { peer: { jobKey: 'key' }, millrace: AGAIN }
@@ -252,15 +252,14 @@ describe('graphile-worker', () => {
 
   onBoth('a job that throws after the abort of a stop', {}, async (app) => {
     await stopOneJob(app, fail)
-    const sentence = 'A job that throws after the abort loses no attempt'
-    await untilState(app, 'p', differs(app, sentence, { 'graphile-worker': 'dead', Millrace: 'ready' }))
+    await untilState(app, 'p', differs(app, { 'graphile-worker': 'dead', Millrace: 'ready' }))
   })
 
   onBoth('a crash uses up the only attempt', {}, async (app) => {
     await app.add('pdf', 'p')
     await crash(app)
     await workOff(app, succeed)
-    const marked = differs(app, 'also called for a crash in the last attempt', {
+    const marked = differs(app, {
       'graphile-worker': [],
       Millrace: ['p'],
     })
@@ -276,7 +275,7 @@ describe('graphile-worker', () => {
   })
 
   onBoth('a jobKey whose job runs', { worker: twoLanes }, async (app) => {
-    const calls = differs(app, 'instead of running beside it', { 'graphile-worker': 'ac|d', Millrace: 'a|cd' })
+    const calls = differs(app, { 'graphile-worker': 'ac|d', Millrace: 'a|cd' })
     expect(await addAroundOneJob(app, withJobKey, calls)).toBe(calls)
   })
 
@@ -303,7 +302,7 @@ describe('graphile-worker', () => {
     const add = (list) => (app.jobs ? app.jobs.enqueue(list, AGAIN) : app.addJob('mail', list, withJobKey.peer))
     await add([1])
     const added = await add([2])
-    const payload = differs(app, 'arrays are not joined', { 'graphile-worker': [1, 2], Millrace: [2] })
+    const payload = differs(app, { 'graphile-worker': [1, 2], Millrace: [2] })
     expect(app.jobs ? await app.jobs.take() : added.payload).toEqual(payload)
   })
 

@@ -130,14 +130,14 @@ export const RECIPES: Record<string, Recipe> = {
     effects: WORDS,
   },
   'a generator of pairs': {
-    page: 'manual/operators',
+    page: '../src/operators/through.ts',
     from: 'async function* pairs',
     until: 'pipe(players',
     within: `$ await drain(pipe(queue.source(), through(pairs), mergeMap(handler, 1)), { signal })`,
     queue: 'players',
   },
   'a filter that leaves messages to another worker': {
-    page: 'manual/operators',
+    page: '../src/operators/filter.ts',
     from: 'pipe(orders.source(), filter(',
     within: RUN,
     queue: 'orders',
@@ -147,7 +147,7 @@ export const RECIPES: Record<string, Recipe> = {
     left: 10,
   },
   'a handler that acks before its hook': {
-    page: 'manual/bullmq-names',
+    page: 'manual/from-bullmq',
     from: 'const result = await perform(delivery)',
     within: 'await run(pipe(queue.source(), mergeMap(async (delivery) => { $ }, 2)), { signal })',
     queue: 'jobs',
@@ -262,18 +262,8 @@ export const RECIPES: Record<string, Recipe> = {
     queue: 'orders',
     names: (week, helpers) => ({ parcels: targetOf(week, helpers), pack: (order) => order }),
   },
-  'a generator that yields its cursor': {
-    page: 'manual/resuming',
-    from: 'async function* importRows',
-    until: 'await imports.runWorker',
-    within: '$ await imports.runWorker(importRows, { resumable: true, signal })',
-    queue: 'imports',
-    names: ({ write }) => ({ table: { push: write }, deploy: { abort() {} }, end: { abort() {} } }),
-    payloads: FILES,
-    effects: NUMBERS,
-  },
   'a handler that advances its cursor': {
-    page: 'manual/resuming',
+    page: 'manual/splits',
     from: 'imports.runWorker(async ({ payload, cursor',
     within: 'await $',
     queue: 'imports',
@@ -286,8 +276,8 @@ export const RECIPES: Record<string, Recipe> = {
   },
   'an import that sets rows aside': {
     page: 'manual/splits',
-    from: 'const saveRows',
-    until: 'const { released }',
+    from: 'const importing = pipe(\n  files.source({',
+    until: 'await runWorker',
     within: '$ await run(importing, { signal })',
     queue: 'files',
     names: ({ write }, helpers) => ({
@@ -295,7 +285,6 @@ export const RECIPES: Record<string, Recipe> = {
       badRows: helpers.testQueue(''),
       lookUp: (sku) => wait(1).then(() => (sku === '?' ? Promise.reject(new BadRow()) : Number(sku))),
       table: { push: write },
-      deploy: { abort() {} },
     }),
     payloads: FILES.map((rows) => rows.toSpliced(3, 0, '?').join('\n')),
     effects: NUMBERS,
@@ -303,7 +292,6 @@ export const RECIPES: Record<string, Recipe> = {
   'an import that tells its result': {
     page: 'manual/splits',
     from: 'const importing = pipe(\n  files.source(),\n  mapParts(',
-    until: 'await drain',
     within: '$ await run(importing, { signal })',
     queue: 'files',
     names: ({ call }, { testQueue }) => ({
@@ -326,13 +314,6 @@ export const RECIPES: Record<string, Recipe> = {
     }),
     payloads: FILES,
     effects: NUMBERS,
-  },
-  'a move from a broker to a queue that resumes': {
-    page: 'manual/splits',
-    from: 'await Promise.all([\n  toQueue(uploads',
-    within: 'const uploads = queue.source()\nconst importing = pipe(files.source(), mergeMap(() => {}, 1))\n$',
-    queue: 'broker',
-    names: (week, helpers) => ({ files: targetOf(week, helpers) }),
   },
   'a split into a queue': {
     page: 'manual/splits',

@@ -1,4 +1,4 @@
-/** Runs each sample of the two pages on BullMQ as a service would: see `service.system.ts`. */
+/** Runs each sample of the page on BullMQ as a service would: see `service.system.ts`. */
 import { Readable } from 'node:stream'
 import type { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
@@ -8,23 +8,21 @@ import { BullQueue } from '../../../support/clients/bullmq.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
+import { Application, type Changes, PRINTED_JOBS, fromBullMq as page } from './application.system.js'
 import { streamEvents } from './events.system.js'
 import { evaluate, replaced, Samples } from './samples.js'
 import { DATE, DEAD, FAILING, ROWS, runAsServices, type Service, SUCCEEDING, sorted } from './service.system.js'
-import { Application, type Changes, fromBullMq, PRINTED_JOBS } from './step-1.system.js'
 
 ignoreStalls()
 const server = await startRedis({ appendOnly: true })
 afterAll(() => server.stop())
 
-const names = new Samples('bullmq-names')
 const applicationOf = (service: Service) => new Application(service, () => redisBackend(server.url))
 const start = (service: Service, changes?: Changes) => applicationOf(service).start(changes)
-const outcomeOf = names.call('jobs.outcome(id)')
-const READ_ONE_JOB = names.block('await jobs.get(')
-const MOVE = fromBullMq.block('await moveJobs(')
+const outcomeOf = page.call('jobs.outcome(id)')
+const MOVE = page.block('await moveJobs(')
 
-async function step1(service: Service): Promise<void> {
+async function asPrinted(service: Service): Promise<void> {
   const app = await start(service)
   const { jobs } = app
   const outcomes: Promise<unknown>[] = []
@@ -35,8 +33,7 @@ async function step1(service: Service): Promise<void> {
 
   const done = (row) => ({ state: 'done', result: { row, at: DATE.toJSON() } })
   expect(await Promise.all(outcomes)).toEqual(ROWS.map((row) => (FAILING.includes(row) ? DEAD : done(row))))
-  const read = await evaluate(`${READ_ONE_JOB}return [state, payload.row, attempts]`, { jobs })
-  expect(read).toEqual(['done', 7, 1])
+  expect(await jobs.get('welcome-ada')).toMatchObject({ state: 'done', payload: { row: 7 }, attempts: 1 })
   expect(await jobs.stats()).toMatchObject({ ackedTotal: SUCCEEDING.length + PRINTED_JOBS, dead: FAILING.length })
   await app.stop()
 }
@@ -52,7 +49,7 @@ async function listing(service: Service): Promise<void> {
   const app = await start(service, { names: { perform: (delivery) => 'at' in delivery.payload && perform(delivery) } })
   const check = async () => {
     const before = [...stored].filter((row) => open.has(row))
-    const listed = await Readable.from(names.call('jobs.peek()')({ jobs: app.jobs })).toArray()
+    const listed = await Readable.from(page.call('jobs.peek()')({ jobs: app.jobs })).toArray()
     const rows = new Set(listed.map(({ payload }) => payload.row))
     missed.push(...before.filter((row) => open.has(row) && !rows.has(row)))
   }
@@ -71,22 +68,17 @@ async function listing(service: Service): Promise<void> {
   await app.stop()
 }
 
-function step2(queue: object, worker?: object) {
-  const edit = (program: string) => {
-    const shorter = replaced(program, /^( {2}(signal|drainMs|graceMs):|process\.once).*\n/gm, '')
-    return replaced(shorter, 'jobs.work(', 'jobs.runWorker(')
-  }
-  return async (service: Service) => {
-    const app = await start(service, { edit, queue, worker })
-    await app.run((job) => app.jobs.enqueue({ kind: 'pdf', ...job }, { key: `tenant-${job.row % 50}` }))
-    await app.stop()
-  }
+async function withDefaults(service: Service): Promise<void> {
+  const edit = (program: string) => replaced(program, /^ {2}(outlastOutages|drainMs|graceMs):.*\n/gm, '')
+  const app = await start(service, { edit, queue: { perKey: {} } })
+  await app.run((job) => app.jobs.enqueue({ kind: 'pdf', ...job }, { key: `tenant-${job.row % 50}` }))
+  await app.stop()
 }
 
 async function completedHook(service: Service): Promise<void> {
   const completed: number[] = []
   const app = await start(service, {
-    edit: (program) => replaced(program, 'return perform(delivery)', names.block('await onCompleted(')),
+    edit: (program) => replaced(program, 'return perform(delivery)', page.block('await onCompleted(')),
     names: { onCompleted: async (job) => 'at' in job && completed.push(job.row) },
   })
   await app.run()
@@ -100,7 +92,7 @@ async function repeatableJobs(service: Service): Promise<void> {
   const more = `await schedules.set('tick', jobs, { kind: 'pdf', tick: DATE }, { everyMs: 1_000, overlap: 'skip' })`
   const app = await start(service, {
     edit: (program) => {
-      const scheduling = replaced(program, 'const worker', `${names.block('new Schedules(')}${more}\nconst worker`)
+      const scheduling = replaced(program, 'const worker', `${page.block('new Schedules(')}${more}\nconst worker`)
       return replaced(scheduling, 'await backend.close()', 'await scheduler\nawait backend.close()')
     },
     names: { DATE, perform: ({ payload }) => ('at' in payload ? service.perform(payload) : ticks.push(payload.tick)) },
@@ -146,36 +138,31 @@ const expectStates = (done: string, dead: string) => async (jobs: Queue) => {
   const ids = [SUCCEEDING.at(-1), FAILING.at(-1)].map(String)
   expect(await Promise.all(ids.map((id) => outcomeOf({ jobs, id })))).toMatchObject([{ state: done }, { state: dead }])
 }
-const enqueueAll = names.call('jobs.enqueueAll([{ payload, id, delayMs, priority }])')
-const KEEP_STEP_1 = ['outlastOutages: false', 'handleSignals: false', 'isolateKeys: false']
+const enqueueAll = page.call('jobs.enqueueAll([{ payload, id, delayMs, priority }])')
 
-// The program of step 1 makes this call.
-names.take('jobs.work(handler)')
+// The test of all documents runs this program.
+page.block('mails.runWorker(')
 
 runAsServices(server, {
-  'step 1 runs each job once, and tells each outcome': step1,
+  'the program runs each job once, and tells each outcome': asPrinted,
   'one list has each open job': listing,
-  'step 2 runs each job once': step2(fromBullMq.options('perKey: {}')),
-  'so does step 2 with the options that keep step 1': step2(
-    {},
-    Object.assign({}, ...KEEP_STEP_1.map((code) => fromBullMq.options(code))),
-  ),
+  'with keys and the defaults of runWorker, it runs each job once': withDefaults,
   'the hook hears once of each completed job': completedHook,
   'a schedule goes on after the outage': repeatableJobs,
   'each client gets the 30 events of its job in their order, and then the outcome': (service) =>
     streamEvents(applicationOf(service), new Samples('topics').block("new Topic('job-news'")),
   'the move from BullMQ leaves no job behind, and stores none twice': move,
   'without a backoff, and with a global concurrency': withOptions(
-    { worker: names.options('retry: () => 1'), queue: names.options('limits: { maxClaimed: n }', { n: 20 }) },
-    names.call('jobs.enqueue(payload)'),
+    { worker: page.options('retry: () => 1'), queue: page.options('limits: { maxClaimed: n }', { n: 20 }) },
+    page.call('jobs.enqueue(payload)'),
   ),
   'with a fixed backoff, a limiter and bulks, and without failed jobs': withOptions(
     {
-      worker: names.options('retry: () => delay', { delay: 5 }),
+      worker: page.options('retry: () => delay', { delay: 5 }),
       queue: {
-        ...names.options('rate: { limit, perMs }', { limit: 100, perMs: 100 }),
+        ...page.options('rate: { limit, perMs }', { limit: 100, perMs: 100 }),
         history: undefined,
-        retention: names.options('maxDead: 0'),
+        retention: page.options('maxDead: 0'),
       },
     },
     (given) => enqueueAll({ ...given, delayMs: 5, priority: 1 }),
@@ -183,27 +170,27 @@ runAsServices(server, {
   ),
   'with a backoff for each job, and without completed jobs': withOptions(
     {
-      worker: names.options('retry: (attempt, error, { payload }) => payload.backoffMs'),
-      queue: { history: undefined, ...names.options('retention: { outcomesMs: 0 }') },
+      worker: page.options('retry: (attempt, error, { payload }) => payload.backoffMs'),
+      queue: { history: undefined, ...page.options('retention: { outcomesMs: 0 }') },
     },
-    enqueueWith(names.options("ifExists: 'again'")),
+    enqueueWith(page.options("ifExists: 'again'")),
     expectStates('unknown', 'dead'),
   ),
   'with a deduplication, an ended job keeps its outcome': withOptions(
-    { worker: { ...names.options('retry: (attempt, error) => ms', { ms: 5 }), ...names.options('graceMs: 0') } },
-    enqueueWith(names.options("ifExists: 'keepOpen'")),
+    { worker: { ...page.options('retry: (attempt, error) => ms', { ms: 5 }), ...page.options('graceMs: 0') } },
+    enqueueWith(page.options("ifExists: 'keepOpen'")),
     expectStates('done', 'dead'),
   ),
   'a queue that keeps ended jobs for a minute tells their outcomes': withOptions(
     {
-      worker: names.options('retry: () => 1'),
-      queue: { history: undefined, ...names.options('retention: { outcomesMs: 60_000, deadMs: 60_000 }') },
+      worker: page.options('retry: () => 1'),
+      queue: { history: undefined, ...page.options('retention: { outcomesMs: 60_000, deadMs: 60_000 }') },
     },
     enqueueWith({}),
     expectStates('done', 'dead'),
   ),
 })
 
-it('these recipes take each sample of both pages', () => {
-  expect([fromBullMq.untaken, names.untaken]).toEqual([[], []])
+it('these recipes take each sample of the page', () => {
+  expect(page.untaken).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** Runs each sample of the page on etcd-recipes as a service would: see `service.system.ts`. */
+/** Runs each sample of the section on etcd-recipes as a service would: see `service.system.ts`. */
 import { BackendUnavailableError, json, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { afterAll, expect, it } from 'vitest'
@@ -12,7 +12,7 @@ ignoreStalls()
 const server = await startEtcd()
 afterAll(() => server.stop())
 
-const page = new Samples('from-etcd-recipes')
+const page = new Samples('coming-from', 'etcd-recipes')
 const OPTIONS = {
   ...page.options('codec: json({ strict: false })', { json }),
   ...page.options('waitForStoreMs: 3_600_000'),
@@ -32,7 +32,7 @@ function open(service: Service): Queue {
   return new Queue(service.name, { backend, ...OPTIONS })
 }
 
-/** Each lane is a loop around the call `next`. A take has one attempt, and a message that the loop requeues has five. */
+/** Each lane is a loop around the call `next`. A take has one attempt, and a message that the loop requeues has 25. */
 function loops(send, next: string) {
   const get = call(next)
   const isTake = /take/i.test(next)
@@ -43,7 +43,6 @@ function loops(send, next: string) {
     const allowed = (error) => {
       if (isClosing) return
       if (!mayReject || !(error instanceof BackendUnavailableError)) throw error
-      page.says('A `try…` call or a call with a `timeoutMs` rejects too')
     }
     const settle = (delivery) =>
       service.perform(delivery.payload).then(
@@ -64,7 +63,7 @@ function loops(send, next: string) {
       await queue.close()
     }
     await Promise.all([consuming, producing()])
-    service.expectCalls(isTake ? 1 : 5)
+    service.expectCalls(isTake ? 1 : 25)
     expect(await producer.stats()).toMatchObject({ dead: isTake ? 0 : FAILING.length })
   }
 }
@@ -77,7 +76,7 @@ async function worker(service: Service): Promise<void> {
   await service.untilIdle(producer)
   stop.abort()
   await working
-  service.expectCalls(5)
+  service.expectCalls(25)
 }
 
 runAsServices(server, {
@@ -90,6 +89,6 @@ runAsServices(server, {
   'so does runWorker': worker,
 })
 
-it('these recipes take each sample of the page', () => {
+it('these recipes take each sample of the section', () => {
   expect(page.untaken).toEqual([])
 })

@@ -1,19 +1,19 @@
-/** Runs each sample of the page on pg-boss as a service would: see `service.system.ts`. */
+/** Runs each sample of the section on pg-boss as a service would: see `service.system.ts`. */
 import { Readable } from 'node:stream'
 import { json, Queue, Topic } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
+import { Application, type Changes } from './application.system.js'
 import { replaced, Samples } from './samples.js'
 import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.system.js'
-import { Application, type Changes } from './step-1.system.js'
 
 ignoreStalls()
 const server = await startPostgres({ settings: { max_connections: 400 } })
 afterAll(() => server.stop())
 
-const page = new Samples('from-pg-boss')
+const page = new Samples('coming-from', 'pg-boss')
 const applicationOf = (service: Service) => new Application(service, () => postgresBackend(server.url))
 const DEFAULTS = {
   ...page.options('retry: () => ms', { ms: 0 }),
@@ -23,11 +23,9 @@ const DEFAULTS = {
 const BACKOFF = 'retry: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random()))'
 const edit = (program: string) => replaced(program, 'kind] + 1', 'kind]')
 const enqueue = page.call('queue.enqueue(payload)')
-// The program of step 1 makes this call.
-page.take('queue.work(handler)')
 
-/** Step 1 with the defaults of pg-boss, under which a job has three attempts. `optionsOf` gives the options of a row. */
-function step1(queue?: Changes['queue'], optionsOf?: (row: number) => object) {
+/** The program for BullMQ with the defaults of pg-boss, under which a job has three attempts. `optionsOf` gives the options of a row. */
+function withPgBossDefaults(queue?: Changes['queue'], optionsOf?: (row: number) => object) {
   return async (service: Service) => {
     const app = await applicationOf(service).start({ edit, queue, worker: DEFAULTS })
     await app.run((job) => app.jobs.enqueue({ kind: 'mail', ...job }, optionsOf?.(job.row)))
@@ -56,7 +54,7 @@ async function subscriber(service: Service): Promise<void> {
   const open = () => new Topic(service.name, { backend: app.backend(), leaseMs: LEASE_MS, ...options })
   const [topic, group] = [open(), await open().group('mail')]
   const stop = new AbortController()
-  const worker = group.work(({ payload }) => service.perform(payload), {
+  const worker = group.runWorker(({ payload }) => service.perform(payload), {
     ...DEFAULTS,
     concurrency: LANES,
     signal: stop.signal,
@@ -65,7 +63,7 @@ async function subscriber(service: Service): Promise<void> {
   await service.untilIdle(group)
   stop.abort()
   await worker
-  service.expectCalls(5)
+  service.expectCalls(25)
 }
 
 /** No two rows are the same job, so each must run. A key has every hundredth row. */
@@ -73,15 +71,18 @@ const byId = (options?: object) => (row: number) => ({ id: `job-${row}`, ...opti
 const byKey = (row: number) => ({ key: `tenant-${row % 100}` })
 
 runAsServices(server, {
-  'step 1 runs each job once, and a failing job three times': step1(),
+  'the program runs each job once, and a failing job three times': withPgBossDefaults(),
   'the queue for dead letters gets each failed job after its backoffs': deadLetterQueue,
   'a subscriber gets each event': subscriber,
-  'under the policy exclusive': step1(page.options('retention: { outcomesMs: 0, maxDead: 0 }'), byId()),
-  'under the policy singleton': step1(page.options("perKey: { concurrency: 1, whenFailed: 'pass' }"), byKey),
-  'under the policy key_strict_fifo': step1(page.options('perKey: { concurrency: 1 }'), byKey),
-  'under the policies stately and short': step1({}, byId(page.options("ifExists: 'again'"))),
+  'under the policy exclusive': withPgBossDefaults({}, byId(page.options("ifExists: 'keepOpen'"))),
+  'under the policy singleton': withPgBossDefaults(
+    page.options("perKey: { concurrency: 1, whenFailed: 'pass' }"),
+    byKey,
+  ),
+  'under the policy key_strict_fifo': withPgBossDefaults(page.options('perKey: { concurrency: 1 }'), byKey),
+  'under the policies stately and short': withPgBossDefaults({}, byId(page.options("ifExists: 'again'"))),
 })
 
-it('these recipes take each sample of the page', () => {
+it('these recipes take each sample of the section', () => {
   expect(page.untaken).toEqual([])
 })

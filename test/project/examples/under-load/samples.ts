@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 import * as millrace from 'millrace'
-import { Schedules } from 'millrace/workflow'
 import { blocksIn } from '../../../support/examples/recipes/excerpt.js'
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor
@@ -15,10 +14,14 @@ export class Samples {
   readonly #untaken: Set<string>
   readonly #blocks: string[]
 
-  /** `page` is a name such as `from-bullmq`. */
-  constructor(readonly page: string) {
-    this.#text = readFileSync(new URL(`../../../../docs/manual/${page}.md`, import.meta.url), 'utf8')
-    this.#blocks = blocksIn(`manual/${page}`)
+  /** `page` is a name such as `from-bullmq`. With a `heading`, only that section counts. */
+  constructor(
+    readonly page: string,
+    heading?: string,
+  ) {
+    const text = readFileSync(new URL(`../../../../docs/manual/${page}.md`, import.meta.url), 'utf8')
+    this.#text = heading ? (text.split(/^## /m).find((section) => section.startsWith(heading)) ?? '') : text
+    this.#blocks = blocksIn(`manual/${page}`).filter((code) => this.#text.includes(code))
     const cells = [...this.#text.matchAll(/^\| .*? \|(.*)$/gm)].map(([, rest]) => rest).join('')
     const spans = cells.split('`').filter((_, index) => index % 2 === 1)
     const inTables = spans.filter((code) => OPTIONS.test(code) || SENDS_OR_RECEIVES.test(code))
@@ -39,7 +42,7 @@ export class Samples {
 
   /** Takes code that the page prints between backticks, and returns that code. */
   take(code: string): string {
-    this.says(`\`${code}\``)
+    if (!this.#text.includes(`\`${code}\``)) throw new Error(`${this.page}.md does not print: ${code}`)
     this.#untaken.delete(code)
     return code
   }
@@ -54,17 +57,12 @@ export class Samples {
     const expression = receiver + this.take(code)
     return (names: object) => evaluateExpression(expression, names)
   }
-
-  /** Throws unless the page has this text. A test calls this where it allows a difference from the other library. */
-  says(text: string): void {
-    if (!this.#text.replaceAll(/\s+/g, ' ').includes(text)) throw new Error(`${this.page}.md does not say: ${text}`)
-  }
 }
 
 /** Runs TypeScript as the body of an async function, which sees the exports of Millrace and the given names. */
 export function evaluate(source: string, given: object) {
   const { code } = transformSync(`async function main() {\n${source}\n}`, { loader: 'ts', target: 'node20' })
-  const names = { ...millrace, Schedules, ...given }
+  const names = { ...millrace, ...given }
   return new AsyncFunction(...Object.keys(names), `${code}\nreturn main()`)(...Object.values(names))
 }
 

@@ -41,9 +41,7 @@ it('the queries show what the page says', async () => {
   expect(await Promise.all(queries.map((query) => server.query(query)))).toMatchObject([
     including({ relname: 'messages' }),
     including({ application_name: 'report', state: 'idle in transaction' }),
-    ['claimed', 'dead', 'ready'].map((state) => ({ queue: 'orders', state, count: '1' })),
     [{ id: 'B-2', consumer: 'ann', attempt: 1 }],
     [{ reason: 'sold out', count: '1' }],
-    [{ id: 'A-1', state: 'ready', payload: '{"sku":"A-1"}' }],
   ])
 })

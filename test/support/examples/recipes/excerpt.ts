@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 import * as millrace from 'millrace'
+import { Schedules } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { blocksOf } from '../document-code.js'
 
@@ -9,7 +10,7 @@ const DOCS = new URL('../../../../docs/', import.meta.url)
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor
 
 export interface Excerpt {
-  /** Such as `manual/splits`. */
+  /** Such as `manual/splits`, or `../src/operators/filter.ts` for the doc comments of that file. */
   readonly page: string
   /** The text with which the excerpt begins. */
   readonly from: string
@@ -24,7 +25,9 @@ export const PAGES = ['guide', 'manual'].flatMap((folder) =>
 )
 
 export function blocksIn(page: string): string[] {
-  const text = readFileSync(new URL(`${page}.md`, DOCS), 'utf8')
+  const text = page.endsWith('.ts')
+    ? readFileSync(new URL(page, DOCS), 'utf8').replaceAll(/^ \* ?/gm, '')
+    : readFileSync(new URL(`${page}.md`, DOCS), 'utf8')
   return [...blocksOf(text, 'ts'), ...blocksOf(text, 'js')]
 }
 
@@ -39,5 +42,14 @@ export function programOf({ page, from, until, within = '$' }: Excerpt): (names:
   return (given) => {
     const names = { ...millrace, rx, ...given }
     return new AsyncFunction(...Object.keys(names), `${code}\nreturn main()`)(...Object.values(names))
+  }
+}
+
+/** A printed `schedules.runWorker()` stops at SIGTERM, which a test cannot send. With this class, it stops at `signal`. */
+export function schedulesUntil(signal: AbortSignal): typeof Schedules {
+  return class extends Schedules {
+    override runWorker() {
+      return super.runWorker({ signal })
+    }
   }
 }

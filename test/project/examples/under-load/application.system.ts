@@ -1,12 +1,12 @@
-/** The program of step 1 in `from-bullmq.md`, which the pages on BullMQ and pg-boss build on. */
-import { EventEmitter } from 'node:events'
+/** The program of `from-bullmq.md` that keeps BullMQ's behaviour. The section on pg-boss builds on it too. */
 import { type Backend, Queue } from 'millrace'
 import { expect } from 'vitest'
+import { schedulesUntil } from '../../../support/examples/recipes/excerpt.js'
 import { evaluate, replaced, Samples } from './samples.js'
 import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.system.js'
 
 export const fromBullMq = new Samples('from-bullmq')
-const PROGRAM = fromBullMq.block('const worker = jobs.work(runJob')
+const PROGRAM = fromBullMq.block('const worker = jobs.runWorker(runJob')
 const PROCESSES = LANES / Number(/concurrency: (\d+)/.exec(PROGRAM)?.[1])
 /** Each process runs the whole program, which enqueues one mail with an id, and one PDF without. */
 export const PRINTED_JOBS = 1 + PROCESSES
@@ -27,7 +27,8 @@ export class Application {
   readonly marked: number[] = []
   /** The queue of the first copy. */
   jobs: Queue
-  readonly #process = new EventEmitter()
+  /** `runWorker` listens to the real process, which a test cannot signal. */
+  readonly #stop = new AbortController()
   readonly #ends: Promise<unknown>[] = []
 
   constructor(
@@ -37,16 +38,11 @@ export class Application {
 
   async start({ edit = (program) => program, names, queue, worker }: Changes = {}): Promise<this> {
     const { service } = this
-    // `runWorker` listens to the real process, which a test cannot signal.
-    const stop = new AbortController()
-    this.#process.once('SIGTERM', () => stop.abort())
-    service.cleanUps.unshift(() => this.#process.emit('SIGTERM'))
+    const stop = this.#stop
+    service.cleanUps.unshift(() => stop.abort())
     class ChangedQueue extends Queue {
       constructor(_: string, options) {
         super(service.name, { ...options, leaseMs: LEASE_MS, ...queue })
-      }
-      override work(handler, options) {
-        return super.work(handler, { ...options, ...worker })
       }
       override runWorker(handler, options) {
         return super.runWorker(handler, { ...options, signal: stop.signal, ...worker })
@@ -55,7 +51,7 @@ export class Application {
     const all = {
       Queue: ChangedQueue,
       redisBackend: () => this.backend(),
-      process: this.#process,
+      Schedules: schedulesUntil(stop.signal),
       perform: ({ payload }) => 'at' in payload && service.perform(payload),
       markFailed: async (row) => this.marked.push(row),
       ...names,
@@ -85,7 +81,7 @@ export class Application {
 
   /** Stops the program. Each job must have had its calls, and the hook must have marked each failing job once. */
   async stop({ attempts = 1 } = {}): Promise<void> {
-    this.#process.emit('SIGTERM')
+    this.#stop.abort()
     await Promise.all(this.#ends)
     this.service.expectCalls(attempts)
     expect(sorted(this.marked)).toEqual(FAILING)

@@ -116,7 +116,7 @@ export class Receiver {
   }
 
   async #ask(request: Request, max: number, waitMs: number): Promise<Received> {
-    const { leaseMs, signal, lanes, demand, canSpareDelivery } = request
+    const { leaseMs, signal, lanes, demand, canSpareDelivery, movesDeadLetters } = request
     const { broker, clock } = this
     const sentAt = clock.now()
     let isWaiting = false
@@ -135,6 +135,7 @@ export class Receiver {
       lanes,
       demand,
       canSpareDelivery,
+      movesDeadLetters,
       onBlocked,
       onWaiting,
       onTimeout,

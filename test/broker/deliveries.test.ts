@@ -148,14 +148,20 @@ describe("the broker's limit", () => {
     }),
   )
 
-  inFakeTime('does not cut a higher maxDeliveries short, but the source warns', async () => {
-    const { source, warnings, stopAfter } = setUp([{}], 3, { maxDeliveries: 6 })
-    const to = newQueue({ codec: undefined })
-    const work = vi.fn(fails)
-    await stopAfter(5_000, consume(source, work, { ...retry, deadLetter: { to } }))
-    expect([(await to.stats()).ready, work.mock.calls.length]).toEqual([1, 6])
-    expect(warnings).toEqual([expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*only 3 times/)])
-  })
+  for (const [title, limit, maxDeliveries, attempts] of [
+    ['cuts a maxDeliveries that is higher', { deliveries: 3 }, 6, 2],
+    ['cuts it also if the broker keeps the message', { deliveries: 3, keepsMessage: true }, 6, 3],
+    ['leaves a maxDeliveries that is as high', { deliveries: 3 }, 3, 3],
+    ['may be unknown, and a route then moves a message after 20 attempts', undefined, undefined, 20],
+  ] as const)
+    inFakeTime(title, async () => {
+      const more = { deliveryLimit: () => limit }
+      const { source, warnings, stopAfter } = setUp([{}], limit?.deliveries ?? 100, { maxDeliveries }, more)
+      const to = newQueue({ codec: undefined })
+      const work = vi.fn(fails)
+      await stopAfter(5_000, consume(source, work, { ...retry, deadLetter: { to } }))
+      expect([(await to.stats()).ready, work.mock.calls.length, warnings]).toEqual([1, attempts, []])
+    })
 
   for (const [next, keepsMessage] of [
     ['none', false],
@@ -171,14 +177,8 @@ describe("the broker's limit", () => {
       const onFailure = vi.fn()
       await stopAfter(5_000, consume(source, fails, { ...retry, onFailure }))
       expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry' }], [{ next }]])
-      expect(warnings).toEqual(keepsMessage ? [] : [expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*may delete/)])
+      expect(warnings).toEqual([])
     })
-
-  inFakeTime('makes a route warn on an empty queue, if neither the adapter nor the source knows one', async () => {
-    const { source, warnings, stopAfter } = setUp([], 21, {}, { deliveryLimit: undefined })
-    await stopAfter(200_000, consume(source, fails, { deadLetter: { to: newQueue() } }))
-    expect(warnings).toEqual([expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*maxDeliveries/)])
-  })
 })
 
 inFakeTime(

@@ -26,7 +26,7 @@ export function givesBackInPause(connection: Connection): void {
       return after(ms, run, options)
     }
     const lanes = new BehaviorSubject(50)
-    const adapter = rabbitMq(connection, name)
+    const adapter = rabbitMq(connection, name, { deadLetters: 'reject' })
     const receive = vi.spyOn(adapter, 'receive')
     const source = brokerSource<number>(name, adapter, { leaseMs: 600_000, onWarning() {} })
     const payloads: number[] = []

@@ -41,7 +41,9 @@ export async function declareQueue(
   }
   function sourceOf(options: BrokerSourceOptions<number> = {}, ofAdapter: RabbitMqOptions = {}) {
     const onWarning = ({ code }) => warnings.push(code)
-    const source = brokerSource<number>(name, rabbitMq({ createChannel }, name, ofAdapter), { onWarning, ...options })
+    // Most tests end no message, and count subscriptions. So the adapter must not subscribe to learn the queue's type.
+    const adapter = rabbitMq({ createChannel }, name, { deliveryLimit: -1, ...ofAdapter })
+    const source = brokerSource<number>(name, adapter, { onWarning, ...options })
     onTestFinished(async () => void (await source.stop()))
     return source
   }

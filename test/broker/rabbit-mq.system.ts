@@ -33,6 +33,7 @@ import { keepsOrder } from './order.system.js'
 import { runsPage } from './pages.system.js'
 import { runsPipelines } from './pipelines.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
+import { heedsDeliveryLimit } from './rabbit-mq-limit.system.js'
 import { givesBackInPause } from './rabbit-mq-pause.system.js'
 import { declareQueue } from './rabbit-mq-queue.js'
 import { answersRequests } from './rabbit-mq-requests.system.js'
@@ -58,7 +59,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
 
   givesUp(filled)
   // Without a delivery limit, RabbitMQ 3.10 requeues at the tail.
-  const openQuorum = () => openRabbit(port, `quorum-${randomUUID()}`, {}, { 'x-delivery-limit': 20 })
+  const openQuorum = () => openRabbit(port, `quorum-${randomUUID()}`, { deliveryLimit: -1 }, { 'x-delivery-limit': 20 })
   // More than 32 messages need the pacing, which gives up on a slow disk. So only the tests of a release have so many.
   keepsOrder(openQuorum, major >= 4 ? 90 : 30)
   runsPipelines(openQuorum)
@@ -235,7 +236,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
   it.each(Object.entries(KINDS))('each lost channel costs a message of a %s queue one attempt', async (_, args) => {
     const { name } = await declare(['1'], args)
     const createChannel = vi.fn(() => connection.createChannel())
-    const source = brokerSource(name, rabbitMq({ createChannel }, name), { onWarning() {} })
+    const source = brokerSource(name, rabbitMq({ createChannel }, name, { deliveryLimit: -1 }), { onWarning() {} })
     const attempts: number[] = []
     await consume(source, async ({ attempt }) => {
       if (attempts.push(attempt) === 4) return void source.stop({ drainMs: BUSY_MS })
@@ -311,47 +312,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
     })
   })
 
-  describe('the delivery limit of a quorum queue', () => {
-    /** RabbitMQ 4 has this limit by default. */
-    const limited = major >= 4 ? QUORUM : { ...QUORUM, 'x-delivery-limit': 20 }
-    const told = major >= 4 ? {} : { deliveryLimit: 20 }
-
-    it.each([
-      ['RetryAfter', () => Promise.reject(new RetryAfter(1)), 1],
-      ['a requeue that counts no attempt', ({ requeue }) => requeue({ countAttempt: false }), 11],
-    ])('outlasts 25 waits by %s', async (_, wait, lastAttempt) => {
-      const { sourceOf } = await declare(['1'], limited)
-      const attempts: number[] = []
-      const work = (delivery: Delivery<number>) => attempts.push(delivery.attempt) <= 25 && wait(delivery)
-      expect(await consume(sourceOf({ until: 'empty' }, told), work)).toMatchObject({ acked: 1 })
-      expect(attempts.at(-1)).toBe(lastAttempt)
-    })
-
-    it('lets deadLetter({ to }) move a failing message in time', async () => {
-      const { sourceOf } = await declare(['1'], limited)
-      const to = newQueue()
-      const summary = await consume(sourceOf({ until: 'empty' }, told), fails, { ...quietly, deadLetter: { to } })
-      expect([summary.requeued, await to.tryTake()]).toEqual([19, 1])
-    })
-
-    it('is reported if the pipeline names no place for the message', async () => {
-      const { sourceOf, warnings } = await declare(['1'], limited)
-      const onFailure = vi.fn()
-      await consume(sourceOf({ until: 'empty' }, told), fails, { ...quietly, onFailure })
-      expect(onFailure.mock.calls.map(([{ next }]) => next)).toEqual([...Array(20).fill('retry'), 'none'])
-      expect(warnings).toEqual(['MILLRACE_DELIVERY_LIMIT'])
-    })
-
-    it('still sends a failing message to the dead letter exchange', async () => {
-      const dead = await declare([])
-      const exchange = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead.name }
-      const { sourceOf } = await declare(['1'], { ...QUORUM, 'x-delivery-limit': 2, ...exchange })
-      await consume(sourceOf({ until: 'empty' }), fails, quietly)
-      const work = vi.fn(({ raw }) => raw.properties.headers['x-death'][0].reason)
-      await consume(dead.sourceOf({ until: 'empty' }), work)
-      expect(work).toHaveReturnedWith('delivery_limit')
-    })
-  })
+  heedsDeliveryLimit(connection, major)
 
   describe('poison', () => {
     it('does not stop the queue, also with 1,100 bodies that do not decode', async () => {

@@ -36,6 +36,13 @@ it.each([
   expect([error instanceof BackendError, channel.close.mock.calls.length]).toEqual([isFinal, 1])
 })
 
+it('refuses a deliveryLimit without a place for dead letters, before it opens a channel', async () => {
+  const createChannel = vi.fn()
+  const working = consume(brokerSource('q', rabbitMq({ createChannel }, 'q', { deliveryLimit: 20 })), () => {})
+  await expect(working).rejects.toThrow(/after 21 deliveries.*deadLetter\(.*'reject'.*deliveryLimit: -1/)
+  expect(createChannel).not.toHaveBeenCalled()
+})
+
 it('rejects a failed message and nacks any other, because RabbitMQ 4.3 counts only a reject', () =>
   onFakeClock(async () => {
     const [failed, other] = [messageOf('1'), messageOf('2')]
@@ -64,7 +71,7 @@ it.each([2, 20])(
   (count) =>
     onFakeClock(async () => {
       let push = (_redelivered: boolean) => {}
-      const channel = channelOf({ reject: () => push(true), connection: { serverProperties: { version: '4.2.5' } } })
+      const channel = channelOf({ reject: () => push(true) })
       channel.consume.mockImplementation(async (_, onMessage) => {
         const properties = { headers: { 'x-delivery-count': count } }
         push = (redelivered) => onMessage({ ...messageOf('1'), fields: { redelivered, routingKey: 'q' }, properties })
@@ -75,7 +82,7 @@ it.each([2, 20])(
       const attempts: number[] = []
       const source = brokerSource('q', adapter, { until: 'empty', onWarning() {} })
       await consume(source, ({ attempt, requeue }) => attempts.push(attempt) < 5 && requeue())
-      expect([attempts, adapter.deliveryLimit?.()]).toEqual([[1, 2, 3, 4, 5], undefined])
+      expect(attempts).toEqual([1, 2, 3, 4, 5])
     }),
 )
 
@@ -269,7 +276,7 @@ it.each([0, 2])(
 it.each([
   [{}, {}, 3],
   [{ maxDeliveries: 2 }, {}, 0],
-  [{}, { deliveryLimit: 1 }, 0],
+  [{}, { deliveryLimit: 1, deadLetters: 'reject' as const }, 0],
   [{}, { prefetch: 3 }, 0],
 ])('with %o and %o, a pause of a minute gives back %i pushed messages', (options, ofAdapter, count) =>
   onFakeClock(async () => {

@@ -117,12 +117,12 @@ describe('a broker source', () => {
     ])
   })
 
-  inFakeTime('has no limit of deliveries unless it gets one', async () => {
+  inFakeTime('moves a message that has had many deliveries unless its maxDeliveries is higher', async () => {
     const to = newQueue()
-    for (const [ready, limit] of [{}, { maxDeliveries: 9 }].entries()) {
+    for (const [ready, limit] of [{ maxDeliveries: 1_000 }, { maxDeliveries: 9 }, {}].entries()) {
       await drain(
         pipe(
-          brokerSource('old', brokerOf(message('a', { deliveryCount: 5_000 })), limit),
+          brokerSource('old', brokerOf(message(`m${ready}`, { deliveryCount: 500 })), limit),
           deadLetter({ to }),
           mergeMap(fails, 1),
         ),

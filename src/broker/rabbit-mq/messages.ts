@@ -39,12 +39,6 @@ export class DeliveryCounts {
   readonly #released = new Map<string, { count: number; inHeader: number; hasFailed: boolean }[]>()
   readonly #claimed = new WeakMap<AmqpMessage, number>()
   #hasHeaderRisen = false
-  #isQuorum = false
-
-  /** The queue seems to count the deliveries. Only a redelivery shows that. */
-  get isQuorum(): boolean {
-    return this.#isQuorum
-  }
 
   /** The message goes back to its queue. Only the first call for a delivery counts. */
   keep(message: AmqpMessage, hasFailed: boolean): void {
@@ -73,7 +67,6 @@ export class DeliveryCounts {
     if (last && inHeader > last.inHeader) this.#hasHeaderRisen = true
     // A header that never rises is one that a producer has copied.
     if (last && !this.#hasHeaderRisen) return 1 + last.count
-    this.#isQuorum ||= inHeader > 0
     if (last?.hasFailed && inHeader === last.inHeader) return 1 + last.count
     return 1 + (inHeader || (last?.count ?? 1))
   }

@@ -4,7 +4,7 @@ import type { Problem } from './causes/index.js'
 import { CAUSES } from './causes/index.js'
 
 /** A driver sends only a code and a text. So each of these causes has a different code. */
-const OF_DRIVERS = ['broker', 'consumer-timeout', 'delivery-limit', 'target'] as const
+const OF_DRIVERS = ['broker', 'consumer-timeout', 'target'] as const
 
 /** Returns `undefined` if the event alone does not name a cause. */
 export function problemIn(event: OwnEvent): Problem | undefined {

@@ -1,6 +1,7 @@
 /**
  * Reads the target of `etcdBackend`: a URL, a list of hosts, options or a client.
  */
+import { isUtf8 } from 'node:buffer'
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
 import type { Clock } from '../../contract/clock.js'
 import type { ServerAddress } from '../../contract/driver.js'
@@ -65,7 +66,7 @@ export function firstAddressOf(target: EtcdTarget): ServerAddress | undefined {
 }
 
 export function readTarget(target: EtcdTarget): Address {
-  if (isNamespace(target)) return { options: target.options, prefix: target.prefix.toString() }
+  if (isNamespace(target)) return { options: target.options, prefix: prefixOf(target) }
   if (typeof target === 'string' || target instanceof URL) {
     const text = unwrapped(target)
     if (storeOf(text) === 'etcd' && !/^\w+:\d/.test(text)) return namingComment(text, readUrl)
@@ -138,6 +139,14 @@ function addressOf(scheme: string, { host, port }: Host): string {
 interface OpenNamespace {
   readonly prefix: Buffer
   readonly options: IOptions
+}
+
+/** Keys are text, so two namespaces that differ only in invalid bytes would share their queues. */
+function prefixOf({ prefix }: OpenNamespace): string {
+  if (isUtf8(prefix)) return prefix.toString()
+  throw badTarget(
+    'has a namespace that is not UTF-8. To keep its stored queues, pass client.namespace(bytes.toString())',
+  )
 }
 
 /** Checks the fields, not the class: the caller may have another copy of the package. */

@@ -65,14 +65,13 @@ describe('a prefix', () => {
     expect(await rig.queue(etcdBackend(client.namespace('space/')), {}, 'q').tryTake()).toBe('x')
   })
 
-  it('from a namespace that is no text causes a warning', async () => {
+  it('is refused from a namespace that is no text, and the cure reaches the keys that such a namespace has stored', async () => {
     const client = new Etcd3({ hosts: server.url })
     onTestFinished(() => client.close())
-    const warnings: unknown[] = []
-    await rig
-      .queue(etcdBackend(client.namespace(Buffer.of(255))), { onWarning: (warning) => warnings.push(warning) })
-      .size()
-    expect(warnings).toMatchObject([{ code: 'MILLRACE_BINARY_NAMESPACE' }])
+    const bytes = Buffer.of(255)
+    await rig.queue(rig.backend(server.url, { prefix: '\uFFFD' }), {}, 'q').enqueue('x')
+    expect(() => etcdBackend(client.namespace(bytes))).toThrow('client.namespace(bytes.toString())')
+    expect(await rig.queue(etcdBackend(client.namespace(bytes.toString())), {}, 'q').tryTake()).toBe('x')
   })
 })
 

@@ -39,6 +39,33 @@ async function billing({ flow, deploy, forgetRuns }: World, work: (run: Run, inp
   return { bills, stop, end, approve: () => bills.send('r', 'approval', true) }
 }
 
+/** Stores the approval of the first wait, as a `send` does that has read the run before that wait's timeout. */
+async function storeApproval({ backend }: World, workflow: string, more = {}): Promise<void> {
+  const driver = backend.open(`@workflow/${workflow}`, { close: async () => {} })
+  const value = { name: 'approval', state: 'done', result: true, ...more } as const
+  await driver.enqueue([messageForRun('r', sentIds('r', 'approval')[1], value)], { session: 'old', seq: 1, floor: 1 })
+  await driver.close()
+}
+
+it.each([
+  ['keep', [9_000]],
+  ['refuse', []],
+] as const)('a late approval blocks a run whose next wait is open already, until a deploy says %s', (rule, paid) =>
+  inVirtualTime(async (world) => {
+    const twice = (whenLate: Rule) => async (run: Run) => {
+      await run.waitFor('approval', { timeoutMs: 1_000 }).catch(() => {})
+      return (await run.waitFor('approval', { timeoutMs: 60_000, whenLate }).catch(() => false)) ? [9_000] : []
+    }
+    const { bills, stop, end } = await billing(world, twice(undefined))
+    await untilStep(bills, 'approval#2')
+    await storeApproval(world, bills.name, { needsRule: true })
+    await wait(1_000).then(stop)
+    expect(await bills.status('r')).toMatchObject({ blocked: { error: expect.stringContaining('whenLate') } })
+    world.deploy(bills, twice(rule))
+    expect((await end()).paid).toEqual(paid)
+  }),
+)
+
 describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
   it.each([
     ['refuse', 'finished', [], []],
@@ -66,15 +93,12 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
     }),
   )
 
-  it('goes to the next wait, with a warning, if 0.15.0 has sent it', { tags: 'slow' }, () =>
+  it('goes to the next wait if 0.15.0 has sent it', { tags: 'slow' }, () =>
     inVirtualTime(async (world) => {
       const { bills, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book')
-      const driver = world.backend.open(`@workflow/${bills.name}`, { close: async () => {} })
-      const message = messageForRun('r', sentIds('r', 'approval')[1], { name: 'approval', state: 'done', result: true })
-      await driver.enqueue([message], { session: 'old', seq: 1, floor: 1 })
-      await driver.close()
-      expect(await end()).toEqual({ paid: [9_000], warnings: ['MILLRACE_VALUE_LATE'] })
+      await storeApproval(world, bills.name)
+      expect(await end()).toEqual({ paid: [9_000], warnings: [] })
     }),
   )
 

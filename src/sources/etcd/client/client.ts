@@ -87,11 +87,6 @@ export class EtcdClient {
     this.#prefix = prefix
   }
 
-  /** The prefix was made from bytes that are no UTF-8. */
-  get hasGarbledPrefix(): boolean {
-    return this.#prefix.includes('\uFFFD')
-  }
-
   /** Whether a call that repeats an unanswered one must wait. */
   get holdsRepeats(): boolean {
     return this.#cluster.silence.holdsRepeats

@@ -8,7 +8,7 @@ import { dashboard, messageEvents, runEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 const [CARD, PASSWORD] = ['card4242', 'hunter2']
 const flip = (bytes) => Uint8Array.from(bytes, (byte) => byte ^ 0xaa)
@@ -122,4 +122,13 @@ it('a process without the codec of a workflow starts no run, unless it names jso
   await expect(bare.start(CARD)).rejects.toMatchObject({ name: 'SettingsConflictError' })
   await bare.close()
   expect(await new Workflow('order', { backend, codec: json() }).start(CARD)).toMatchObject({ status: 'enqueued' })
+})
+
+it('a workflow that an earlier release has stored takes the name of its codec without a warning', async () => {
+  const [backend, warn] = [memoryBackend(), vi.fn()]
+  // An earlier release stored no name, as a process without a codec does today.
+  await new Workflow('order', { backend }).start('old')
+  await new Workflow('order', { backend, codec, onWarning: warn }).start(CARD)
+  expect(warn).not.toHaveBeenCalled()
+  await expect(new Workflow('order', { backend }).start(CARD)).rejects.toMatchObject({ name: 'SettingsConflictError' })
 })

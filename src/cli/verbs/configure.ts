@@ -13,7 +13,7 @@ import { exactOperand, milliseconds, wholeNumber } from '../values.js'
 
 /** Commander cannot pass `null` on. */
 export const NONE = 'none'
-const OVERWRITTEN = 'A process whose options give another value overwrites it when it starts. So change your code too.'
+const LASTS = 'This stays through restarts, until a deploy changes the same setting in the code.'
 
 export type Limit = number | typeof NONE
 
@@ -94,7 +94,10 @@ interface Target {
 function settingsOf({ backend, queue }: OpenedQueue): Target {
   return {
     name: { queue: queue.name },
-    read: () => onDriver(backend, queue.name, (driver) => driver.settings({})),
+    async read() {
+      const { overrides: _, ...settings } = await onDriver(backend, queue.name, (driver) => driver.settings({}))
+      return settings
+    },
     change: (changes) => queue.configure(changes as SettingChanges<unknown>),
     lossBy: (changes) => lossOfLetters(queue, changes as SettingChanges<unknown>),
   }
@@ -140,7 +143,7 @@ async function configure(target: Target, json: string | undefined, options: Conf
       return [name, value, isLifted ? 'was set' : was === value ? '' : `was ${was}`]
     })
     const isChanged = rows.some(([, , change]) => change)
-    return table(['SETTING', 'VALUE', ''], rows) + (isChanged ? `\n\n${OVERWRITTEN}` : '')
+    return table(['SETTING', 'VALUE', ''], rows) + (isChanged ? `\n\n${LASTS}` : '')
   })
 }
 

@@ -20,7 +20,7 @@ import { decodeToken } from './wire.js'
 interface Action extends Signature {
   /** The request counts towards `maxWaiters`. */
   readonly waits?: boolean
-  /** The request claims messages. So it makes its group if that is new, and HEAD may not stand for it. */
+  /** The request claims messages. So it may make an ephemeral group, and HEAD may not stand for it. */
   readonly consumes?: boolean
   /** For a batch: how many messages the request can move. */
   readonly countOf?: (args: never) => number

@@ -32,7 +32,7 @@ export interface HttpAccess {
   /** The decoded name from the path. There may be no such queue or topic. */
   readonly queue: string
   readonly action: HttpAction
-  /** The group of a topic, from the query. `receive` and `stream` create it if it is new. */
+  /** The group of a topic, from the query. `receive` and `stream` create a new group only if the topic is `ephemeral`. */
   readonly group: string | undefined
 }
 

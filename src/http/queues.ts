@@ -81,13 +81,18 @@ export class GroupFinder {
   /** Each new queue object costs requests to the store. */
   readonly #groups = new WeakMap<Topic, Map<string, Queue>>()
 
-  /** Makes a new group only with `makes`. Otherwise a mistyped name in a read would collect messages for ever. */
-  async find(topic: Topic, name: string, makes: boolean): Promise<Queue> {
-    // Reads the store each time, because another process may have removed the group.
-    if (!makes && !(await hasGroup(topic, name)))
-      throw new Refusal('NOT_FOUND', `topic ${describeValue(topic.name)} has no such group`)
+  /**
+   * Makes a new group only for a consumer of an ephemeral topic. Any other group that a client has invented or mistyped would
+   * collect messages for ever.
+   */
+  async find(topic: Topic, name: string, consumes: boolean): Promise<Queue> {
     const groups = this.#groups.get(topic) ?? new Map<string, Queue>()
     this.#groups.set(topic, groups)
+    // Reads the store each time, because another process may have removed the group.
+    if (!(consumes && (await isEphemeral(topic))) && !(await hasGroup(topic, name))) {
+      const cure = consumes ? '. Create it with topic.group(), or make the topic ephemeral' : ''
+      throw new Refusal('NOT_FOUND', `topic ${describeValue(topic.name)} has no such group${cure}`)
+    }
     const kept = groups.get(name)
     if (kept && !insideOf(kept).isClosed) return kept
     const queue = await topic.group(name)
@@ -95,6 +100,13 @@ export class GroupFinder {
     if (groups.size > MAX_KEPT_GROUPS) groups.delete(oldest)
     return queue
   }
+}
+
+/** The dashboard opens a topic without its options. This read does not make the topic in the store. */
+async function isEphemeral(topic: Topic): Promise<boolean> {
+  const open = insideOf(topic)
+  if (open.isEphemeral || open.isReady) return open.isEphemeral
+  return Boolean((await open.request((driver) => driver.settings({}))).ephemeral)
 }
 
 async function hasGroup(topic: Topic, name: string): Promise<boolean> {

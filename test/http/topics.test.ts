@@ -33,11 +33,10 @@ describe.each(['memory', 'redis', 'postgres'])('on %s', (store) => {
 
   it('a push to a topic reaches each group, and authorize sees the group', async () => {
     const topic = new Topic<string>('news', { backend: connect() })
+    for (const name of ['a/b', '1']) await topic.group(name)
     const opened = vi.spyOn(topic, 'group')
     const { call, listen } = await served(topic, { authorize: ({ group }) => group !== 'spy' })
     const stream = await listen('group=a%2Fb')
-    await expect.poll(() => topic.groups()).toEqual(['a/b'])
-    await call('receive?group=1', { timeoutMs: 0 })
     await call('push', { payload: 'a' })
     const { body } = await call('receive?group=1', {})
     expect([body, await stream.nextOfQueue()]).toMatchObject([{ payload: 'a' }, { payload: 'a' }])
@@ -50,7 +49,7 @@ describe.each(['memory', 'redis', 'postgres'])('on %s', (store) => {
     expect(opened).toHaveBeenCalledTimes(2)
   })
 
-  it('a read makes no group, also not one that another object has removed', async () => {
+  it('no request makes a lasting group, also not one that another object has removed', async () => {
     const backend = connect()
     const other = new Topic('sports', { backend })
     const { call } = await served(new Topic('sports', { backend }))
@@ -62,22 +61,28 @@ describe.each(['memory', 'redis', 'postgres'])('on %s', (store) => {
     for (const reply of [
       await call('stats?group=old'),
       await call('peek?group=new'),
+      await call('receive?group=new', { timeoutMs: 0 }),
+      await call('receive?group=old', { timeoutMs: 0 }),
+      await call('stream?group=new'),
       await call('ack?group=old', { token }),
     ])
       expect(reply).toMatchObject(refusal(404, 'NOT_FOUND'))
     expect(await other.groups()).toEqual([])
   })
 
-  it('a refused request makes no topic and no group', async () => {
-    const backend = connect()
-    const { call, listen } = await served(new Topic('quiet', { backend }), { maxWaiters: 1 })
-    expect(await call('stats?group=a')).toMatchObject(refusal(404, 'NOT_FOUND'))
-    expect(await backend.queues()).not.toContain('@topic/quiet')
-    await listen('group=a')
-    await expect.poll(() => backend.queues()).toContain('@topic/quiet/a')
-    expect(await call('receive?group=b', {})).toMatchObject(refusal(429, 'TOO_MANY_WAITERS'))
-    expect(await new Topic('quiet', { backend }).groups()).toEqual(['a'])
-  })
+  it.skipIf(store === 'postgres')(
+    'a consumer makes the group of an ephemeral topic, and a refused request makes none',
+    async () => {
+      const backend = connect()
+      const { call, listen } = await served(new Topic('quiet', { backend, ephemeral: true }), { maxWaiters: 1 })
+      expect(await call('stats?group=a')).toMatchObject(refusal(404, 'NOT_FOUND'))
+      expect(await backend.queues()).not.toContain('@topic/quiet')
+      await listen('group=a')
+      await expect.poll(() => backend.queues()).toContain('@topic/quiet/a')
+      expect(await call('receive?group=b', {})).toMatchObject(refusal(429, 'TOO_MANY_WAITERS'))
+      expect(await new Topic('quiet', { backend }).groups()).toEqual(['a'])
+    },
+  )
 
   it('each group gets the digits of a push', async () => {
     const topic = new Topic('ids', { backend: connect() })

@@ -5,6 +5,7 @@ import { bytes, type Middleware, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { describe, expect, it, vi } from 'vitest'
+import { onDriver } from '../../../src/diagnosis/open.js'
 import { onFakeClock } from '../../support/fake-clock.js'
 import { refusal } from '../../support/http/client.js'
 import { opened } from '../../support/http/mounted/mounts.js'
@@ -30,8 +31,11 @@ describe.each([
     expect(await backend.queues()).toEqual(before)
   })
 
-  it('a push and a receive create a queue, a topic and a group', async () => {
-    const { call } = opened({ backend: backendOf() })
+  it('a push and a receive create a queue, but no lasting group', async () => {
+    const { call, backend } = opened({ backend: backendOf() })
+    expect(await call('/queues/news/receive?group=mail', { timeoutMs: 0 })).toMatchObject(NOT_FOUND)
+    expect(await backend.queues()).toEqual([])
+    await new Topic('news', { backend }).group('mail')
     expect((await call('/queues/orders/receive', { timeoutMs: 0 })).status).toBe(204)
     expect((await call('/queues/news/receive?group=mail', { timeoutMs: 0 })).status).toBe(204)
     for (const name of ['orders', 'mails', 'news', '%40topic%2Fnews'])
@@ -42,6 +46,14 @@ describe.each([
     expect(await call('/queues/news/pause?group=mail', {})).toMatchObject({ status: 200 })
     expect(await call(`${GROUP}/stats`)).toMatchObject({ body: { paused: true } })
   })
+})
+
+it('a receive creates a group of a topic that the store has as ephemeral', async () => {
+  const { call, backend } = opened()
+  await new Topic('news', { backend, ephemeral: true }).publish(0)
+  expect((await call('/queues/news/receive?group=mail', { timeoutMs: 0 })).status).toBe(204)
+  const { ephemeral } = await onDriver(backend, '@topic/news/mail', (driver) => driver.settings({}))
+  expect(ephemeral).toEqual({ idleMs: 300_000 })
 })
 
 it('a forgotten or a needless group creates no namesake', async () => {
@@ -104,8 +116,8 @@ it('a push passes the middleware, to a queue and to a topic', async () => {
   const stamp: Middleware = {
     enqueue: ({ queue, entries }, next) => next(entries.map((entry) => ({ ...entry, headers: { queue } }))),
   }
-  const { call, send } = opened({ middleware: [stamp] })
-  await call(`${GROUP}/receive`, { timeoutMs: 0 })
+  const { backend, send } = opened({ middleware: [stamp] })
+  await new Topic('news', { backend }).group('mail')
   for (const name of ['orders', 'news'])
     await send(`/queues/${name}/push`, undefined, { method: 'POST', body: '{"payload":9007199254740993}' })
   for (const base of ['/queues/orders', GROUP])

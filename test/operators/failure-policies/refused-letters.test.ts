@@ -48,6 +48,20 @@ describe.each(Object.keys(TARGETS))('if the other queue is %s', (target) => {
     expect(await home.get('a')).toMatchObject({ state: 'dead', reason: expect.stringContaining('Error: no funds') })
     expect(warnings.join()).toMatch(/QueueFullError|no answer/)
   })
+
+  it('onFailure announces a dead letter only when the message has become one', async () => {
+    const backend = memoryBackend()
+    const home = queueOn(backend, { maxDeliveries: 3, onWarning() {} })
+    await home.enqueue([1], { id: 'a' })
+    const [to, nexts] = [await TARGETS[target](backend), [] as string[]]
+    const onFailure = ({ next, delayMs }) => void nexts.push(delayMs > 0 ? `${next} later` : next)
+    for (const _ of [1, 2, 3]) {
+      await consume(pipe(home.source({ until: 'empty' }), deadLetter({ to, when: () => true })), decline, { onFailure })
+      if (nexts.length < 3) await home.retry('a')
+    }
+    expect(nexts).toEqual(['retry later', 'retry later', 'dead-letter'])
+    expect(await home.get('a')).toMatchObject({ state: 'dead', attempts: 3 })
+  })
 })
 
 it('a message keeps the error of a part that setAside cannot store', async () => {

@@ -38,6 +38,15 @@ const RECIPES = {
   ),
 }
 
+/** The client of each recipe outside any transaction, which the types need not accept. */
+const OUTSIDE = {
+  pg: 'pool',
+  drizzle: 'fromDrizzle(db, sql)',
+  knex: 'fromKnex(db)',
+  kysely: 'fromKysely(db)',
+  prisma: 'fromPrisma(prisma)',
+}
+
 const node = inject('nodes')[24]
 const server = await startPostgres()
 afterAll(() => server.stop())
@@ -48,11 +57,15 @@ beforeAll(async () => {
   for (const [file, code] of Object.entries({ ...blocks, ...RECIPES })) project.write(file, code)
 })
 
-it.each(Object.keys(RECIPES))('%s commits and rolls back an enqueue and three acks with its rows', async (file) => {
-  await server.query(`CREATE DATABASE "${file}"`)
-  const stats = await project.run('env', `DATABASE_URL=${new URL(file, server.url)}`, node, 'use.js', file)
-  expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 3, ackedTotal: 3, ready: 0, claimed: 0 })
-})
+it.each(Object.keys(RECIPES))(
+  '%s commits and rolls back an enqueue and three acks, and refuses both outside',
+  async (file) => {
+    await server.query(`CREATE DATABASE "${file}"`)
+    project.write(`run-${file}`, `${RECIPES[file]}\nexport const outside = ${OUTSIDE[file.split(/\W/)[0]]}`)
+    const stats = await project.run('env', `DATABASE_URL=${new URL(file, server.url)}`, node, 'use.js', `run-${file}`)
+    expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 3, ackedTotal: 3, ready: 0, claimed: 0 })
+  },
+)
 
 it('the first example of the page on PostgreSQL stores its message', async () => {
   const [, code] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(ROOT, 'docs/manual/postgres.md'), 'utf8'))

@@ -1,11 +1,12 @@
-/** Takes a recipe of the manual through a commit and a rollback of each of its transactions: `node use.js RECIPE`. */
+/** Takes a recipe of the manual through a commit and a rollback of each of its transactions, and tries its client outside one: `node use.js RECIPE`. */
 import assert from 'node:assert/strict'
 
 const { pool, shipments } = await import('./shop.js')
-const { placeOrder, ship } = await import(`./${process.argv[2]}`)
+const { placeOrder, ship, outside } = await import(`./${process.argv[2]}`)
 const sku = `it's "$1" \\ ☃`
 
 await pool.query('CREATE TABLE orders (sku text PRIMARY KEY); CREATE TABLE parcels (sku text PRIMARY KEY)')
+await assert.rejects(shipments.enqueueWithin(outside, { sku }), /must be an open transaction/)
 await placeOrder(sku)
 await assert.rejects(placeOrder(sku))
 
@@ -19,6 +20,9 @@ const delivery = {
     return answers.find((answer) => answer !== 'settled') ?? 'settled'
   },
 }
+await assert.rejects(batch[0].ackWithin(outside), /must be an open transaction/)
+await assert.rejects(delivery.ackWithin(outside), /must be an open transaction/)
+assert.equal((await shipments.stats()).claimed, 3)
 await pool.query('INSERT INTO parcels VALUES ($1)', [sku])
 await assert.rejects(ship(delivery))
 await pool.query('DELETE FROM parcels')

@@ -6,9 +6,11 @@ import { inspect } from 'node:util'
 import { consume, deadLetter, flatMapPayload, json, mergeMap, pipe, Queue, run } from 'millrace'
 import { dashboard, messageEvents, runEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
+import { observeQueues, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { startSdk } from '../support/otel/sdk.js'
 
 const [CARD, PASSWORD] = ['card4242', 'hunter2']
 const flip = (bytes) => Uint8Array.from(bytes, (byte) => byte ^ 0xaa)
@@ -16,12 +18,13 @@ const codec = { name: 'cipher', encode: (value) => flip(json().encode(value)), d
 const fails = () => Promise.reject(new Error(`cannot call https://shop:${PASSWORD}@bank.example/pay`))
 const onWarning = () => {}
 
-it('no secret reaches the store, a warning, an event stream, a metric or a route under hidePayloads', async () => {
+it('no secret reaches the store, a warning, a trace, an event stream, a metric or a route under hidePayloads', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-secrets-'))
   const backend = sqliteBackend(join(folder, 'store.db'))
   onTestFinished(() => backend.close())
   const shown: string[] = []
-  const options = { backend, codec, onWarning: ({ message }) => shown.push(message) }
+  const sdk = startSdk()
+  const options = { backend, codec, middleware: [openTelemetry()], onWarning: ({ message }) => shown.push(message) }
   const open = (name) => new Queue(name, { ...options, maxDeliveries: 2, history: {} })
   const [orders, refused, rows] = [open('orders'), open('refused'), open('rows')]
   const once = { until: 'idle' }
@@ -61,14 +64,33 @@ it('no secret reaches the store, a warning, an event stream, a metric or a route
   const page = dashboard({ backend, authorize: () => true, hidePayloads: true })
   onTestFinished(() => page.close())
   const paths = ['done', 'dead', 'routed'].map((id) => `queues/orders/message?id=${id}`)
-  for (const path of [...paths, 'queues/orders/messages?state=dead', 'workflows/order/run?id=r', 'metrics']) {
+  const ofQueues = ['orders', 'refused', 'rows'].flatMap((queue) =>
+    ['messages?state=ready', 'messages?state=dead', 'messages?state=finished', 'dead-groups', 'history'].map(
+      (route) => `queues/${queue}/${route}`,
+    ),
+  )
+  const ofRuns = ['run?id=r', 'runs', 'failed-groups'].map((route) => `workflows/order/${route}`)
+  for (const path of [...paths, ...ofQueues, ...ofRuns, 'queues', 'metrics']) {
     const response = await page.fetch(new Request(`http://localhost/${path}`))
     expect([path, response.status]).toEqual([path, 200])
     shown.push(await response.text())
   }
   const request = new Request('http://localhost/')
-  shown.push(await (await messageEvents(orders, 'dead', request)).text())
-  expect(await (await runEvents(flow, 'r', request)).text()).not.toContain(PASSWORD)
+  for (const id of ['dead', 'routed', 'split']) shown.push(await (await messageEvents(orders, id, request)).text())
+  // The job of these two streams is to give a result to its owner.
+  for (const response of [await messageEvents(orders, 'done', request), await runEvents(flow, 'r', request)])
+    expect(await response.text()).not.toContain(PASSWORD)
+
+  const observer = observeQueues(backend)
+  onTestFinished(() => observer.stop())
+  const spans = sdk
+    .all()
+    .map(({ name, attributes, events, links, status }) => ({ name, attributes, events, links, status }))
+  const [traces, metrics] = [JSON.stringify(spans), JSON.stringify(await sdk.collect())]
+  expect([traces, metrics, shown.join()]).toEqual(
+    ['shop:PASSWORD@', 'messaging.process.duration', 'shop:PASSWORD@'].map((text) => expect.stringContaining(text)),
+  )
+  shown.push(traces, metrics)
 
   const stored = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'latin1'))
   expect(stored.join()).toContain('shop:PASSWORD@')

@@ -20,6 +20,8 @@ export interface Message {
   readonly sentAt: number
   /** The name of the error of its enqueue. */
   refusal?: string
+  /** When `'dropOldest'` has dropped it. */
+  droppedAt?: number
   readonly calls: Call[]
 }
 

@@ -14,6 +14,21 @@ export function assertLength(limit: number, { samples }: Facts): void {
   assertAtMost(limit, samples.map(lengthOf), 'messages were stored')
 }
 
+/**
+ * Whether the store has dropped a message that it had never handed out, and only after each older message had left the ready ones.
+ * An older message that returns from a retry arrives anew, and so stands behind this one.
+ */
+export function wasLongestReady(message: Message, { messages, grants }: Facts): boolean {
+  const { id, droppedAt = Number.NaN } = message
+  const claimedAt = (of: string) => [...grants.values()].find((grant) => grant.id === of)?.claimedAt
+  const older = messages.slice(0, Number(id)).filter(isStored)
+  const hasFailedOlder = older.some(({ calls }) =>
+    calls.some((call) => !call.hasSucceeded && call.endedAt <= droppedAt),
+  )
+  const haveLeft = older.every((each) => Number(claimedAt(each.id) ?? each.droppedAt) <= droppedAt)
+  return claimedAt(id) === undefined && hasFailedOlder && haveLeft
+}
+
 export function assertLengthOfKeys(limit: number, { messages }: Facts): void {
   for (const all of byKey(messages.filter(isStored))) {
     const lengthAt = (at: number) => all.filter((each) => Number(each.calls[0]?.enqueuedAt) <= at && at < endOf(each))

@@ -3,6 +3,7 @@
  * Further messages trickle in until the work should be back to normal.
  */
 import { type Backend, type Delivery, Queue, type QueueStats } from 'millrace'
+import type { QueueDriver } from 'millrace/driver'
 import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import type { Violation } from '../../workload/checker/check.js'
@@ -146,6 +147,16 @@ export class Play implements Facts {
     return { link, queue: new Queue('jobs', { maxDeliveries: 5, ...this.row.options, backend: link, onWarning() {} }) }
   }
 
+  #watchDrops(driver: QueueDriver): void {
+    const { enqueue } = driver
+    driver.enqueue = async (batch, token) => {
+      const [ready, statuses] = await Promise.all([driver.list('ready', { limit: 1_000 }), enqueue(batch, token)])
+      for (const { id } of [...ready.items, ...batch])
+        if ((await driver.explain(id)).state === 'unknown') this.messages[Number(id)].droppedAt ??= world.now
+      return statuses
+    }
+  }
+
   /** Records the claims and the counts at the store itself, where no latency blurs them. */
   #watch(store: Backend): Backend {
     const open = store.open.bind(store)
@@ -154,6 +165,7 @@ export class Play implements Facts {
       const { claim, enqueue } = driver
       const sample = async () => void this.samples.push(await driver.stats())
       driver.enqueue = (...args) => enqueue.apply(driver, args).finally(sample)
+      if (this.row.options.limits?.whenFull === 'dropOldest') this.#watchDrops(driver)
       driver.claim = async (request) => {
         const reply = await claim.call(driver, request)
         for (const { fence, id, priority, enqueuedAt } of reply.claims)

@@ -82,7 +82,7 @@ export const SETTINGS: Record<Setting, Row> = {
     meaning(facts) {
       check.assertLength(100, facts)
       const newest = facts.messages.slice(-50).filter(({ refusal }) => !refusal)
-      const dropped = newest.filter((each) => !isDone(each))
+      const dropped = newest.filter((each) => !isDone(each) && !check.wasLongestReady(each, facts))
       check.assertNone(dropped, 'of the newest messages were dropped')
     },
   },

@@ -7,6 +7,7 @@ import { onBackend } from './store.js'
 import { addConfigure } from './verbs/configure.js'
 import { addCopy } from './verbs/copy.js'
 import { addDead } from './verbs/dead.js'
+import { addDelete } from './verbs/delete.js'
 import { addEnqueue } from './verbs/enqueue.js'
 import { addKeyLimits } from './verbs/key-limits.js'
 import { addLimit } from './verbs/limit.js'
@@ -44,6 +45,7 @@ const VERBS = [
   addRuns,
   addTimeline,
   addFailed,
+  addDelete,
   addSendAndPost,
   addSchedules,
   addCopy,

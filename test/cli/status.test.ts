@@ -5,6 +5,7 @@ import { millrace, openStore, paste } from '../support/cli/in-process.js'
 import { failKeys } from '../support/diagnosis/failing-keys.js'
 import { outage, shop } from '../support/diagnosis/shop.js'
 import { upTo } from '../support/pipelines.js'
+import { until } from '../support/wait.js'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', {
   tags: 'slow',
@@ -76,6 +77,18 @@ it('groups failed runs by error, and retries one group after a yes', { tags: 'sl
   expect((await paste(out, '--yes')).out).toMatch(/\nRetrying 2 runs\.\n$/)
   const ends = await Promise.all(['a1', 'a2', 'b'].map((id) => mail.outcome(id)))
   expect(ends.map(({ state }) => state)).toEqual(['done', 'done', 'failed'])
+})
+
+it('deletes an ended run after a yes, and no open one', { tags: 'slow' }, async () => {
+  const { url, backend } = await openStore()
+  const { mail } = await outage(backend, { a: 'down' })
+  const remove = (...words: string[]) => millrace('delete', url, 'mail', ...words)
+  expect(await remove('a')).toMatchObject({ code: 1, err: expect.stringContaining('--yes to delete the failed run a') })
+  expect(await remove('a', '--yes')).toMatchObject({ code: 0, out: expect.stringContaining('will be deleted') })
+  await until('a worker has deleted the run', async () => !(await mail.status('a')))
+  expect(await remove('a')).toMatchObject({ code: 1, out: 'Run a is unknown.\n' })
+  await mail.start(null, { id: 'later', delayMs: 3_600_000 })
+  expect(await remove('later', '--yes')).toMatchObject({ code: 1, out: expect.stringContaining('has not ended') })
 })
 
 it('lists the newest runs of all workflows, or those whose id begins with a text', { tags: 'slow' }, async () => {

@@ -19,7 +19,7 @@ const CHANGES = [
   ...['push', 'receive', 'stream', 'ack', 'fail', 'release', 'extend', 'pause', 'resume', 'cancel', 'retry'],
   ...['requeue-dead', 'purge-dead', 'purge-key', 'cancel-run', 'retry-step', 'retry-runs', 'send', 'run-now'],
   ...['pause-schedule', 'resume-schedule', 'retry-run', 'post', 'rerun', 'remove', 'remove-workflow'],
-  ...['pause-workflow', 'resume-workflow', 'run-retries', 'give-up-retries'],
+  ...['pause-workflow', 'resume-workflow', 'run-retries', 'give-up-retries', 'delete-run'],
 ]
 
 function recording() {

@@ -1,0 +1,40 @@
+import type { Command } from 'commander'
+import { shellWord } from '../../contract/safe-text.js'
+import { onWorkflow } from '../../diagnosis/open.js'
+import type { Workflow } from '../../workflow/index.js'
+import { verb, YES } from '../arguments.js'
+import { mayGoOn } from '../confirm.js'
+import { type OutputOptions, print } from '../output.js'
+import { onBackend } from '../store.js'
+import { workflowNamed } from './runs.js'
+
+const DELETED = {
+  deleting: 'will be deleted by a worker of the workflow.',
+  open: 'has not ended, and stays. Cancel it first.',
+  unknown: 'is unknown.',
+}
+
+export function addDelete(program: Command): void {
+  verb(program, 'delete', 'delete a run that has ended, with its history')
+    .argument('<workflow>')
+    .argument('<id>', 'the run')
+    .option(...YES)
+    .action((url, given, id, options) =>
+      onBackend(url, async (backend) =>
+        onWorkflow(backend, await workflowNamed(backend, given), (workflow) => deleteRun(workflow, id, options)),
+      ),
+    )
+}
+
+async function deleteRun(
+  workflow: Workflow,
+  id: string,
+  options: OutputOptions & { readonly yes?: true },
+): Promise<void> {
+  const status = await workflow.status(id)
+  const undos = status?.undoFailed.length ? ', whose failed undos can then never run' : ''
+  if (status?.end && !(await mayGoOn(`delete the ${status.state} run ${shellWord(id)}${undos}`, options))) return
+  const state = status?.end ? await workflow.delete(id) : status ? 'open' : 'unknown'
+  print({ id, state }, options, () => `Run ${shellWord(id)} ${DELETED[state]}`)
+  if (state !== 'deleting') process.exitCode = 1
+}

@@ -8,4 +8,6 @@ export interface StoreSpace {
   readonly freeBytes: number
   /** The size of the store's own data. On a disk, other files take space too. */
   readonly usedBytes: number
+  /** Present if a crash of the server would lose messages. Says how to prevent that: `'Set appendonly yes.'` */
+  readonly howToPersist?: string
 }

@@ -7,6 +7,7 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
 import { storeNearlyFull } from '../../src/diagnosis/rules/space.js'
+import { diagnoseStore } from '../../src/diagnosis/store/findings.js'
 import { millrace, openStore } from '../support/cli/in-process.js'
 import { operatorOf } from '../support/http/routes/operator.js'
 import { queueOn } from '../support/queues.js'
@@ -126,3 +127,18 @@ it.each([
   const space = { limit: 'its disk', remedy: '', maxBytes: 1_000 * GB, usedBytes: used * GB, freeBytes: free * GB }
   expect(storeNearlyFull(space, [])?.severity).toBe(severity)
 })
+
+it.each([
+  ['on another host', false, 'cache.internal', [{ code: 'not-durable', severity: 'note', isOfStore: true }]],
+  ['on this host', false, undefined, []],
+  ['with appendonly', true, 'cache.internal', []],
+])(
+  'a Redis %s gets a note only if a crash would lose the data of production',
+  async (_, appendOnly, address, findings) => {
+    const server = await startRedis({ appendOnly })
+    const backend = closedAfterTest(redisBackend(server.url), server)
+    // Only the diagnosis reads this field. The connection still goes to the server of the test.
+    if (address) Object.assign(backend, { server: { address } })
+    expect(await diagnoseStore(backend)).toMatchObject(findings)
+  },
+)

@@ -16,6 +16,7 @@ export const FINDINGS: Record<AnyFinding['code'], string> = {
   paused: 'Paused',
   limited: 'Limited',
   'nearly-full': 'Nearly full',
+  'not-durable': 'Not durable',
   waiting: 'Waiting',
 }
 

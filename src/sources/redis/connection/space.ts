@@ -1,5 +1,5 @@
 /**
- * Reads how near the server is to the end of its memory.
+ * Reads how near the server is to the end of its memory, and whether its data outlasts a crash.
  */
 import type { StoreSpace } from '../../../contract/space.js'
 import type { RedisClient } from '../client.js'
@@ -7,7 +7,7 @@ import type { RedisClient } from '../client.js'
 /** In a cluster, the space of the fullest master. */
 export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {
   const servers = client.nodes?.('master') ?? [client]
-  const infos = await Promise.all(servers.map((server) => server.callBuffer('INFO', 'memory')))
+  const infos = await Promise.all(servers.map((server) => server.callBuffer('INFO')))
   const spaces = infos.flatMap((info) => spaceIn(String(info)) ?? [])
   return spaces.sort((one, other) => one.freeBytes / one.maxBytes - other.freeBytes / other.maxBytes)[0]
 }
@@ -19,5 +19,8 @@ function spaceIn(info: string): StoreSpace | undefined {
   const { maxBytes, ...words } = field('maxmemory')
     ? { maxBytes: field('maxmemory'), limit: 'maxmemory', remedy: 'raise maxmemory' }
     : { maxBytes: field('total_system_memory'), limit: 'the memory of its host', remedy: 'add memory' }
-  return maxBytes > 0 ? { ...words, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes } : undefined
+  // A hosted Redis often has no log, and relies on a replica instead.
+  const isVolatile = /^aof_enabled:0/m.test(info) && field('connected_slaves') === 0
+  const persistence = isVolatile && { howToPersist: 'Set appendonly yes in Redis, or give it a replica.' }
+  return maxBytes > 0 ? { ...words, ...persistence, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes } : undefined
 }

@@ -38,6 +38,17 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * - `BackendError` if the server refuses, for example a wrong password, or a new message when its space is used up
  * - `StoreVersionError` if the queue has a later format, or an older one that `millrace/upgrade` has to convert
  *
+ * A role for single queues needs `readwrite` on `millrace/<name>/`, with the name percent-encoded, and on
+ * `millrace/%40flow-reports%2F<name>/` for the reports of `runWorker`. Shared limits need `millrace/%40topic%2F/`, and listing the queues
+ * needs `read` on `millrace/`.
+ *
+ * A change of `ageing` rewrites up to 500 ready messages, and rejects with a `LimitError` if they have more than about 1.4 MB. In a
+ * longer queue, only new messages get the new values. If more than 500 keys are in use, a key that is held back gets a higher limit or
+ * rate only at its next enqueue or settlement, or when the old rate lets it continue.
+ *
+ * Claims share a lease, so a new claim may get up to a second less than `leaseMs`. Keys lower the throughput, because a claim reads the
+ * open keys, and then their records.
+ *
  * @example
  * const backend = etcdBackend({ hosts: ['http://10.0.0.1:2379', 'http://10.0.0.2:2379', 'http://10.0.0.3:2379'] })
  * await using orders = new Queue<Order>('orders', { backend })

@@ -15,6 +15,8 @@ export const MAX_TXN_BYTES = 1_450_000
 export interface PendingOperation {
   readonly operation: Operation<unknown>
   readonly caller: Caller | undefined
+  /** Only a claim has this: see `ClaimRequest`. */
+  readonly isOutgrown: (() => boolean) | undefined
   readonly resolve: (value: never) => void
   readonly reject: (error: unknown) => void
 }

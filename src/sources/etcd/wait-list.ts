@@ -51,6 +51,7 @@ export class WaitList {
   #streak = { conflicts: 0, endsAt: 0 }
   /** The running wait for our turn. */
   #wait: { readonly end: () => void; readonly ms: number; timer: Timer } | undefined
+  #turn: Promise<void> | undefined
 
   constructor(
     keys: Keys,
@@ -131,6 +132,8 @@ export class WaitList {
   /** This process leaves the wait list. */
   forgetEntries(): void {
     this.update([], true)
+    this.#wait?.timer.stop()
+    this.#wait?.end()
   }
 
   /** The watch shows that a process has changed its entry, so it has written. */
@@ -146,15 +149,25 @@ export class WaitList {
     else wait.timer = this.clock.after(wait.ms, wait.end)
   }
 
-  /** Fulfils when all processes ahead have written, or when the wait list has stood still for longer than any of them needs. */
-  async awaitTurn(): Promise<void> {
+  /**
+   * Fulfils when all processes ahead have written, or when the wait list has stood still for longer than any of them needs.
+   * The value says whether this process had to wait.
+   */
+  async awaitTurn(): Promise<boolean> {
     this.#changed.clear()
-    if (this.#ahead.length === 0 || !this.isWatched) return
+    if (this.#ahead.length === 0 || !this.isWatched) return false
+    this.#turn ??= this.#waitForOthers()
+    await this.#turn
+    return true
+  }
+
+  async #waitForOthers(): Promise<void> {
     const ms = Math.max(this.#waitMs, ...this.#ahead.map(({ value }) => Number(value)))
     await new Promise<void>((end) => {
       this.#wait = { end, ms, timer: this.clock.after(ms, end) }
     })
     this.#wait = undefined
+    this.#turn = undefined
     this.#overdue = this.#ahead[0]?.key
     this.#ahead = []
   }

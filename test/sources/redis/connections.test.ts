@@ -53,7 +53,7 @@ it('forty idle queues with their workers, and twenty schedules, need two connect
 })
 
 describe('the connection for hints', () => {
-  /** Fulfils when a call has listened to the hints of a queue, and has ended. */
+  /** Fulfils a second after the end of a call that has listened to the hints of a queue. */
   async function afterOneCall() {
     const rig = freshRig()
     const proxy = await rig.use(startProxy(server.port))
@@ -66,6 +66,8 @@ describe('the connection for hints', () => {
       await until('it subscribes', () => proxy.count(named('subscribe')) === 2)
       await producer.enqueue('a')
       expect(await (await receiving).ack()).toBe('settled')
+      await until('its channels linger', () => clock.delays.includes(1_000))
+      clock.advance(1_000)
       await until('it unsubscribes', () => proxy.count(named('unsubscribe')) === 2)
     }
     await receiveLateMessage()
@@ -88,11 +90,11 @@ describe('the connection for hints', () => {
 
   it('wakes the next call, and stays open while that call waits', async () => {
     const { proxy, clock, queue, receiveLateMessage } = await afterOneCall()
-    clock.advance(4_999)
+    clock.advance(2_999)
     await receiveLateMessage()
     const receiving = queue.receive()
     await queue.stats()
-    expect(clock.delays).not.toContain(10_000)
+    expect(clock.delays).not.toContain(9_000)
     await queue.enqueue('b')
     expect(await receiving).toMatchObject({ payload: 'b' })
     expect(Math.max(...proxy.commands.map(({ connection }) => connection))).toBe(2)
@@ -100,8 +102,8 @@ describe('the connection for hints', () => {
 
   it('closes 10 s after the last call, and the next call connects again', async () => {
     const { proxy, clock, receiveLateMessage } = await afterOneCall()
-    expect([proxy.connections, clock.delays.at(-1)]).toEqual([2, 10_000])
-    clock.advance(10_000)
+    expect([proxy.connections, clock.delays.at(-1)]).toEqual([2, 9_000])
+    clock.advance(9_000)
     await until('only the connection for calls stays', () => proxy.connections === 1)
     await receiveLateMessage()
   })
@@ -109,7 +111,7 @@ describe('the connection for hints', () => {
   it('is made anew by the next call, if it was lost in between', async () => {
     const { proxy, clock, receiveLateMessage } = await afterOneCall()
     await server.command('CLIENT', 'KILL', 'TYPE', 'normal')
-    await until('both connections have ended', () => proxy.connections === 0 && !clock.delays.includes(5_000))
+    await until('both connections have ended', () => proxy.connections === 0 && !clock.delays.includes(4_000))
     await receiveLateMessage()
   })
 })

@@ -186,6 +186,7 @@ describe('the keys on the server', () => {
     await (await queue.tryReceive())?.deadLetter('bad')
     await queue.tryReceive()
     await queue.purge({ state: ['ready', 'delayed', 'claimed', 'dead'] })
+    await queue.close({ graceMs: 0 })
     await backend.close()
     expect(await allKeys(redis)).toEqual(['ended', 'messages', 'queue'].map((name) => `millrace:{q}:${name}`))
     expect(await redis.hkeys('millrace:{q}:messages')).toHaveLength(2)

@@ -33,8 +33,9 @@ export async function findRetries(database: Database, queue: string, page: Retry
 }
 
 /** Reads the messages of these retries. Leaves out those whose wait has ended since the search. */
-export function readRetries(queue: QueueStore, found: readonly FoundRetry[], limit: number): Paged<StoredMessage> {
+export function readRetries(queue: QueueStore, found: readonly FoundRetry[], page: RetryPage): Paged<StoredMessage> {
+  const { limit } = page
   const retries = found.slice(0, limit).flatMap((retry) => findRetry(queue, retry) ?? [])
   const last = found.length > limit && found[limit - 1]
-  return { ...(last && { next: `${last.dueAt}:${last.arrival}` }), ...pageOfRetries(queue, retries, limit) }
+  return { ...(last && { next: `${last.dueAt}:${last.arrival}` }), ...pageOfRetries(queue, retries, page) }
 }

@@ -10,14 +10,15 @@ import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.js'
 /** The cursor of a search begins with the instant of its start. */
 const SEARCH_CURSOR = /^(\d+)\/(.*)$/s
 
-export function listRetries({ after = '', limit, isSample }: RetryPage): ScriptOperation<Paged<StoredMessage>> {
+export function listRetries(page: RetryPage): ScriptOperation<Paged<StoredMessage>> {
+  const { after = '', limit, isSample, withoutPayloads } = page
   const [, since, position = after] = SEARCH_CURSOR.exec(after) ?? []
   const decode = (reply: Reply): Paged<StoredMessage> => {
-    const page = pageIn(reply, (item) => storedMessage(item, 'delayed'))
+    const found = pageIn(reply, (item) => storedMessage(item, 'delayed'))
     const { since } = fieldsIn(reply)
-    return since && page.next ? { ...page, next: `${numberIn(since)}/${page.next}` } : page
+    return since && found.next ? { ...found, next: `${numberIn(since)}/${found.next}` } : found
   }
-  const more = { since: since && Number(since), isSample }
+  const more = { since: since && Number(since), isSample, withoutPayloads }
   return { ...list('list_retries', { after: position, limit }, 'delayed', more), decode, messages: limit }
 }
 

@@ -2,7 +2,7 @@
  * The findings. The comment of a code says what the code means. A scene in virtual time then causes the trouble, so the
  * page quotes the sentence and the remedy that a real diagnosis gives.
  */
-import { consume, type FindingCode, Queue, type QueueOptions } from 'millrace'
+import { type Backend, consume, type FindingCode, Queue, type QueueOptions } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { type Run, Workflow } from 'millrace/workflow'
@@ -21,6 +21,7 @@ const quiet = { onWarning: () => {} }
 
 interface QueueScene {
   readonly options?: Partial<QueueOptions<null>>
+  readonly backend?: () => Backend
   readonly messages: number
   readonly isPaused?: boolean
   readonly everyMs?: number
@@ -43,6 +44,7 @@ const OF_A_QUEUE: Record<FindingCode, Scene> = {
   paused: onQueue({ messages: 12, isPaused: true }),
   limited: onQueue({ messages: 12, options: { limits: { maxClaimed: 1 } }, handler: () => pause(10_000) }),
   'nearly-full': onQueue({ messages: 95, options: { limits: { maxLength: 100 } } }),
+  'not-durable': onQueue({ messages: 1, backend: volatileBackend }),
 }
 
 const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
@@ -91,9 +93,10 @@ async function play(scene: Scene, name: string): Promise<Found> {
   return finding
 }
 
-function onQueue({ options, messages, isPaused, everyMs, handler, afterMs = 15_000 }: QueueScene): Scene {
+function onQueue(scene: QueueScene): Scene {
+  const { options, backend = memoryBackend, messages, isPaused, everyMs, handler, afterMs = 15_000 } = scene
   return async (signal) => {
-    const queue = new Queue<null>('mails', { backend: memoryBackend(), consumer: 'worker-1', ...quiet, ...options })
+    const queue = new Queue<null>('mails', { backend: backend(), consumer: 'worker-1', ...quiet, ...options })
     await queue.enqueueAll(Array.from({ length: messages }, (_, n) => ({ payload: null, id: `mail-${n + 1}` })))
     if (isPaused) await queue.pause()
     if (handler) void consume(queue.source(), handler, { signal, graceMs: 0, concurrency: 1 })
@@ -118,6 +121,13 @@ function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], scene: Workflo
     await pause(10_000)
     return diagnoseWorkflow(backend, 'checkout')
   }
+}
+
+/** Reports its space as a Redis without persistence does. */
+function volatileBackend(): Backend {
+  const howToPersist = 'Set appendonly yes in Redis, or give it a replica.'
+  const space = { limit: 'maxmemory', remedy: '', maxBytes: 1e9, freeBytes: 1e9, usedBytes: 0, howToPersist }
+  return Object.assign(memoryBackend(), { space: async () => space })
 }
 
 function fail(): Promise<never> {

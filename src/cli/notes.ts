@@ -60,9 +60,9 @@ backlog. --rate-limit takes effect within five seconds, and needs limitsFrom in
 your code.`,
   timeline: `Without --from, the page shows the open step, the failed step, or the last one.
 The table shortens long values, and --json does not.`,
-  failed: `--error needs the whole text of a group. --retry also includes the runs that
-fail while the confirmation prompt is open. It skips child runs and undone runs.
-A retried run shows as failed until a worker picks it up.`,
+  failed: `--error needs the whole text of a group. --retry skips child runs, undone runs,
+and the runs that fail while the confirmation prompt is open. A retried run
+shows as failed until a worker picks it up.`,
   'run-now': 'The slots of the schedule stay as they are.',
 }
 

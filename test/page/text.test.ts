@@ -1,6 +1,7 @@
 /** The pure parts of the page: addresses, formats, the layout of JSON, the order of the overview, and the stages of a run. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { LimitError } from '../../src/contract/errors.js'
 import type { Severity } from '../../src/contract/finding.js'
 import type { QueueSummary } from '../../src/http/dashboard/answers.js'
 import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
@@ -9,6 +10,7 @@ import { layOut } from '../../src/page/text/json.js'
 import { asShown } from '../../src/page/text/letters.js'
 import { queueTitle } from '../../src/page/text/names.js'
 import { shareOf } from '../../src/page/text/progress.js'
+import { inPlainWords } from '../../src/page/text/results.js'
 import { ownFramesOf } from '../../src/page/text/stack.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
 import { summaryOf } from '../../src/page/views/overview/summary.js'
@@ -215,4 +217,8 @@ describe('the bar of a progress', () => {
     'is absent for %s',
     (json) => expect(shareOf(json)).toBeUndefined(),
   )
+})
+
+it.each(['maxBodyBytes', 'maxPayloadBytes'] as const)('the page words the limit %s without that option', (limit) => {
+  expect(inPlainWords(new LimitError(limit, 100, 202).message)).toBe('this has 202 bytes, but the limit is 100 bytes')
 })

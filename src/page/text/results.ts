@@ -5,7 +5,7 @@ import type { Workflow } from '../../workflow/index.js'
 import { counted, size } from './format.js'
 import type { Label } from './labels.js'
 
-type ReplyOf<Verb extends 'send' | 'cancel'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
+type ReplyOf<Verb extends 'send' | 'cancel' | 'delete'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
 
 export const retried = (subject: string): Record<RetryReply, Label> => ({
   ready: [`${subject} was ready already, and waits for a worker. Nothing changed.`, 'warning'],
@@ -26,6 +26,13 @@ export const runCancelled = (subject: string): Record<ReplyOf<'cancel'> | 'block
   blocked: [`${subject} was cancelled before, and is blocked. Nothing changed.`, 'warning'],
   cancelling: [`${subject} is being cancelled. A worker stops its steps and runs its undos.`, 'good'],
   ...missing(subject),
+})
+
+export const runDeleted = (subject: string): Record<ReplyOf<'delete'> | 'changed', Label> => ({
+  deleting: [`${subject} goes as soon as a worker of its workflow has deleted it.`, 'good'],
+  open: [`${subject} is running again. Nothing changed.`, 'warning'],
+  changed: [`${subject} has run again since this page showed it. Nothing changed.`, 'warning'],
+  unknown: missing(subject).unknown,
 })
 
 export const sent = (subject: string, name: string): Record<ReplyOf<'send'>, Label> => ({

@@ -13,7 +13,7 @@ import { onServer, onSqlite } from '../../support/page/stores.js'
 const ALL_SCENES = { ...QUEUE_SCENES, ...OTHER_SCENES }
 /** Says that a request has changed something. */
 const CHANGED =
-  /"(promoted|requeued|reclaimed|enqueued|retrying|retried|sent|cancell(ed|ing))"[,}]|"(count|purged|retrying)":[1-9]/
+  /"(promoted|requeued|reclaimed|enqueued|retrying|retried|sent|deleting|cancell(ed|ing))"[,}]|"(count|purged|retrying)":[1-9]/
 
 function onMemory() {
   const backend = storeOf('memory')

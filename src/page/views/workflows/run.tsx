@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { type StepPage, timeTaken } from '../../../diagnosis/steps.js'
 import type { RunDetail } from '../../../http/dashboard/answers.js'
-import { confirmCancelRun } from '../../dialogs/confirm.js'
+import { confirmCancelRun, confirmDeleteRun } from '../../dialogs/confirm.js'
 import { Code, describeContent, Stack, Stored } from '../../parts/code.js'
 import { Action, Button } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
@@ -24,6 +24,7 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
   const args = { id, from: query['from'], limit: String(STEPS_A_PAGE) }
   const answer = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], args))
   const fresh = answer.error ? undefined : answer.steady?.status
+  const endedAt = fresh?.end && fresh.endedAt
   const trail = [
     ['Workflows', links.workflows()],
     [workflow, links.workflow(workflow)],
@@ -34,6 +35,11 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
         {(fresh?.state === 'running' || fresh?.blocked) && !fresh.end && !fresh.isCancelPending && (
           <Action icon="close" onClick={() => confirmCancelRun(workflow, id)}>
             Cancel run
+          </Action>
+        )}
+        {endedAt !== undefined && (
+          <Action icon="trash" onClick={() => confirmDeleteRun(workflow, id, endedAt)}>
+            Delete run
           </Action>
         )}
       </Heading>

@@ -78,6 +78,16 @@ export const OTHER_SCENES: Record<string, (backend: Backend) => Promise<Scene>> 
     return { view: RUN, buttons: ['Retry run', 'Retry run'], request, effect: await failedRuns(backend, 'a'), once: 2 }
   },
 
+  async '"Delete run"'(backend) {
+    const order = workOn(new Workflow('order', { backend }), (run) => run.do('charge', fail, { maxDeliveries: 1 }))
+    const refill = () => order.start(null, { id: 'a' }).then(() => order.outcome('a'))
+    await refill()
+    const request = async (ask: Ask) =>
+      ['/workflows/order/delete-run', { id: 'a', endedUntil: (await runOf(ask)).status.endedAt }] as const
+    const effect = async () => (await order.status('a'))?.state ?? 'gone'
+    return { view: RUN, buttons: ['Delete run', 'Delete run'], request, effect, once: 'gone', refill, spared: 'failed' }
+  },
+
   async '"Retry" of a group of runs'(backend) {
     return {
       view: 'workflows/order',

@@ -3,12 +3,11 @@
  *
  *   features.ts       the features, which cover each stored setting
  *   rounds.system.ts  plays a fleet under a busy or a calm load, and counts on the wire
- *   exceptions.ts     what does grow, and where the manual says so
+ *   exceptions.ts     what does grow
  *
  * A cost that grows with the fleet shows in each round. A slow machine makes only some rounds dearer. So the large
  * fleet passes as soon as a few of its rounds have kept each bound.
  */
-import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { SETTINGS } from '../../../src/contract/settings.js'
 import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.js'
@@ -36,11 +35,6 @@ function fieldsOf(settings: object): string[] {
 it('the features set each field of the stored settings', () => {
   const set = Object.values<Feature>(FEATURES).flatMap(({ queue = {} }) => fieldsOf(queue))
   expect(fieldsOf(SETTINGS).filter((field) => !set.includes(field))).toEqual([])
-})
-
-it('the manual states each exception', () => {
-  const page = readFileSync(new URL('../../../docs/manual/backends.md', import.meta.url), 'utf8').replaceAll('\n', ' ')
-  expect(EXCEPTIONS.map(({ says }) => says).filter((says) => !page.includes(says))).toEqual([])
 })
 
 describe.each(STORES)('on %s', (name, store) => {

@@ -6,7 +6,7 @@
  */
 import { isAnyArrayBuffer } from 'node:util/types'
 import { isolate } from './background.js'
-import { type AsyncCodec, bytes, json } from './codec.js'
+import { type AsyncCodec, bytes, JSON_CODEC } from './codec.js'
 import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from './errors.js'
 
 const DEFAULT_OUTAGE_MS = 1_000
@@ -25,13 +25,13 @@ export function isCodecOutage(error: unknown): boolean {
 }
 
 export function encodeBy<T>(codec: AsyncCodec<T>, value: T): Uint8Array | Promise<Uint8Array> {
-  return codec === json() ? json().encode(value) : callCodec(() => codec.encode(value))
+  return codec === JSON_CODEC ? JSON_CODEC.encode(value) : callCodec(() => codec.encode(value))
 }
 
 export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | Promise<T> {
-  if (codec === json()) return json<T>().decode(stored)
+  if (codec === JSON_CODEC) return JSON_CODEC.decode(stored) as T
   // A binary codec may return views of its input. Through such a view, a handler could change the stored message.
-  const needsCopy = stored instanceof Uint8Array && codec.name !== json().name && codec.name !== bytes().name
+  const needsCopy = stored instanceof Uint8Array && codec.name !== JSON_CODEC.name && codec.name !== bytes().name
   return callCodec(() => codec.decode(needsCopy ? Uint8Array.prototype.slice.call(stored) : stored))
 }
 

@@ -12,10 +12,11 @@ import type { TimeLimit } from './time-limit.js'
 let lastCallOrder = 0
 
 export class CallWatch {
+  /** How many calls have begun. */
+  calls = 0
   /** The callbacks for the end of the running call. */
   #listeners: ((end: CallEnd) => void)[] | undefined
   #isInCall = false
-  #calls = 0
 
   constructor(
     readonly deliveries: Deliveries,
@@ -24,13 +25,9 @@ export class CallWatch {
     readonly timer: LaneTimer | undefined,
   ) {}
 
-  get hasCalled(): boolean {
-    return this.#calls > 0
-  }
-
   begin(members: Deliveries): void {
     // A call that starts another one has had its result discarded.
-    if (this.#calls++ > 0) this.leave()
+    if (this.calls++ > 0) this.leave()
     this.#isInCall = true
     const now = this.guard && members[0]?.held.queue.clock.now()
     if (now === undefined) return
@@ -45,7 +42,7 @@ export class CallWatch {
   observe(members: Deliveries, limit?: TimeLimit): void {
     const { timer, step } = this
     if (!timer && step.callObservers.length === 0) return
-    this.#listeners = timer ? [countCall(timer, members, limit, this.#calls > 1)] : []
+    this.#listeners = timer ? [countCall(timer, members, limit, this.calls > 1)] : []
     for (const observer of step.callObservers) this.#listeners.push(observer.onCall(members))
   }
 

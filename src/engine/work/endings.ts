@@ -3,7 +3,7 @@
  */
 import type { SettledAs } from '../../contract/events.js'
 import { RELEASE, SETTLED } from '../claims/commands.js'
-import type { AnyDelivery } from '../claims/delivery.js'
+import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import { fail, requeueRefused } from '../claims/failure.js'
 import type { Inputs } from './inputs.js'
 
@@ -22,8 +22,15 @@ export class Endings<R> {
     readonly onSettled: ((...end: End<R>) => void) | undefined,
   ) {}
 
+  /** Fulfils when all have ended. */
+  settleAll(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
+    if (deliveries.length === 1) return this.#settle(deliveries[0] as AnyDelivery, settle, value, error)
+    const settling = deliveries.map((delivery) => this.#settle(delivery, settle, value, error))
+    return Promise.all(settling.filter((each) => each !== SETTLED))
+  }
+
   /** Returns `SETTLED` if there is nothing to wait for. So a batch of parts makes no promise for each member. */
-  settle(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
+  #settle(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const { held } = delivery
     if (held.settling && held.isSettled && !held.isOver) return this.#settleIfRefused(delivery, settle, value, error)
     const settling = held.isHeld ? settle(delivery) : undefined
@@ -34,7 +41,7 @@ export class Endings<R> {
   async #settleIfRefused(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<void> {
     const refusal = await delivery.held.settling?.then(nothingToDo, (reason) => reason)
     if (refusal !== undefined && error === undefined)
-      await this.settle(delivery, () => fail(delivery, refusal), undefined, refusal)
+      await this.#settle(delivery, () => fail(delivery, refusal), undefined, refusal)
     else await this.#awaitEnd(delivery, delivery.held.isHeld ? settle(delivery) : undefined, value, error)
   }
 
@@ -46,7 +53,7 @@ export class Endings<R> {
       await requeueRefused(held, refusal)
     }
     if (!held.isOver) await held.whenOver()
-    this.report(delivery, value, error)
+    if (this.onSettled) this.report(delivery, value, error)
   }
 
   /** Once for each delivery, although a function that was given up may still end. */

@@ -1,7 +1,6 @@
 /**
  * Keeps a lane for the work on one value, until that work ends or the engine gives it up. `../claims/handlers.ts` lists the reasons for that.
  */
-import { deferred } from '../async/deferred.js'
 import type { Deliveries } from '../claims/delivery.js'
 import type { GiveUp, Why } from '../claims/handlers.js'
 import { Listener } from '../claims/listener.js'
@@ -18,30 +17,26 @@ interface Occupant {
 }
 
 export class LaneStay {
+  isGivenUp = false
   /** The function has ended, and all settlements are on their way. */
   isSettling = false
   /** The time limit of the latest call. */
   limit: TimeLimit | undefined
-  readonly #free = deferred()
+  #free!: () => void
   readonly #onGiveUp: GiveUp = new Listener((why) => (why === 'closed' ? this.#onClosed() : this.#leaveEarly(why)))
-  #isGivenUp = false
   #hasLeft = false
   #endsWithoutLane: (() => void)[] | undefined
 
   constructor(readonly work: Occupant) {}
 
-  get isGivenUp(): boolean {
-    return this.#isGivenUp
-  }
-
-  /** Fulfils when the lane is free again. */
-  begin(): Promise<void> {
+  /** Calls `free` when the lane is free again. */
+  begin(free: () => void): void {
+    this.#free = free
     for (const { held } of this.work.deliveries) {
       held.step = this.work.step
       held.handlers.onGiveUp(this.#onGiveUp)
       held.beginWork()
     }
-    return this.#free.promise
   }
 
   end(): void {
@@ -50,17 +45,13 @@ export class LaneStay {
     this.#leave()
   }
 
-  fail(error: unknown): void {
-    this.#free.reject(error)
-  }
-
   #leave(): void {
     if (!this.#hasLeft) {
       this.#hasLeft = true
       this.work.onLeft()
       for (const { held } of this.work.deliveries) held.endWork()
     }
-    this.#free.resolve()
+    this.#free()
   }
 
   #onClosed(): void {
@@ -68,12 +59,12 @@ export class LaneStay {
     if (this.isSettling) return
     this.#warnOfAckedWork()
     this.#giveUp()
-    this.#free.resolve()
+    this.#free()
   }
 
   /** A batch may also hold messages of a consumer that goes on. The function may still settle those. */
   #giveUp(): void {
-    this.#isGivenUp = true
+    this.isGivenUp = true
     for (const { held } of this.work.deliveries) if (!held.isHeld) held.abortGivenUp()
     if (!this.work.deliveries.some(({ held }) => held.isHeld)) this.limit?.stop()
   }
@@ -92,7 +83,7 @@ export class LaneStay {
   #leaveEarly(why: Exclude<Why, 'closed'>): void {
     const { deliveries, endings } = this.work
     const [first] = deliveries
-    if (!first || this.#isGivenUp || this.#hasLeft || deliveries.some(({ held }) => held.isHeld)) return
+    if (!first || this.isGivenUp || this.#hasLeft || deliveries.some(({ held }) => held.isHeld)) return
 
     const event = { type: 'given-up', id: first.id } as const
     const wasAborted = deliveries.some(({ held }) => held.abortReason)
@@ -108,7 +99,7 @@ export class LaneStay {
   }
 
   #continueWithoutLane(): void {
-    this.#isGivenUp = true
+    this.isGivenUp = true
     this.#endsWithoutLane = this.work.deliveries.map(({ held }) => held.settledWork.keepWithoutLane(held))
   }
 }

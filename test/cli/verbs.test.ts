@@ -181,3 +181,17 @@ it('removes a queue or a workflow after a yes, and its content only with --force
   }
   expect(await backend.queues()).toEqual([])
 })
+
+it('configure asks before it deletes dead letters', { tags: 'slow' }, async () => {
+  const { url, queue } = await openOrders()
+  await bury(queue, ['a', 'b', 'c'])
+  const configure = (...words: string[]) => millrace('configure', url, 'orders', '--max-dead', ...words)
+  expect(await configure('3')).toMatchObject({ code: 0 })
+  expect(await configure('1')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('delete 2 of the 3 dead letters'),
+  })
+  expect(await queue.stats()).toMatchObject({ dead: 3 })
+  await configure('1', '--yes')
+  expect(await queue.stats()).toMatchObject({ dead: 1 })
+})

@@ -24,10 +24,12 @@ export interface Entry {
   readonly hides?: true
   /** The operator keeps its source subscribed after its readers have left, or passes a delivery to several branches. */
   readonly shares?: true
-  /** The operator stands upstream and has a timer of RxJS, so a slow loop may apply no backpressure through other operators. */
-  readonly hasTimer?: true
-  /** The operator passes each result on at once, so a slow loop downstream slows the handler down. */
-  readonly isPrompt?: true
+  /** The operator contains a stage, which the source cannot see at its start. So `autoAck` is refused at the first message. */
+  readonly hidesStage?: true
+  /** The operator merges a stream that outlasts the chain's work. */
+  readonly isEndless?: true
+  /** The operator emits one value for each result, after this time. So a slow loop downstream slows the handler down. */
+  readonly lagMs?: number
 }
 
 const later = async <T>(value: T) => wait(4).then(() => value)
@@ -35,12 +37,13 @@ export const parity = ({ payload }: { payload: number }) => `${payload % 2}`
 const ours = (of: (n: number) => unknown): Entry => ({ of: of as Entry['of'], plain: () => rx.identity })
 const stage = (of: (n: number) => unknown): Entry => ({ ...ours(of), isStage: true })
 const after = (ms: number) => rx.timer(ms).pipe(rx.ignoreElements())
+const endless: Entry = { of: () => rx.mergeWith(after(600_000)), isEndless: true }
 
 /** The operators of RxJS that work upstream of a handler. A name begins with the name in the table of `rxjs.md`. */
 export const OF_RXJS: Record<string, Entry> = {
   tap: { of: () => rx.tap(rx.noop) },
-  delay: { of: () => rx.delay(10), hasTimer: true },
-  observeOn: { of: () => rx.observeOn(rx.asyncScheduler), hasTimer: true },
+  delay: { of: () => rx.delay(10) },
+  observeOn: { of: () => rx.observeOn(rx.asyncScheduler) },
   finalize: { of: () => rx.finalize(rx.noop) },
   take: { of: (n) => rx.take(n), endsEarly: true },
   takeWhile: { of: (n) => rx.takeWhile((_, index) => index !== n, n % 2 === 0), endsEarly: true },
@@ -48,17 +51,16 @@ export const OF_RXJS: Record<string, Entry> = {
     of: (n) => rx.takeUntil(rx.timer(n * n)),
     plain: (_, passed) => rx.take(passed),
     endsEarly: true,
-    hasTimer: true,
   },
-  merge: { of: () => (source) => rx.merge(after(15), source), hasTimer: true },
-  mergeWith: { of: () => rx.mergeWith(after(150)), hasTimer: true },
+  merge: { of: () => (source) => rx.merge(after(15), source) },
+  mergeWith: { of: () => rx.mergeWith(after(150)) },
+  'mergeWith an endless stream': endless,
   groupBy: { of: () => rx.pipe(rx.groupBy(parity), rx.mergeAll()) },
-  'groupBy with delays': { of: () => rx.pipe(rx.groupBy(parity), rx.mergeMap(rx.delay(10))), hasTimer: true },
-  'delay for longer than the grace': { of: () => rx.delay(15_000), hasTimer: true },
+  'groupBy with delays': { of: () => rx.pipe(rx.groupBy(parity), rx.mergeMap(rx.delay(10))) },
+  'delay for longer than the grace': { of: () => rx.delay(15_000) },
   'groupBy with expiry': {
     of: () => rx.pipe(rx.groupBy(parity, { duration: rx.debounceTime(30) }), rx.mergeMap(rx.delay(10))),
     shares: true,
-    hasTimer: true,
   },
   'groupBy with our mapPayload': ours(() => rx.pipe(rx.groupBy(parity), rx.mergeMap(millrace.mapPayload(later)))),
 }
@@ -85,19 +87,19 @@ const inTwoBranches = (shared: rx.Observable<{ payload: number }>) => {
 /** The manual promises less for these operators of RxJS, but they too pass each delivery on. */
 const RARE: Record<string, Entry> = {
   windowCount: { of: (n) => rx.pipe(rx.windowCount(n), rx.mergeAll()) },
-  windowTime: { of: () => rx.pipe(rx.windowTime(5_000), rx.mergeAll()), hasTimer: true },
-  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()), hides: true, hasTimer: true },
+  windowTime: { of: () => rx.pipe(rx.windowTime(5_000), rx.mergeAll()) },
+  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()), hides: true },
   share: { of: () => rx.share(), shares: true },
-  connect: { of: () => rx.connect(inTwoBranches), reorders: true, shares: true, hasTimer: true },
-  withLatestFrom: { of: () => rx.pipe(rx.withLatestFrom(settings()), rx.delay(10), first), hasTimer: true },
-  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first), hides: true, hasTimer: true },
+  connect: { of: () => rx.connect(inTwoBranches), reorders: true, shares: true },
+  withLatestFrom: { of: () => rx.pipe(rx.withLatestFrom(settings()), rx.delay(10), first) },
+  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first), hides: true },
   race: { of: () => rx.raceWith(rx.NEVER) },
-  timeout: { of: () => rx.timeout(3_000_000), hasTimer: true },
+  timeout: { of: () => rx.timeout(3_000_000) },
   retry: { of: () => rx.retry(2) },
   catchError: { of: () => rx.catchError(() => rx.EMPTY) },
-  delayWhen: { of: () => rx.delayWhen(({ payload }) => rx.timer(10 + payload)), hasTimer: true },
-  'paced concatMap': { of: () => rx.concatMap((delivery) => rx.of(delivery).pipe(rx.delay(10))), hasTimer: true },
-  subscribeOn: { of: () => rx.subscribeOn(rx.asyncScheduler), hasTimer: true },
+  delayWhen: { of: () => rx.delayWhen(({ payload }) => rx.timer(10 + payload)) },
+  'paced concatMap': { of: () => rx.concatMap((delivery) => rx.of(delivery).pipe(rx.delay(10))) },
+  subscribeOn: { of: () => rx.subscribeOn(rx.asyncScheduler) },
   defer: { of: () => (source) => rx.defer(() => source) },
 }
 
@@ -137,26 +139,53 @@ const OF_MILLRACE: Record<string, Entry> = {
   outlastOutages: ours(() => millrace.outlastOutages()),
 }
 
-export const UPSTREAM = { ...OF_RXJS, ...ASYNC, ...RARE, ...OF_MILLRACE }
+const STEPS = ['rateLimit', 'our merge', 'circuitBreaker', 'async filter', 'filter', 'retryLater', 'outlastOutages']
+const STAGES = [
+  'through',
+  'mapPayload with lanes',
+  'mapBatch',
+  'route',
+  'oneAtATime',
+  'bulkhead',
+  'rateLimit for each key',
+]
+
+/** Each group or window gets the step that `n` chooses. It emits its first message as soon as it begins. */
+const within = (divide: Step, names: string[]): Entry => ({
+  ...ours((n) => rx.pipe(divide, rx.mergeMap(OF_MILLRACE[names[n - 1]].of(n)))),
+  reorders: true,
+})
+
+const NESTED: Record<string, Entry> = {
+  'our step in groups': within(rx.groupBy(parity), STEPS),
+  'our step in windows': within(rx.windowCount(3), STEPS),
+  'our stage in groups': { ...within(rx.groupBy(parity), STAGES), hidesStage: true },
+  'our stage in windows': { ...within(rx.windowCount(3), STAGES), hidesStage: true },
+}
+
+export const UPSTREAM = { ...OF_RXJS, ...ASYNC, ...RARE, ...OF_MILLRACE, ...NESTED }
 
 /** Downstream of the handler, the values are results, and every operator of RxJS works. */
 export const DOWNSTREAM: Record<string, Entry> = {
-  map: { of: () => rx.map((result) => [result]), isPrompt: true },
-  scan: { of: () => rx.scan((all, result) => [...all, result], []), isPrompt: true },
+  map: { of: () => rx.map((result) => [result]), lagMs: 0 },
+  scan: { of: () => rx.scan((all, result) => [...all, result], []), lagMs: 0 },
   filter: { of: () => rx.filter((_, index) => index % 2 === 0) },
   skip: { of: (n) => rx.skip(n) },
-  startWith: { of: () => rx.startWith('first'), isPrompt: true },
+  startWith: { of: () => rx.startWith('first'), lagMs: 0 },
   concatWith: { of: () => rx.concatWith(rx.timer(5)) },
-  delay: { of: () => rx.delay(10) },
-  observeOn: { of: () => rx.observeOn(rx.asyncScheduler) },
-  concatMap: { of: () => rx.concatMap(later) },
+  delay: { of: () => rx.delay(10), lagMs: 10 },
+  observeOn: { of: () => rx.observeOn(rx.asyncScheduler), lagMs: 1 },
+  concatMap: { of: () => rx.concatMap(later), lagMs: 4 },
+  'async mergeMap': { of: (n) => rx.mergeMap(later, n), lagMs: 4 },
+  'an endless stream': { ...endless, lagMs: 0 },
+  'a distant takeUntil': { of: () => rx.takeUntil(rx.timer(3_000_000)), lagMs: 0 },
   bufferCount: { of: (n) => rx.bufferCount(n) },
   toArray: { of: () => rx.toArray() },
   takeLast: { of: (n) => rx.takeLast(n) },
   share: { of: () => rx.share() },
-  retry: { of: () => rx.retry(2), isPrompt: true },
-  catchError: { of: () => rx.catchError(() => rx.EMPTY), isPrompt: true },
-  timeout: { of: () => rx.timeout(3_000_000) },
+  retry: { of: () => rx.retry(2), lagMs: 0 },
+  catchError: { of: () => rx.catchError(() => rx.EMPTY), lagMs: 0 },
+  timeout: { of: () => rx.timeout(3_000_000), lagMs: 0 },
   bufferTime: { of: () => rx.bufferTime(700), isTimed: true },
   debounceTime: { of: (n) => rx.debounceTime(n), isTimed: true },
   switchMap: { of: () => rx.switchMap(later), isTimed: true },

@@ -50,10 +50,7 @@ export function planOf(seed: number): Plan {
   // A chain that ends early is the hard case, so each fourth operator upstream is one that ends it.
   const allowed = upstreamNames.filter((name) => !(ack === 'auto' && UPSTREAM[name].isStage))
   const upstream = some(4, () => (random.chance(0.25) ? enders : allowed))
-  // A handler inside an operator waits for a loop that is too slow for the empty arrays of `bufferTime`, as the manual says.
-  const mayStall = readMs > 0 && HANDLERS[handler].isHidden
-  const after = downstreamNames.filter((name) => !(mayStall && name === 'bufferTime'))
-  const downstream = HANDLERS[handler] ? some(2, () => after) : []
+  const downstream = HANDLERS[handler] ? some(2, () => downstreamNames) : []
 
   const cancel = {
     by: random.pick(cancels.filter((name) => CANCELS[name]?.includes(sink) ?? true)),

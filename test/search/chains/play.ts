@@ -42,9 +42,21 @@ export interface Outcome {
   error?: string
   /** The same chain over an array. Absent if a failure or a cancel makes the two differ. */
   plain?: Pick<Outcome, 'handled' | 'results'>
+  /** When the same chain ends without its endless streams. Only at the signal of the sink. */
+  endedWithoutEndlessAt?: number
 }
 
 export async function play(plan: Plan): Promise<Outcome> {
+  const outcome = await playOnce(plan)
+  if (plan.cancel?.by !== "the sink's signal") return outcome
+  const upstream = plan.upstream.filter(([name]) => !UPSTREAM[name].isEndless)
+  const downstream = plan.downstream.filter(([name]) => !DOWNSTREAM[name].isEndless)
+  if (upstream.length < plan.upstream.length || downstream.length < plan.downstream.length)
+    outcome.endedWithoutEndlessAt = (await playOnce({ ...plan, upstream, downstream })).endedAt
+  return outcome
+}
+
+async function playOnce(plan: Plan): Promise<Outcome> {
   let outcome: Outcome
   await marbles(
     async (helpers) => {

@@ -13,11 +13,13 @@ const NEVER = Number.POSITIVE_INFINITY
 const LEASE_MS = 30_000
 /** How long a stop may wait for the store. */
 const SETTLE_MS = 5_000
+const FLUSH_MS = 1_000
 
 /** Returns the names of the rules that this outcome breaks. */
 export function faultsOf(plan: Plan, outcome: Outcome): string[] {
   const facts = factsOf(plan, outcome)
-  return Object.keys(RULES).filter((name) => !RULES[name](facts))
+  const rules = plan.ack === 'auto' && facts.upstream.some(({ hidesStage }) => hidesStage) ? AT_A_REFUSAL : RULES
+  return Object.keys(rules).filter((name) => !rules[name](facts))
 }
 
 type Facts = ReturnType<typeof factsOf>
@@ -58,7 +60,19 @@ function factsOf(plan: Plan, outcome: Outcome) {
   }
 }
 
-const RULES: Record<string, (facts: Facts) => boolean> = {
+type Rules = Record<string, (facts: Facts) => boolean>
+
+const AT_A_REFUSAL: Rules = {
+  'the chain ends': ({ endedAt }) => endedAt !== undefined,
+
+  'a stage refuses autoAck': ({ acked, error, endsEarly, names }) =>
+    acked.length === 0 || endsEarly || names.includes('catchError') || /^PipelineError.*autoAck/.test(error),
+
+  'a warning tells of the dropped acked messages': ({ dropped, warnings, names }) =>
+    dropped.length === 0 || names.includes('takeWhile') || warnings.some((text) => DROPPED.test(text)),
+}
+
+const RULES: Rules = {
   'the chain ends': ({ endedAt }) => endedAt !== undefined,
 
   'only a cancel makes an error': ({ error, isCancelled }) =>
@@ -107,19 +121,20 @@ const RULES: Record<string, (facts: Facts) => boolean> = {
   'only a cancel or an operator that leaves drops an acked message': ({ dropped, endsEarly }) =>
     endsEarly || dropped.length === 0,
 
-  'the handler runs no further ahead of a slow loop than twice its lanes': ({
-    plan,
-    handler,
-    upstream,
-    downstream,
-    mostUnread,
-  }) =>
-    plan.readMs === 0 ||
-    plan.handler === 'batch' ||
-    (plan.ack === 'auto' && (handler.isHidden || plan.source !== 'one' || plan.upstream.length > 0)) ||
-    !downstream.every(({ isPrompt }) => isPrompt) ||
-    ((downstream.length > 0 || handler.isHidden) && upstream.some(({ hasTimer }) => hasTimer)) ||
-    mostUnread <= 2 * (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1,
+  'an endless stream does not delay a stop': ({ plan, endedAt, endedWithoutEndlessAt = NEVER }) =>
+    // The endless stream may have kept a buffer from flushing, so the work on that buffer begins only at the stop.
+    endedAt <= Math.max(endedWithoutEndlessAt, plan.cancel?.at ?? 0) + FLUSH_MS + plan.readMs * plan.messages,
+
+  'the handler runs no further ahead of a slow loop than twice its lanes': (facts) => {
+    const { plan, handler, downstream, mostUnread } = facts
+    if (plan.readMs === 0 || plan.handler === 'batch' || downstream.some(({ lagMs }) => lagMs === undefined))
+      return true
+    if (plan.ack === 'auto' && (handler.isHidden || plan.source !== 'one' || plan.upstream.length > 0)) return true
+    // The lanes go on while the first results are on their way to the loop.
+    const lagMs = downstream.reduce((sum, entry) => sum + entry.lagMs, 0)
+    const rounds = 2 + (lagMs && Math.ceil(lagMs / plan.workMs))
+    return mostUnread <= rounds * (handler.width?.(plan.lanes) ?? plan.lanes) + 2 * (plan.credit ?? 0) + 1
+  },
 
   'the chain handles as many messages as in plain RxJS': (facts) => {
     const { plain, plan, handled, downstream, endsEarly, isTooLate } = facts

@@ -63,6 +63,7 @@ describe('a worker that subscribes again for each message keeps nothing', () => 
       'exhaustMap',
       (queue, work, polls) => polls.pipe(rx.exhaustMap(() => m.pipe(queue.source(EMPTY), m.mergeMap(work, 1)))),
     ],
+    ['take and repeat', (queue, work) => m.pipe(queue.source(), rx.take(1), rx.repeat(), m.mergeMap(work, 1))],
     ['handle', (queue, work, polls) => polled(queue, polls).pipe(rx.mergeMap(m.handle(work)))],
     [
       'steps that outlive each round',

@@ -69,7 +69,16 @@ it("a loop over a source with until and gracefulShutdown()'s signals does not re
       for await (const row of queue.source({ ...IDLE, signal: stopAt(25), killSignal: stopAt(999) }))
         await save(row).then(() => row.ack())
     }
-    await expect(loop()).rejects.toMatchObject({ name: 'AbortError' })
+    await expect(loop()).rejects.toMatchObject(UNFINISHED)
+  }))
+
+it('a subscriber of such a source gets its error only when the worker beside it has no claim left', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 10)
+    const signals = { signal: stopAt(25), killSignal: stopAt(999) }
+    void consume(queue.source(), () => wait(500), signals)
+    await expect(pipe(queue.source({ ...IDLE, ...signals }), saving).forEach(rx.noop)).rejects.toMatchObject(UNFINISHED)
+    expect([helpers.scheduler.now(), queue.inspect().stats.claimed]).toEqual([500, 0])
   }))
 
 describe.each(['sink', 'source'])('at the signal of the %s, the operators after the handler', (where) => {

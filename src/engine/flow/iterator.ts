@@ -37,7 +37,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
     this.#forgetSettled()
     this.scope.demand.loop?.onNext(this.#inFlight.size)
-    this.#reader ??= this.read(this.scope)
+    this.#reader ??= this.#open()
 
     for (;;) {
       let result: Result<T>
@@ -84,6 +84,12 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** Records the deliveries at which a reader of the stream has failed. One of them fails when the stream ends. */
   blame(deliveries: Deliveries, error: unknown): void {
     this.#blamed ??= { deliveries, error }
+  }
+
+  #open(): Reader<T> {
+    const { reader, subscribeInputs } = this.scope.open(this.read)
+    subscribeInputs()
+    return reader
   }
 
   #deliver(delivery: DeliveryHandle<unknown>): void {

@@ -10,35 +10,34 @@
  */
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
 import { captureContext } from '../../contract/background.js'
-import { chainOf, join, type Link, scopeOf, subscribeIn } from './subscribers.js'
-import { userSubscribers } from './uncaught.js'
-import { isOpen, newestLeafOf, watchTeardowns } from './wiring.js'
+import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.js'
+import { Output, subscribing, whileSubscribing } from './subscribing.js'
 
-type AnyFlow = { readonly isHandled: boolean }
+export interface AnyFlow {
+  readonly isHandled: boolean
+  /** Only if `pipe` has handed the flow to an operator: the open subscriptions to the result of that operator. */
+  readonly takers?: Set<BoxSubscription> | undefined
+}
 
 interface Candidate {
   readonly flow: AnyFlow
   readonly input: Link
   readonly output: Link
-  readonly within: ForeignSubscription
+  readonly within: BoxSubscription
   /** The functions that start the waiting flows. A flow needs its scope, so it waits until the candidate is judged. */
   readonly starts: (() => void)[]
 }
 
-/** The innermost subscribe of a foreign Observable on the stack. */
-let current: ForeignSubscription | undefined
+/** The innermost subscribe of a box on the stack. */
+export let current: BoxSubscription | undefined
 /** The candidate that is subscribing now. */
 let undecided: Candidate | undefined
-/** The operators that may subscribe to their source later, after a delay or an error. */
-const lateOperators = new WeakMap<AnyFlow, Set<ForeignSubscription>>()
 
-/**
- * One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that
- * Observable.
- */
-export class ForeignSubscription<T = unknown> {
+/** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
+export class BoxSubscription {
   /** The flows that user code has built during the subscribe. */
-  readonly built = new WeakSet<AnyFlow>()
+  readonly built = new Set<AnyFlow>()
+  readonly #output: Output<unknown>
   readonly #candidates: Candidate[] = []
   /** The subscribers that a flow feeds. */
   readonly #fed = new Set<Link>()
@@ -46,67 +45,77 @@ export class ForeignSubscription<T = unknown> {
   #latest: Pick<Candidate, 'input' | 'output'> | undefined
 
   constructor(
-    readonly observable: Observable<T>,
-    readonly subscriber: Subscriber<T>,
+    subscriber: Link,
     readonly source?: AnyFlow,
-  ) {}
+  ) {
+    this.#output = new Output(subscriber)
+    whenSinkIsKnown(undefined, () => this.#output.open())
+    source?.takers?.add(this)
+    this.#output.add(() => source?.takers?.delete(this))
+  }
 
-  subscribe(): Subscription {
-    const hasTeardown = watchTeardowns(this.subscriber)
+  get lacksInput(): boolean {
+    return this.#latest?.input.closed !== false
+  }
+
+  subscribe(observable: Observable<unknown>): Subscription {
+    const before = finalizersOf(this.#output).length
     const outer = current
     current = this
     try {
-      return this.observable.subscribe(this.subscriber)
+      return whileSubscribing(this.#output, () => observable.subscribe(this.#output))
     } finally {
       current = outer
 
       // Without a teardown, the sink would wait for ever for a consumer that a `take` has left.
       const latest = this.#latest
-      if (latest && !hasTeardown(latest.input, this.#linksFrom(latest.output))) this.subscriber.add(latest.input)
+      if (latest && !this.#hasTeardown(latest.input, this.#linksFrom(latest.output), before))
+        this.#output.add(latest.input)
 
       // If the source of `pipe` feeds the operator, a candidate is a side stream, as in `withLatestFrom`.
       const hasInput = this.source !== undefined && this.#fed.size > 0
       // The last candidate without a handler is most likely the source.
-      const ranked = this.#candidates.toReversed().sort((a, b) => Number(a.flow.isHandled) - Number(b.flow.isHandled))
-      for (const candidate of ranked) {
+      const ranked = this.#candidates.splice(0).reverse()
+      for (const candidate of ranked.sort((a, b) => Number(a.flow.isHandled) - Number(b.flow.isHandled))) {
         const unfed = this.#linksFrom(candidate.output).filter((link) => !this.#fed.has(link))
-        this.#start(candidate, !hasInput && unfed.length > 0 && hasTeardown(candidate.input, unfed))
+        this.#start(candidate, !hasInput && this.#hasTeardown(candidate.input, unfed, before))
       }
-
-      this.#awaitLateInput()
+      this.built.clear()
     }
   }
 
-  get lacksInput(): boolean {
-    return !isOpen(this.#latest?.input)
-  }
-
-  /** Whether the Observable is one of RxJS's own operators, which RxJS builds with `lift`. */
-  get isLifted(): boolean {
-    return this.observable.operator !== undefined
-  }
-
-  onFed(output: Link = newestLeafOf(this.subscriber)): void {
-    for (const link of chainOf(output)) this.#fed.add(link)
+  /** Records that a flow feeds this subscriber. */
+  onFed(output: Link = newestLeafOf(this.#output)): void {
+    for (const link of this.#linksFrom(output)) this.#fed.add(link)
   }
 
   addInput(input: Link, subscribe: () => Subscription): Subscription {
-    const output = newestLeafOf(this.subscriber)
+    const output = newestLeafOf(this.#output)
     this.#latest = { input, output }
     this.onFed(output)
-    join(input, output)
-    return subscribeIn(scopeOf(chainOf(output)), subscribe)
+    joined.set(input, output)
+    return whileSubscribing(this.#output, subscribe)
   }
 
   addCandidate(flow: AnyFlow, input: Link): Candidate {
-    const candidate = { flow, input, output: newestLeafOf(this.subscriber), within: this, starts: [] }
+    const candidate = { flow, input, output: newestLeafOf(this.#output), within: this, starts: [] }
     this.#candidates.push(candidate)
     return candidate
   }
 
   #linksFrom(output: Link): Link[] {
-    const chain = chainOf(output)
-    return chain.slice(0, chain.indexOf(this.subscriber) + 1)
+    return chainOf(output, (link) => link === this.#output)
+  }
+
+  /** Whether user code has arranged that one of the outputs can end the input. Millrace has added `before` finalizers. */
+  #hasTeardown(input: Link, outputs: readonly Link[], before: number): boolean {
+    // A set, because two subscriptions may contain each other.
+    const reached = new Set(outputs.flatMap((each) => finalizersOf(each).slice(each === this.#output ? before : 0)))
+    for (const each of reached) {
+      if (each === input || !('closed' in each)) return true
+      if (!this.#fed.has(each as Link)) for (const finalizer of finalizersOf(each as Link)) reached.add(finalizer)
+    }
+    return false
   }
 
   #start({ input, output, starts }: Candidate, isInput: boolean): void {
@@ -115,27 +124,9 @@ export class ForeignSubscription<T = unknown> {
     }
     if (starts.length === 0 || !isInput) return subscribeApart(undefined, startAll)
     this.onFed(output)
-    join(input, output)
-    subscribeIn(scopeOf(chainOf(output)), startAll)
+    joined.set(input, output)
+    startAll()
   }
-
-  #awaitLateInput(): void {
-    if (!this.source || this.isLifted || (this.#fed.size > 0 && !this.#latest)) return
-    const operators = (lateOperators.get(this.source) ?? new Set()).add(this)
-    lateOperators.set(this.source, operators)
-    this.subscriber.add(() => operators.delete(this))
-  }
-}
-
-export function onFlowBuilt(flow: AnyFlow): void {
-  current?.built.add(flow)
-}
-
-/** Records that a flow feeds the Observable that is subscribing now, through an RxJS operator. */
-export function onChainedSubscriber(subscriber: Link): void {
-  if (current) current.onFed()
-  // `forEach` brings a subscriber of its own.
-  else userSubscribers.add(subscriber)
 }
 
 /** Subscribes a plain observer to a flow: as the input of an operator, as a candidate, or as a sink of its own. */
@@ -144,32 +135,30 @@ export function subscribeObserver<T>(
   observer: Partial<Observer<T>>,
   subscribe: (input: Subscriber<T>) => Subscription,
 ): Subscription {
-  // A Subject may have other subscribers, which outlive the sink. In the `connect` of RxJS it has none.
-  const passesValues = isObservable(observer) ? current?.source === flow && current.isLifted : observer.next
-  const operator = passesValues ? operatorOn(flow, observer) : undefined
+  const operator = observer.next && operatorOn(flow, observer)
+  // A Subject may have other subscribers, which outlive the sink.
+  const mayBeOperator = observer.next && observer.complete && !isObservable(observer)
   return new Observable<T>((input) => {
     if (operator) return operator.addInput(input, () => subscribe(input))
-    userSubscribers.add(input)
-    const candidate = passesValues && observer.complete ? current?.addCandidate(flow, input) : undefined
-    return subscribeApart(candidate, () => subscribe(input))
+    return subscribeApart(mayBeOperator ? current?.addCandidate(flow, input) : undefined, () => subscribe(input))
   }).subscribe(observer)
 }
 
-/** Finds the operator to which `pipe` has handed this flow. */
-function operatorOn(flow: AnyFlow, { complete }: Partial<Observer<never>>): ForeignSubscription | undefined {
+/** Finds the operator to which `pipe` has handed this flow. It may subscribe late, after a delay or an error. */
+function operatorOn(flow: AnyFlow, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
   // Downstream of a handler, a stop would spend its whole grace on an operator that never completes.
   if (current?.source === flow) return complete || !flow.isHandled ? current : undefined
-  return complete && [...(lateOperators.get(flow) ?? [])].find(({ lacksInput }) => lacksInput)
+  return complete && [...(flow.takers ?? [])].find(({ lacksInput }) => lacksInput)
 }
 
 /** Calls `start` as soon as the sink of the present subscription is known, and always within this tick. */
-export function whenSinkIsKnown(flow: AnyFlow, start: () => void): void {
+export function whenSinkIsKnown(flow: AnyFlow | undefined, start: () => void): void {
   if (!undecided) return start()
   const { within, starts } = undecided
   // An Observable that builds a flow is not an operator on it. But an operator of `pipe` may build on its source.
-  if (within.built.has(flow) && !within.source) return start()
-  const inContext = captureContext()
-  starts.push(() => inContext(() => whenSinkIsKnown(flow, start)))
+  if (flow && within.built.has(flow) && !within.source) return start()
+  const [inContext, output] = [captureContext(), subscribing]
+  starts.push(() => inContext(() => whileSubscribing(output, () => whenSinkIsKnown(flow, start))))
 }
 
 /** Hides the enclosing subscription and its sink from `subscribe`. */
@@ -178,7 +167,7 @@ function subscribeApart<R>(candidate: Candidate | undefined, subscribe: () => R)
   current = undefined
   undecided = candidate
   try {
-    return subscribeIn(undefined, subscribe)
+    return whileSubscribing(undefined, subscribe)
   } finally {
     current = outer.current
     undecided = outer.undecided

@@ -75,12 +75,12 @@ const OWN_WAYS: Record<string, Scene> = {
     const first = isIntended ? mergeMapSettled(() => 1, 1) : concatMap(handle(() => 1))
     await drain(pipe(source, first, concatMap(handle(() => 2))))
   },
-  MILLRACE_DEAD_LETTER: failing(1),
-  MILLRACE_FAILED: failing(2),
-  async MILLRACE_ONE_AT_A_TIME(onWarning, isIntended) {
+  async MILLRACE_CREDIT(onWarning, isIntended) {
     const source = (await filled({ onWarning })).source({ until: 'empty', ...(isIntended && { credit: 1 }) })
     await lastValueFrom(source.pipe(concatMap(({ ack }) => frames(1).then(() => ack()))))
   },
+  MILLRACE_DEAD_LETTER: failing(1),
+  MILLRACE_FAILED: failing(2),
   async MILLRACE_RESULTS_CUT(onWarning, isIntended) {
     const stop = new AbortController()
     const source = (await filled({ onWarning })).source({ signal: stop.signal })

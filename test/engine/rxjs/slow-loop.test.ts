@@ -1,8 +1,8 @@
 /** A loop that reads the results of a handler through RxJS operators. */
-import { concatMap, forEach, mapPayload, mergeMap, mergeMapSettled, pipe, runWorker, toReadable } from 'millrace'
+import { concatMap, forEach, handle, mergeMap, mergeMapSettled, pipe, runWorker, toReadable } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
 
 const charge = ({ payload }) => wait(5).then(() => payload)
@@ -11,6 +11,12 @@ it.each([
   ['map', rx.map(String), 6],
   ['an operator that makes ten values of each', rx.mergeMap(() => upTo(10)), 2],
   ['bufferCount', rx.bufferCount(10), 52],
+  ['takeUntil with a timer', rx.takeUntil(rx.timer(3_600_000)), 6],
+  ['delay', rx.delay(20), 15],
+  ['bufferTime', rx.bufferTime(20), 50],
+  ['an async concatMap', rx.concatMap((result) => wait(4).then(() => result)), 10],
+  ['a concatMap that makes ten late values of each', rx.concatMap(() => rx.interval(1).pipe(rx.take(10))), 8],
+  ['a merged heartbeat', rx.mergeWith(rx.interval(15_000)), 6],
 ])('a slow loop holds the handler back through %s', (_, operator, most) =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 500)
@@ -56,7 +62,6 @@ it.each([
       rx.map((rows) => ({ rows })),
     ),
   ],
-  ['an interval', rx.pipe(rx.mergeWith(rx.interval(20)), rx.takeUntil(rx.timer(1_000)))],
 ])('a loop that is slower than %s does not stall the handler', (_, operator) =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 200)
@@ -65,44 +70,56 @@ it.each([
   }),
 )
 
-it.each([
-  ['timeout', rx.timeout(1_000)],
-  ['throttleTime', rx.throttleTime(20)],
-  ['auditTime', rx.auditTime(20)],
-  [
-    'bufferTime and filter',
-    rx.pipe(
-      rx.bufferTime(20),
-      rx.filter((rows) => rows.length > 0),
-    ),
-  ],
-  ['delay', rx.delay(20)],
-  ['observeOn', rx.observeOn(rx.asyncScheduler)],
-  ['share', rx.share()],
-])('a slow loop leaves the rate of the handler alone downstream of %s', (_, operator) =>
+describe.each([
+  ['mergeMap', mergeMap(charge, 2)],
+  ['handle', rx.mergeMap(handle(charge), 2)],
+])('beside a merged Subject, %s', (_, handler) => {
+  async function play(helpers, everyMs: number) {
+    const { queue, seen } = await numbers(helpers, 2_000)
+    const ticks = new rx.Subject<string>()
+    const ticking = rx.interval(everyMs).subscribe(() => ticks.next('tick'))
+    const read: unknown[] = []
+    for await (const value of pipe(queue.source(), handler, rx.mergeWith(ticks))) {
+      if (read.push(value) === 300) break
+      await wait(100)
+    }
+    ticking.unsubscribe()
+    return { acked: seen.acks.length, unread: seen.acks.length - read.filter((value) => value !== 'tick').length }
+  }
+
+  it('keeps the pace of a loop that the Subject floods', () =>
+    marbles(async (helpers) => {
+      const { acked } = await play(helpers, 50)
+      expect(acked).toBeGreaterThan(200)
+      expect(acked).toBeLessThan(320)
+    }))
+
+  it('stays close to a loop that keeps up with the Subject', () =>
+    marbles(async (helpers) => expect((await play(helpers, 130)).unread).toBeLessThanOrEqual(5)))
+})
+
+it('a slow loop leaves the rate of the handler alone downstream of share', () =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 100)
-    const reading = forEach(pipe(queue.source({ until: 'empty' }), mergeMap(charge, 2), operator), () => wait(900))
+    const reading = forEach(pipe(queue.source({ until: 'empty' }), mergeMap(charge, 2), rx.share()), () => wait(900))
     await wait(251)
     expect(seen.acks).toHaveLength(100)
     await reading
-  }),
-)
+  }))
 
-it.each([1, 2, 4, 8])('a slow loop does not make a timeout fire downstream of a filter, with %i lanes', (lanes) =>
+it.each([
+  ['fires', [], 'TimeoutError'],
+  ['stays quiet with share', [rx.share()], 'completed'],
+])('a timeout that is shorter than the body of a loop %s', (_, last, end) =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 30)
-    const results: number[] = []
-    for await (const result of pipe(
-      queue.source({ until: 'empty' }),
-      mergeMap(charge, lanes),
-      rx.filter((payload) => payload !== 1),
-      rx.timeout(500),
-    )) {
-      results.push(result)
-      await wait(1_000)
-    }
-    expect(results).toHaveLength(29)
+    const flow = pipe(queue.source({ until: 'empty' }), mergeMap(charge, 2), rx.timeout(500), ...last)
+    expect(
+      await forEach(flow, () => wait(1_000)).then(
+        () => 'completed',
+        ({ name }) => name,
+      ),
+    ).toBe(end)
   }),
 )
 
@@ -136,18 +153,6 @@ it('the body of a loop can read a group to its end', () =>
       groups.push(await rx.lastValueFrom(group.pipe(rx.toArray())))
     expect(groups.flat()).toEqual([0, 3, 1, 4, 2, 5])
   }))
-
-it.each([
-  ['a handler', rx.identity],
-  ['a stage', mapPayload(rx.identity, { concurrency: 1 })],
-])('a slow loop does not make a timeout fire upstream of %s', (_, stage) =>
-  marbles(async (helpers) => {
-    const { queue, seen } = await numbers(helpers, 10)
-    const untilIdle = rx.timeout({ each: 500, with: () => rx.EMPTY })
-    await forEach(pipe(queue.source(), untilIdle, stage, mergeMap(charge, 1), rx.map(String)), () => wait(1_000))
-    expect(seen.acks).toHaveLength(10)
-  }),
-)
 
 it('with share, the body of a loop can wait for a later message', () =>
   marbles(async (helpers) => {

@@ -81,11 +81,7 @@ describe('take before an operator that drops or keeps messages', () => {
     ['last', [3], rx.last()],
     ['bufferCount', [0, 1, 2, 3], rx.bufferCount(3)],
     ['switchMap', [3], rx.switchMap((value) => wait(5).then(() => value))],
-    ['an endless stream, and then filter', [0, 2], endless, rx.filter(isEven)],
-    ['an endless stream, and then bufferCount', [0, 1, 2], endless, rx.bufferCount(3)],
     ['filter, and then an endless stream', [0, 2], rx.filter(isEven), rx.concatWith(rx.NEVER)],
-    ['an endless stream, and then debounceTime in groups', [2, 3], endless, inGroups(rx.debounceTime(5))],
-    ['an endless stream, and then filter in groups', [0, 2], endless, inGroups(rx.filter(isEven))],
     ['filter, and then delay', [0, 2], rx.filter(isEven), rx.delay(10), endless],
   ])('releases the others at once: %s', (_, handled, ...steps) =>
     marbles(async (helpers) => {
@@ -99,30 +95,27 @@ describe('take before an operator that drops or keeps messages', () => {
     }),
   )
 
+  it.each<[string, number[], Step]>([
+    ['filter', [0, 2], rx.filter(isEven)],
+    ['bufferCount', [0, 1, 2], rx.bufferCount(3)],
+    ['debounceTime in groups', [2, 3], inGroups(rx.debounceTime(5))],
+  ])('keeps the others until a stop, if an endless stream keeps the operator open: %s', (_, handled, step) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 9)
+      const work = worker<number>(5)
+      const flow = chain(queue.source(), rx.take(4), endless, step, mergeMap(work, 4))
+      const running = run(flow, { signal: stopAt(20_000), graceMs: 10 })
+      await wait(19_000)
+      expect(await queue.stats()).toMatchObject({ ready: 5, claimed: 4 - handled.length })
+      await running
+      expect([work.done, await queue.stats()]).toMatchObject([handled, { ready: 9 - handled.length, claimed: 0 }])
+    }),
+  )
+
   describe.each<[string, Step]>([
     ['NEVER', rx.mergeMap(() => rx.NEVER)],
-    [
-      'NEVER in two operators',
-      rx.pipe(
-        rx.mergeMap((value) => (isEven(value) ? rx.NEVER : [value])),
-        rx.mergeMap(() => rx.NEVER),
-      ),
-    ],
     ['an interval', rx.mergeMap(() => rx.interval(100).pipe(rx.ignoreElements()))],
   ])('with %s as the inner Observable', (_, never) => {
-    it.each<[string, ...Step[]]>([['a handler', mergeMap(() => {}, 2)], ['no handler']])(
-      'and %s, releases the messages after the grace, at no cost',
-      (_, ...handler) =>
-        marbles(async (helpers) => {
-          const { queue } = await numbers(helpers, 2)
-          const source = queue.source({ credit: 2, graceMs: 3_000 })
-          const subscription = chain(source, rx.take(2), never, ...handler).subscribe()
-          await wait(3_200)
-          expect((await queue.peekPage({ state: 'ready' })).items.map(({ attempt }) => attempt)).toEqual([1, 1])
-          subscription.unsubscribe()
-        }),
-    )
-
     it('ends at an unsubscribe', () =>
       marbles(async (helpers) => {
         const { queue } = await numbers(helpers, 2)
@@ -172,39 +165,67 @@ it('take in one input of a merge releases the messages that its stage has prepar
     await running
   }))
 
-it('takeUntil before a delayWhen that never opens releases its messages after one grace', () =>
+it.each<[string, ...Step[]]>([
+  ['a slow lookup', rx.take(2), slowly(45_000)],
+  ['a slow zip', rx.take(2), rx.zipWith(rx.interval(45_000)), rx.map(([delivery]) => delivery)],
+  ['a slow lookup of a wrapped delivery', rx.take(2), rx.map((d) => ({ d })), slowly(45_000), rx.map(({ d }) => d)],
+  ['a slow lookup in one row with take', rx.pipe(rx.take(2), slowly(45_000))],
+  [
+    'a slow lookup in one of two branches',
+    rx.take(2),
+    rx.share(),
+    (all) => rx.merge(slowly(45_000)(all), all.pipe(rx.ignoreElements())),
+  ],
+  ['a slow lookup after takeUntil', rx.takeUntil(rx.defer(() => rx.timer(5))), slowly(45_000)],
+])('the last messages stay claimed during %s', (_, ...steps) =>
   marbles(async (helpers) => {
-    const { queue } = await numbers(helpers, 3)
-    const steps = [rx.takeUntil(rx.timer(200)), rx.delayWhen(() => new rx.Subject()), mergeMap(rx.noop, 4)]
-    const subscription = chain(queue.source(), ...steps).subscribe()
-    await wait(10_201)
-    expect(await queue.stats()).toMatchObject({ ready: 3, claimed: 0 })
-    subscription.unsubscribe()
+    const { queue } = await numbers(helpers, 2)
+    const { acked } = await run(chain(queue.source({ credit: 2 }), ...steps, rx.mergeMap(handle(rx.noop))))
+    expect(acked).toBe(2)
+  }),
+)
+
+it('a row that has left its source and shows no work keeps a message for the grace, and warns if it comes later', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 1)
+    const row = rx.pipe(
+      rx.take(1),
+      rx.zipWith(rx.timer(20_000)),
+      rx.map(([delivery]) => delivery),
+    )
+    const running = run(chain(queue.source(), row, mergeMap(rx.noop, 1)))
+    await wait(10_001)
+    expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
+    expect([(await running).acked, seen.warnings]).toEqual([0, ['MILLRACE_STALLED']])
   }))
 
-describe('takeUntil before an async function', () => {
-  const cancel = rx.takeUntil<Delivery<number>>(rx.defer(() => rx.timer(5)))
+it('switchMap releases at once the messages in the operators that it leaves', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 2)
+    const inputs = [queue.source().pipe(rx.delayWhen(({ payload }) => rx.timer(payload * 500))), rx.NEVER]
+    const switching = rx.timer(0, 100).pipe(
+      rx.take(2),
+      rx.switchMap((turn) => inputs[turn]),
+    )
+    const running = run(chain(switching, mergeMap(rx.noop, 2)), { signal: stopAt(200) })
+    await wait(101)
+    expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
+    await running
+  }))
 
-  it.each<[string, (work: Promise<unknown>) => rx.ObservableInput<unknown>]>([
-    ['plain', rx.identity],
-    ['with a timeout', (work) => rx.from(work).pipe(rx.timeout(1_000))],
-  ])('aborts work that acks by hand: %s', (_, wrap) =>
-    marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, 2)
-      const untilAbort = ({ signal, release }: Delivery<number>) =>
-        wrap(rx.firstValueFrom(rx.fromEvent(signal, 'abort')).then(() => release()))
-      await rx.lastValueFrom(queue.source({ credit: 2 }).pipe(cancel, rx.mergeMap(untilAbort)))
-      expect(rx.asyncScheduler.now()).toBe(5)
-    }),
-  )
-
-  it('warns if that function passes the message on to the first call of handle', () =>
-    marbles(async (helpers) => {
-      const { queue, seen } = await numbers(helpers, 2)
-      const { acked } = await run(chain(queue.source(), cancel, slowly(10), rx.mergeMap(handle(rx.noop))))
-      expect([acked, seen.warnings]).toEqual([0, ['MILLRACE_STALLED']])
-    }))
-})
+it.each([
+  ['upstream lets it finish', 'upstream', false],
+  ['downstream aborts it', 'downstream', true],
+])('with work that acks by hand, a takeUntil %s', (_, where, isAborted) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const aborted: boolean[] = []
+    const work = rx.mergeMap(({ signal, ack }) => wait(20).then(() => aborted.push(signal.aborted) && ack()))
+    const steps = [rx.takeUntil(rx.timer(5)), work]
+    await run(chain(queue.source({ credit: 1 }), ...(where === 'upstream' ? steps : steps.reverse())))
+    expect(aborted).toEqual([isAborted])
+  }),
+)
 
 it('take lets a handler under autoAck run for longer than the grace', () =>
   marbles(async (helpers) => {

@@ -182,25 +182,78 @@ it('a stop does not wait for the timers of a pipeline that has no handler', () =
   }))
 
 it.each([
+  ['takeUntil', (input, rows) => rows.pipe(rx.takeUntil(input))],
+  ['takeUntil after a map', (input, rows) => rows.pipe(rx.takeUntil(input.pipe(rx.map(String))))],
   [
-    'switchMap',
-    (input) =>
-      pipe(
-        input,
-        rx.switchMap(() => rx.interval(30)),
-        mergeMap(rx.noop, 1),
-      ),
+    'withLatestFrom',
+    (input, rows) =>
+      rx
+        .defer(() => rows)
+        .pipe(
+          rx.delay(5),
+          rx.withLatestFrom(input, (row) => row),
+        ),
   ],
-  ['takeUntil', (input) => rx.NEVER.pipe(rx.takeUntil(input))],
-])('a stop neither waits for a message that %s has used up, nor counts it', (_, flowOf) =>
+])('a cancel neither waits for a message that %s has used up, nor counts it', (_, inputOf) =>
   inVirtualTime(async (helpers) => {
-    const { queue, warnings, now } = await backlogOf(helpers, 1, 0)
-    await run(flowOf(queue.source({ autoAck: true })), { signal: stopAt(1_000) })
-    expect(now()).toBeLessThanOrEqual(1_000)
+    const [commands, rows] = [await backlogOf(helpers, 1, 0), await backlogOf(helpers, 3, 0)]
+    const flow = pipe(inputOf(commands.queue.source({ autoAck: true }), rows.queue.source()), mergeMap(rx.noop, 1))
+    await run(flow.pipe(rx.takeUntil(rx.timer(1_000))))
+    expect(rows.now()).toBeLessThanOrEqual(1_000)
     await wait(1_000)
-    expect(warnings).toEqual([])
+    expect([commands.warnings, rows.warnings]).toEqual([[], []])
   }),
 )
+
+describe.each([
+  ['a delay and mergeMap', (send) => [rx.delay(10), mergeMap(send, 1)]],
+  ['the concatMap of RxJS', (send) => [rx.concatMap(send)]],
+  ['handle', (send) => [rx.concatMap(handle(send))]],
+])('when map has replaced 20 acked messages before %s', (_, operatorsOf) => {
+  async function stopped(helpers, sendMs: number) {
+    const { queue, warnings } = await backlogOf(helpers, 20, 0)
+    const sent: number[] = []
+    const send = (payload) => wait(sendMs).then(() => sent.push(payload))
+    const flow = pipe(
+      queue.source({ autoAck: true }),
+      rx.map(({ payload }) => payload),
+      ...operatorsOf(send),
+    )
+    await run(flow, { signal: stopAt(150), graceMs: 5_000 })
+    return {
+      sent: sent.length,
+      dropped: warnings.flatMap((text) => /up to (\d+) acked/.exec(text)?.[1] ?? []).map(Number),
+    }
+  }
+
+  it('a stop waits for their work', () =>
+    inVirtualTime(async (helpers) => expect(await stopped(helpers, 100)).toEqual({ sent: 20, dropped: [] })))
+
+  it('a stop counts those that its grace cuts off', () =>
+    inVirtualTime(async (helpers) => {
+      const { sent, dropped } = await stopped(helpers, 1_000)
+      expect([sent, dropped]).toEqual([5, [expect.toBeOneOf([14, 15])]])
+    }))
+})
+
+it('a stop flushes the acked messages in a buffer after an endless stream', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, seen, warnings, job, now } = await backlogOf(helpers, 5, 10)
+    const flow = pipe(queue.source({ autoAck: true }), rx.mergeWith(rx.NEVER), rx.bufferCount(10), mergeMap(job, 1))
+    await run(flow, { signal: stopAt(1_000) })
+    expect([seen.done, warnings, now()]).toEqual([5, [], 1_010])
+  }))
+
+it('a stage in a group refuses autoAck at its first message, and a retry loses no second one', () =>
+  inVirtualTime(async (helpers) => {
+    const { queue, warnings, job } = await backlogOf(helpers, 120, 0)
+    const groups = rx.groupBy(({ payload }) => payload % 2)
+    const staged = rx.mergeMap(mapPayload(String, { concurrency: 2 }))
+    await expect(
+      run(pipe(queue.source({ autoAck: true }), groups, staged, rx.retry(3), mergeMap(job, 1))),
+    ).rejects.toThrow('autoAck')
+    expect([await queue.size(), warnings]).toEqual([119, [expect.stringContaining('up to 1 acked')]])
+  }))
 
 it('a stop does not count a dead letter as an acked message', () =>
   inVirtualTime(async (helpers) => {

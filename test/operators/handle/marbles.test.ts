@@ -175,7 +175,7 @@ describe('handle', () => {
 
 describe('a handler that acks by hand in the mergeMap of RxJS', () => {
   it.each([
-    ['gets one warning that names handle', {}, [expect.stringMatching(/^MILLRACE_ONE_AT_A_TIME: .*handle\(/)]],
+    ['gets one warning that names handle', {}, [expect.stringMatching(/^MILLRACE_CREDIT: .*handle\(/)]],
     ['gets no warning with a credit', { credit: 1 }, []],
   ])('%s', (_, options, expected) =>
     marbles(async ({ testQueue }) => {

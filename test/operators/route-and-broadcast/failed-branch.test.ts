@@ -72,7 +72,7 @@ describe.each([
         rx.catchError(() => rx.NEVER),
       ),
     ],
-    [5, 'has left without an error, and goes on', rx.pipe(concatMap(worker(5)), rx.take(1), rx.delay(50))],
+    [55, 'has left without an error, and goes on', rx.pipe(concatMap(worker(5)), rx.take(1), rx.delay(50))],
   ])('completes in frame %i, if the other branch %s', (frame, _, first) =>
     marbles(async (helpers) => {
       const { ends, flow } = await scene(helpers, divide, first)

@@ -20,8 +20,6 @@ export interface Entry {
   readonly isStage?: true
   /** Values may leave in another order than over an array. */
   readonly reorders?: true
-  /** The operator holds a delivery in a buffer, or for a function of the user. */
-  readonly hides?: true
   /** The operator keeps its source subscribed after its readers have left, or passes a delivery to several branches. */
   readonly shares?: true
   /** The operator contains a stage, which the source cannot see at its start. So `autoAck` is refused at the first message. */
@@ -67,11 +65,10 @@ export const OF_RXJS: Record<string, Entry> = {
 
 /** These pass each delivery on, so they work too. The table warns of them, because most functions return another value. */
 const ASYNC: Record<string, Entry> = {
-  'async concatMap': { of: () => rx.concatMap(later), hides: true },
-  'async mergeMap': { of: (n) => rx.mergeMap(later, n), hides: true },
+  'async concatMap': { of: () => rx.concatMap(later) },
+  'async mergeMap': { of: (n) => rx.mergeMap(later, n) },
   'groups with lookups': {
     of: () => rx.pipe(rx.groupBy(parity), rx.mergeMap(rx.concatMap(later))),
-    hides: true,
     reorders: true,
   },
 }
@@ -88,11 +85,11 @@ const inTwoBranches = (shared: rx.Observable<{ payload: number }>) => {
 const RARE: Record<string, Entry> = {
   windowCount: { of: (n) => rx.pipe(rx.windowCount(n), rx.mergeAll()) },
   windowTime: { of: () => rx.pipe(rx.windowTime(5_000), rx.mergeAll()) },
-  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()), hides: true },
+  bufferTime: { of: () => rx.pipe(rx.bufferTime(500), rx.mergeAll()) },
   share: { of: () => rx.share(), shares: true },
   connect: { of: () => rx.connect(inTwoBranches), reorders: true, shares: true },
   withLatestFrom: { of: () => rx.pipe(rx.withLatestFrom(settings()), rx.delay(10), first) },
-  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first), hides: true },
+  zip: { of: () => rx.pipe(rx.zipWith(rx.interval(500)), first) },
   race: { of: () => rx.raceWith(rx.NEVER) },
   timeout: { of: () => rx.timeout(3_000_000) },
   retry: { of: () => rx.retry(2) },

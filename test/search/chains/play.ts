@@ -36,8 +36,6 @@ export interface Outcome {
   /** When the cancel came, or an operator downstream has left. */
   cancelledAt?: number
   killedAt?: number
-  /** When the first operator upstream that ends early has completed. */
-  inputEndedAt?: number
   endedAt?: number
   error?: string
   /** The same chain over an array. Absent if a failure or a cancel makes the two differ. */
@@ -180,12 +178,9 @@ function jobOf({ ack, form, workMs, failing }: Plan, seen: Outcome, now: () => n
 }
 
 function stepsOf(plan: Plan, work: Work, seen: Outcome, now: () => number): Step[] {
-  const complete = (): void => {
-    seen.inputEndedAt ??= now()
-  }
   const upstream = plan.upstream.map(([name, n], index) => {
     const { of, endsEarly } = UPSTREAM[name]
-    const count = rx.tap({ next: () => seen.passed[index]++, complete })
+    const count = rx.tap(() => seen.passed[index]++)
     return endsEarly ? rx.pipe(of(n), count) : of(n)
   })
   const unsubscribe = (): void => {

@@ -6,7 +6,6 @@ import { HANDLERS, SOURCES } from './parts.js'
 import type { Plan } from './plan.js'
 import { BOUNDS, type Outcome } from './play.js'
 
-const TOO_LATE = /had ended its source/
 const DROPPED = /up to (\d+) acked messages?/
 const ACKED_WORK_CUT = /is acked, but .* aborted/
 const NEVER = Number.POSITIVE_INFINITY
@@ -33,8 +32,6 @@ function factsOf(plan: Plan, outcome: Outcome) {
   const names = [...plan.upstream, ...plan.downstream].map(([name]) => name)
   const handler = HANDLERS[plan.handler]
   const isShared = upstream.some(({ shares }) => shares)
-  const firstCutAt = Math.min(cancelledAt ?? NEVER, outcome.inputEndedAt ?? NEVER)
-  const isHandlerUnknown = handler?.isHidden && !calls.some(({ beganAt }) => beganAt < firstCutAt)
   return {
     ...outcome,
     plan,
@@ -45,18 +42,12 @@ function factsOf(plan: Plan, outcome: Outcome) {
     isShared,
     /** A `share` hides the sink from a source that subscribes later. */
     isHidden: names.includes('share') && (plan.source !== 'one' || names.includes('subscribeOn')),
-    // `takeWhile` may leave in the middle of a buffer, whose messages then drop one by one.
-    mayMiscount:
-      isShared ||
-      (names.includes('takeWhile') && plan.upstream.some(([name]) => name === 'bufferTime')) ||
-      (isHandlerUnknown && upstream.some(({ hides }) => hides)),
     source: SOURCES[plan.source],
     isCancelled,
     endsEarly: isCancelled || upstream.some(({ endsEarly }) => endsEarly),
     deadline: isCancelled ? Math.min(cancelledAt + stopMs, killedAt) : NEVER,
     ackedCalls: calls.filter(({ isAcked }) => isAcked),
     dropped: acked.filter((payload) => !calls.some((call) => call.payload === payload)),
-    isTooLate: outcome.warnings.some((warning) => TOO_LATE.test(warning)),
   }
 }
 
@@ -109,13 +100,13 @@ const RULES: Rules = {
     !plan.cancel?.by.startsWith("the sink's") ||
     endedAt <= Math.max(deadline, plan.cancel.at) + SETTLE_MS,
 
-  'one warning counts the dropped acked messages': ({ dropped, warnings, source, upstream, names, mayMiscount }) => {
+  'one warning counts the dropped acked messages': ({ dropped, warnings, source, upstream, names, isShared }) => {
     const cancels = 1 + upstream.filter(({ endsEarly }) => endsEarly).length
     const counts = warnings.flatMap((warning) => DROPPED.exec(warning)?.[1] ?? []).map(Number)
     const uncounted = dropped.length - counts.reduce((sum, count) => sum + count, 0)
     // As a filter does, `takeWhile` drops the message that fails its test on purpose.
     const rejected = names.filter((name) => name === 'takeWhile').length
-    return mayMiscount || (counts.length <= cancels * (source.queues ?? 1) && uncounted >= 0 && uncounted <= rejected)
+    return isShared || (counts.length <= cancels * (source.queues ?? 1) && uncounted >= 0 && uncounted <= rejected)
   },
 
   'only a cancel or an operator that leaves drops an acked message': ({ dropped, endsEarly }) =>
@@ -137,15 +128,15 @@ const RULES: Rules = {
   },
 
   'the chain handles as many messages as in plain RxJS': (facts) => {
-    const { plain, plan, handled, downstream, endsEarly, isTooLate } = facts
-    if (!plain || isTooLate || downstream.some((entry) => entry.endsEarly)) return true
+    const { plain, plan, handled, downstream, endsEarly } = facts
+    if (!plain || downstream.some((entry) => entry.endsEarly)) return true
     // Fewer lanes release their surplus, which `take` has counted.
     return (endsEarly && plan.handler === 'mergeMap with changing lanes') || handled.length === plain.handled.length
   },
 
   'the chain has the results of plain RxJS': (facts) => {
-    const { plain, plan, handler, source, upstream, downstream, results, isTooLate } = facts
-    if (!plain || isTooLate || !handler || handler.regroups || source.queues || source.resubscribes) return true
+    const { plain, plan, handler, source, upstream, downstream, results } = facts
+    if (!plain || !handler || handler.regroups || source.queues || source.resubscribes) return true
     if (plan.hasKeys || upstream.some(({ reorders }) => reorders) || downstream.some(({ isTimed }) => isTimed))
       return true
     return (plan.sink === 'run' && downstream.length === 0) || isDeepStrictEqual(results, plain.results)
@@ -160,7 +151,6 @@ const RULES: Rules = {
       isCancelled && plan.ack !== 'last' && ACKED_WORK_CUT,
       endsEarly && /finished parts will run again/,
       isCancelled && facts.handler?.isHandle && /has not ended within graceMs/,
-      TOO_LATE,
       endsEarly && facts.handler?.isHidden && /may repeat for ever/,
       plan.hasKeys && /^MILLRACE_BLOCKED/,
       (plan.workMs >= LEASE_MS || names.includes('delay for longer than the grace')) && /nobody settles it/,

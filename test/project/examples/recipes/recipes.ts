@@ -87,7 +87,7 @@ export const RECIPES: Record<string, Recipe> = {
   'a filter that makes dead letters': {
     page: 'manual/own-operators',
     from: 'const parseNumbers',
-    until: 'await using',
+    until: 'await runWorker',
     within: runWith('parseNumbers, mergeMap(handler, 2)'),
     queue: 'texts',
     payloads: ['two', ...NUMBERS.map(String)],
@@ -123,7 +123,7 @@ export const RECIPES: Record<string, Recipe> = {
   'a generator that acks one letter': {
     page: 'manual/own-operators',
     from: 'const skipB',
-    until: 'const takesTwoFrames',
+    until: 'await cancelSweep',
     within: runWith('skipB, mergeMap(handler, 2)'),
     queue: 'letters',
     payloads: WORDS.flatMap((word) => [word, 'b']),

@@ -171,7 +171,7 @@ describe('a change of the ageing with five thousand ready messages', () => {
       name: 'UnsupportedError',
       feature: 'ageing',
     })
-    expect(await queue.driver.settings({})).toMatchObject({ ageing: null, maxDeliveries: 5 })
+    expect(await queue.driver.settings({})).toMatchObject({ ageing: null, maxDeliveries: 25 })
     expect((await queue.claim(2)).map(({ id }) => id)).toEqual(['m0', 'm1'])
     await queue.driver.configure({ ageing: AGEING })
   })

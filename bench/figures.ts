@@ -1,8 +1,8 @@
 /**
  * Measures all figures of the page on performance and of the README, and writes them there. Needs an idle machine.
  *
- * It runs the benches of `support/figures/plan.ts` one after the other, which takes up to 40 minutes.
- * `--only fleet` measures and writes only the figures of that bench, in about five minutes.
+ * It runs the benches of `support/figures/plan.ts` one after the other, which takes about ten minutes. At the end it prints
+ * the rates, and how far the run is from each goal.
  * `--into FOLDER` writes the copies of both pages in that folder instead, and a trial needs this option.
  * `--resume` keeps the results of the benches that the last run has finished.
  */
@@ -12,7 +12,9 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ETCD, POSTGRES, pathOf, REDIS } from '../scripts/programs.js'
 import { ROOT } from '../test/support/releases/live/build-release.js'
+import { goalsOf } from './support/figures/goals.js'
 import { checkPages, writePages } from './support/figures/pages.js'
+import { PLACES } from './support/figures/places.js'
 import { PLAN, type Run, type Setting, type StepName } from './support/figures/plan.js'
 import { Results } from './support/figures/results.js'
 import { describeHost, versionOf } from './support/header.js'
@@ -20,13 +22,11 @@ import { installPeers, installServers } from './support/peers.js'
 import { isTrial } from './support/trial.js'
 
 const { values: options } = parseArgs({
-  options: { into: { type: 'string' }, only: { type: 'string' }, resume: { type: 'boolean' } },
+  options: { into: { type: 'string' }, resume: { type: 'boolean' } },
 })
-const { only } = options
-if (only !== undefined && only !== 'fleet') throw new RangeError(`--only must be fleet, not ${only}`)
 if (isTrial && !options.into) throw new Error('the figures of a trial mean nothing, so a trial needs --into FOLDER')
 const root = options.into ?? ROOT
-const folder = join(root, '.cache', only ? `figures-of-${only}` : 'figures')
+const folder = join(root, '.cache', 'figures')
 
 /** Runs `write` unless the run has this file already, and returns its text. A failure leaves no file. */
 function keptIn(name: string, write: (file: string) => void): string {
@@ -75,7 +75,8 @@ installServers()
 if (!options.resume) rmSync(folder, { recursive: true, force: true })
 mkdirSync(folder, { recursive: true })
 const setting = JSON.parse(keptIn('setting.json', (file) => writeFileSync(file, JSON.stringify(presentSetting()))))
-const steps: StepName[] = only ? [only] : (Object.keys(PLAN) as StepName[])
-const results = Object.fromEntries(steps.map((name) => [name, resultsOf(name)]))
-writePages(root, { ...results, setting } as Run, only)
+const results = Object.fromEntries((Object.keys(PLAN) as StepName[]).map((name) => [name, resultsOf(name)]))
+const run = { ...results, setting } as Run
+console.log(`## rates\n\n${PLACES.rates(run)}\n\n## goals\n\n${goalsOf(run)}\n`)
+writePages(root, run)
 console.log(`The pages in ${root} have the new figures. Check that the sentences around them still hold.`)

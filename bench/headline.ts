@@ -2,6 +2,9 @@
  * The load of graphile-worker's own headline on PostgreSQL: 200,000 tiny jobs without keys.
  *
  * Four processes have 24 lanes each, and claim 500 jobs ahead. `--beside COMMIT` adds an earlier build.
+ *
+ * The server does more for Millrace, because an ack checks its claim, and stores an outcome that is deleted later. In the workers,
+ * garbage collection costs most, because each job has its own lease and delivery.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/support/releases/live/build-release.js'

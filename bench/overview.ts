@@ -1,5 +1,5 @@
 /**
- * The rates of the recommended path, of plain `work` and of other libraries, in one table for each store.
+ * The rates of `runWorker`, of plain `work` and of other libraries, in one table for each store.
  *
  * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
  * the same loads in longer rounds, with their spread and their processor times.
@@ -15,54 +15,43 @@ import { roundsUpTo } from './support/runner.js'
 import type { Sample } from './support/scenario.js'
 import { quantile } from './support/statistics.js'
 
-const ROUNDS = 3
+const ROUNDS = 7
 /** The length of a round, as a share of one in `recommended`. */
-const SHARE = 1 / 3
+const SHARE = 1 / 2
 const README_LOAD: Load = { keys: 1_000, lanes: 10, ms: 0, workers: 1 }
 /** With ten lanes, the worker then holds as many messages as with 64. */
 const PREFETCH = 54
-const ALL_LOADS: readonly Load[] = [
-  { ...README_LOAD, lanes: 1 },
-  README_LOAD,
-  { ...README_LOAD, lanes: 64 },
-  { ...README_LOAD, ms: 10 },
-  { ...README_LOAD, lanes: 64, ms: 10 },
-  { ...README_LOAD, lanes: 64, ms: 10, workers: 3 },
-]
+const ALL_LOADS: readonly Load[] = [{ ...README_LOAD, lanes: 1 }, README_LOAD, { ...README_LOAD, lanes: 64 }]
 
-async function measure(name: StoreName, loads: readonly Load[], share: number): Promise<void> {
+async function measure(name: StoreName, loads: readonly Load[]): Promise<void> {
   const store = await STORES[name]()
-  const workers = Math.max(...loads.map((load) => load.workers))
   const all = entrantsOn(name, [])
   const entrants =
-    loads === ALL_LOADS ? all.toSpliced(1, 0, withPrefetch(name, PREFETCH)) : all.filter(({ millrace }) => millrace)
+    loads === ALL_LOADS
+      ? all.toSpliced(2, 0, withPrefetch(name, PREFETCH))
+      : all.filter(({ name }) => name !== 'plain work')
   const rows = entrants.map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
   for (const { fleet } of rows) {
-    await fleet.start(workers)
-    // The compiler needs several seconds of work.
-    await fleet.run({ ...README_LOAD, workers })
+    await fleet.start(1)
+    // The compiler needs some work first.
     await fleet.run(README_LOAD)
   }
   for (const _ of roundsUpTo(ROUNDS)) {
     for (const [column, load] of loads.entries()) {
       for (const { fleet, rates } of rows) {
-        const { operations, elapsedMs } = await fleet.run(load, share)
+        const { operations, elapsedMs } = await fleet.run(load, SHARE)
         rates[column]?.push((1_000 * operations) / elapsedMs)
       }
     }
   }
   await Promise.all(rows.map(({ fleet }) => fleet.stop()))
-  const head = ['messages/s', ...loads.map(titleOf)]
+  const head = ['messages/s', ...loads.map(({ lanes }) => `concurrency ${lanes}`)]
   const body = rows.map(({ fleet, rates }) => [fleet.entrant.name, ...rates.map(formatMedian)])
   console.log(`\n## ${name}\n\n${formatTable([head, ...body])}`)
   for (const [column, load] of loads.entries()) {
     const samples = rows.map(({ fleet, rates }) => [fleet.entrant.name, (rates[column] ?? []).map(sampleOf)] as const)
-    record(`${name}: ${titleOf(load)}`, new Map(samples))
+    record(`${name}: ${load.lanes} lanes`, new Map(samples))
   }
-}
-
-function titleOf({ workers, lanes, ms }: Load): string {
-  return `${workers} × ${lanes} lanes, ${ms} ms`
 }
 
 function sampleOf(rate: number): Sample {
@@ -78,14 +67,14 @@ installPeers()
 installServers()
 console.log(
   headerOf({
-    title: 'The recommended path with 1,000 keys, beside plain work and other libraries',
+    title: 'runWorker without keys and with 1,000 keys, beside plain work and other libraries',
     payload: '200 bytes of JSON',
     durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
     packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],
     scenarios: [],
   }),
 )
-for (const name of ['redis', 'postgres', 'sqlite'] as const) await measure(name, ALL_LOADS, SHARE)
-for (const name of ['memory', 'etcd'] as const) await measure(name, [README_LOAD], 1)
+for (const name of ['redis', 'postgres'] as const) await measure(name, ALL_LOADS)
+for (const name of ['sqlite', 'etcd', 'memory'] as const) await measure(name, [README_LOAD])
 // This also ends the servers.
 process.exit()

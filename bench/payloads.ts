@@ -3,6 +3,9 @@
  *
  * Words choose the scenarios: `payloads postgres: '100 kB'`. `--beside COMMIT` adds an earlier build, and
  * `--only PATTERN` keeps the contenders whose names match.
+ *
+ * Decoding and garbage collection take most of a worker's time. Millrace also checks each payload for numbers and strings that JSON
+ * would change. PostgreSQL spends much of an enqueue on compression, so one scenario has lz4.
  */
 import { parseArgs } from 'node:util'
 import { installPeers, installServers } from './support/peers.js'
@@ -19,7 +22,7 @@ const LOAD: Load = { keys: 50, lanes: 10, ms: 0, workers: 1 }
 const { values: options, positionals: words } = parseArgs({
   options: {
     beside: { type: 'string' },
-    only: { type: 'string', default: 'recommended|plain|BullMQ|pg-boss|batches|bare' },
+    only: { type: 'string', default: 'with keys|plain|BullMQ|pg-boss|batches|bare' },
   },
   allowPositionals: true,
 })

@@ -3,6 +3,10 @@
  *
  * It counts, and times nothing. So all contenders run at once, each on its own server, and a busy machine does little
  * harm. Words choose the stores: `quiet postgres`. `--beside COMMIT` adds an earlier build.
+ *
+ * The counts include the producer. Redis's commands include those inside scripts, and the WAL lacks the page images that follow a
+ * checkpoint. Millrace and BullMQ have four lanes for each queue, and pg-boss has one. A merge and graphile-worker have four lanes in all.
+ * BullMQ deletes finished jobs. The libraries keep their other defaults, so pg-boss polls.
  */
 import assert from 'node:assert/strict'
 import { fork } from 'node:child_process'

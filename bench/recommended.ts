@@ -1,5 +1,5 @@
 /**
- * The path that the README recommends on each store, beside plain `work` and other libraries.
+ * `runWorker` without and with keys on each store, beside plain `work` and other libraries.
  *
  * Each option takes a list: `recommended --stores redis,postgres --keys 1000 --lanes 10,64 --ms 0,10 --workers 1`.
  * `--beside COMMIT` adds an earlier build, and `--only PATTERN` keeps the contenders whose names match.
@@ -68,13 +68,13 @@ for (const name of options.stores.split(',').map(storeNamed)) {
 }
 
 await runBench({
-  title: 'runWorker with perKey, a key, timeoutMs and the signal, on a backlog',
+  title: 'runWorker with timeoutMs and the signal, on a backlog',
   payload: '200 bytes of JSON',
   durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
   packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],
   notes: [
     'Each worker is a process, and has all the lanes. The servers run on loopback.',
-    'Only the recommended path gives the keys fair turns. Releases before 0.11.0 have no perKey on etcd.',
+    'Only runWorker with keys gives the keys fair turns. Releases before 0.11.0 have no perKey on etcd.',
     'groupmq runs one job of a key at a time, and pg-boss bounds the jobs of a key. The other contenders get no keys.',
   ],
   rounds: ROUNDS,

@@ -1,4 +1,13 @@
-// Workflows beside the flows of BullMQ, DBOS and OpenWorkflow, and the bytes that an agent moves.
+/**
+ * Workflows beside the flows of BullMQ, DBOS and OpenWorkflow, and the bytes that an agent moves.
+ *
+ * Each step adds 1 to a number. A run lasts until its caller has the result, and all callers and workers share one process.
+ *
+ * - With `run.step` and with BullMQ, a step is a message. In the other rows, the worker of the run calls the step itself.
+ * - BullMQ gets the whole tree of jobs at the start, and deletes finished jobs. The others run a function, and keep its finished steps.
+ * - DBOS starts a run in the caller, without a queue. The bench skips OpenWorkflow's polling interval.
+ * - Millrace's caller reads the result from the store. The others get it in memory, which helps most in short runs.
+ */
 
 import { startPostgres } from '../test/support/servers/postgres/server.js'
 import { installPeers, installServers } from './support/peers.js'

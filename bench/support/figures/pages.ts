@@ -1,7 +1,6 @@
 /** Finds the places of the figures in the page on performance and in the README, and fills them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { FLEET_PLACES } from './fleet-places.js'
 import { PLACES, rateOf } from './places.js'
 import type { Run } from './plan.js'
 import { figure } from './results.js'
@@ -9,8 +8,6 @@ import { figure } from './results.js'
 /** `pattern` matches the text that a run replaces, and nothing else. */
 interface Place {
   readonly pattern: RegExp
-  /** Needs only the results of the bench `fleet`. */
-  readonly isOfFleet?: boolean
   textOf(run: Run): string
 }
 
@@ -25,12 +22,11 @@ function rateAfter(words: string, store: string, contender: string): Place {
 const PAGES: Readonly<Record<string, readonly Place[]>> = {
   'docs/manual/performance.md': Object.entries(PLACES).map(([name, textOf]) => ({
     pattern: new RegExp(`(?<=<!-- figures: ${name} -->)(?:(?!<!--)[^])*(?=<!-- end -->)`, 'g'),
-    isOfFleet: name in FLEET_PLACES,
     textOf: (run) => `\n\n${textOf(run)}\n\n`,
   })),
   'README.md': [
     ...['redis', 'postgres', 'sqlite', 'etcd', 'memory'].map((store) =>
-      rateAfter(`^\\| \`${store}Backend\\(.*\\| (?=[\\d,.]+ \\|$)`, store, 'recommended'),
+      rateAfter(`^\\| \`${store}Backend\\(.*\\| (?=[\\d,.]+ \\|$)`, store, 'runWorker'),
     ),
     rateAfter('BullMQ\\sdid\\s', 'redis', 'BullMQ'),
     rateAfter('pg-boss\\swith\\sgroups\\s', 'postgres', 'pg-boss with groups'),
@@ -48,13 +44,12 @@ export function checkPages(root: string): void {
   }
 }
 
-/** Fills all places, or only those of the fleet. Changes no page if the run lacks a figure. */
-export function writePages(root: string, run: Run, only?: 'fleet'): void {
+/** Fills all places. Changes no page if the run lacks a figure. */
+export function writePages(root: string, run: Run): void {
   checkPages(root)
   const pages = Object.entries(PAGES).map(([path, places]) => {
     let text = readFileSync(join(root, path), 'utf8')
-    for (const { pattern, isOfFleet, textOf } of places)
-      if (!only || isOfFleet) text = text.replace(pattern, () => textOf(run))
+    for (const { pattern, textOf } of places) text = text.replace(pattern, () => textOf(run))
     return { path, text }
   })
   for (const { path, text } of pages) writeFileSync(join(root, path), text)

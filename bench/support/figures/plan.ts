@@ -10,21 +10,10 @@ interface Step {
 
 export const PLAN = {
   overview: { command: ['overview'], seconds: 90 },
-  headline: { command: ['headline'], seconds: 120 },
-  waking: { command: ['waking', 'latency'], seconds: 25 },
-  payloads: {
-    command: ['payloads', '100 kB', '--only', 'recommended|BullMQ|pg-boss|batches|plainjob|bare'],
-    seconds: 15,
-  },
-  sqliteDepth: { command: ['sqlite', 'depth:'], seconds: 10 },
-  redisDepth: { command: ['redis', 'depth: millrace'], seconds: 10 },
-  postgresDepth: { command: ['postgres', 'depth, plain'], seconds: 10 },
-  quiet: { command: ['quiet'], seconds: 240 },
-  heap: { command: ['heap', 'through one source'], seconds: 20 },
-  downloads: { command: ['cost', 'downloads:'], seconds: 20 },
-  coldStart: { command: ['cold-start', 'on Redis'], seconds: 20 },
-  workflows: { command: ['workflows'], seconds: 20 },
-  fleet: { command: ['fleet'], seconds: 4 },
+  fleet: { command: ['fleet', 'plain', 'keys', '16'], seconds: 4 },
+  request: { command: ['request'], seconds: 5 },
+  waking: { command: ['waking', 'latency'], seconds: 15 },
+  coldStart: { command: ['cold-start', 'on Redis'], seconds: 10 },
 } satisfies Record<string, Step>
 
 export type StepName = keyof typeof PLAN

@@ -1,11 +1,11 @@
 /** Looks up the results of one run of the benches, and words their numbers. */
 import type { Result } from '../results.js'
-import { quantile } from '../statistics.js'
+import { pairedRatio, quantile } from '../statistics.js'
 
 const RATE = 'operations/s'
 
-/** Chooses one scenario. A text is the beginning of its title. */
-export type Title = string | RegExp
+/** Chooses one scenario, by the beginning of its title. */
+type Title = string
 
 /** The results of one bench. */
 export class Results {
@@ -14,6 +14,12 @@ export class Results {
   /** Returns the median of the rounds. Throws unless the run has that figure, so no table gets a silent gap. */
   median(title: Title, contender: string, quantity = RATE): number {
     return quantile(this.#find(title, contender, quantity).values, 0.5)
+  }
+
+  /** Returns the median of the ratios within each round, which a change of the machine's speed affects less. */
+  ratio(title: Title, contender: string, baseline: string, quantity = RATE): number {
+    const [own, base] = [this.#find(title, contender, quantity), this.#find(title, baseline, quantity)]
+    return pairedRatio(own.values, base.values).median
   }
 
   /** The contenders of a scenario, in the order of the bench. */
@@ -30,9 +36,7 @@ export class Results {
   }
 
   #of(title: Title): Result[] {
-    return this.all.filter(({ scenario }) =>
-      typeof title === 'string' ? scenario.startsWith(title) : title.test(scenario),
-    )
+    return this.all.filter(({ scenario }) => scenario.startsWith(title))
   }
 
   #find(title: Title, contender: string, quantity: string): Result {

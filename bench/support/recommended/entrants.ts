@@ -17,7 +17,7 @@ import type { StoreName } from './stores.js'
 
 /** Departures from the recommended path. */
 export interface Tuning {
-  /** The queue has no `perKey`, the messages have no keys, and the handler has no `timeoutMs`. */
+  /** The queue has no `perKey`, and the messages have no keys. */
   readonly isKeyless?: boolean
   readonly perKey?: { readonly concurrency?: number }
   readonly prefetch?: number
@@ -59,7 +59,8 @@ const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
 
 export function entrantsOn(store: StoreName, earlier: readonly { commit: string; root: string }[]): Entrant[] {
   const waysOf = (root: string, suffix: string): Entrant[] => [
-    { name: `recommended${suffix}`, store, millrace: { root, isPlain: false } },
+    { name: `runWorker${suffix}`, store, millrace: { root, isPlain: false, isKeyless: true } },
+    { name: `runWorker with keys${suffix}`, store, millrace: { root, isPlain: false } },
     { name: `plain work${suffix}`, store, millrace: { root, isPlain: true } },
   ]
   return [
@@ -70,7 +71,7 @@ export function entrantsOn(store: StoreName, earlier: readonly { commit: string;
 }
 
 export function withPrefetch(store: StoreName, prefetch: number): Entrant {
-  return { name: 'recommended with prefetch', store, millrace: { root: ROOT, isPlain: false, prefetch } }
+  return { name: 'runWorker with prefetch', store, millrace: { root: ROOT, isPlain: false, isKeyless: true, prefetch } }
 }
 
 export async function openClient(entrant: Entrant, target: string, queue: string): Promise<Client> {
@@ -84,7 +85,7 @@ export async function openClient(entrant: Entrant, target: string, queue: string
     queue,
     isKeyless || !backend.features.claimLimits ? { backend } : { backend, perKey, ...(ageing && { ageing }) },
   )
-  const options = { ...(!isKeyless && { timeoutMs: 10_000 }), ...(prefetch && { prefetch }) }
+  const options = { ...(!isPlain && { timeoutMs: 10_000 }), ...(prefetch && { prefetch }) }
   return {
     add: (keys, payload) =>
       jobs.enqueueAll(keys.map((key, n) => (isKeyless ? { payload } : { payload, key, priority: n % priorities }))),

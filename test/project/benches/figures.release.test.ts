@@ -9,7 +9,6 @@ import { manifest, ROOT, run } from '../../support/package/run.js'
 const PAGE = 'docs/manual/performance.md'
 const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
 const PLACE = /(?<=<!-- figures: \w+ -->).*?(?=<!-- end -->)/gs
-const FLEET_PLACE = /(?<=<!-- figures: fleet\w* -->).*?(?=<!-- end -->)/gs
 
 const figures = (...args: string[]) =>
   run(ROOT, ['node', '--expose-gc', '--import', 'tsx', 'bench/figures.ts', ...args], { env })
@@ -21,11 +20,11 @@ function copyPages() {
 }
 
 it('fills each place of the page, gives the README the same rates, and keeps all other text', {
-  timeout: 1_200_000,
+  timeout: 600_000,
 }, async () => {
   const { folder, read } = copyPages()
   const [oldPage, oldReadme] = [read(PAGE), read('README.md')]
-  await figures('--into', folder)
+  const output = await figures('--into', folder)
   const [page, readme] = [read(PAGE), read('README.md')]
 
   expect(page.replaceAll(PLACE, '')).toBe(oldPage.replaceAll(PLACE, ''))
@@ -33,28 +32,13 @@ it('fills each place of the page, gives the README the same rates, and keeps all
   expect(page).not.toMatch(/NaN|undefined|not installed/)
   expect(page).toContain(`one run of Millrace ${manifest.version}`)
   expect(readme.replaceAll(/[\d,.]/g, '')).toBe(oldReadme.replaceAll(/[\d,.]/g, ''))
-  const [, rate] = /^\| Redis \| \*\*Millrace\*\* with keys \| \S+ \| (\S+) /m.exec(page)
+  const [, rate] = /^\| Redis \| \*\*Millrace\*\* \| \S+ \| (\S+) /m.exec(page)
   expect(readme).toContain(`| \`ioredis\` | ${rate} |`)
+  expect(output).toMatch(/times BullMQ +\| \d[\d.]+ and \d/)
 
   writeFileSync(join(folder, PAGE), oldPage)
   await figures('--into', folder, '--resume')
   expect(read(PAGE)).toBe(page)
-})
-
-it('writes the figures of the fleet alone, names their run, and keeps all other figures', {
-  timeout: 600_000,
-}, async () => {
-  const { folder, read } = copyPages()
-  const [oldPage, oldReadme] = [read(PAGE), read('README.md')]
-  await figures('--into', folder, '--only', 'fleet')
-  const [summary, table] = read(PAGE).match(FLEET_PLACE)
-
-  expect(read(PAGE).replaceAll(FLEET_PLACE, '')).toBe(oldPage.replaceAll(FLEET_PLACE, ''))
-  expect(read('README.md')).toBe(oldReadme)
-  expect(summary).toMatch(/16 workers\*\* reach \d/)
-  for (const library of ['BullMQ', 'pg-boss', 'graphile-worker'])
-    expect(table).toMatch(new RegExp(`${library} \\| \\d`))
-  expect(table).toContain(`One round of Millrace ${manifest.version} on `)
 })
 
 it('refuses to write the figures of a trial into the manual', () =>

@@ -74,7 +74,7 @@ function summary(run: Run): string {
 
 function setting({ setting: { version, date, host, programs } }: Run): string {
   return [
-    `The results come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
+    `Unless a section names another, the results come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
     `The same machine ran the workers and the servers: ${programs.join(', ')}.`,
     `The other libraries were ${PEERS.map((name) => `${name} ${versionOf(name)}`).join(', ')}.`,
   ].join('\n')

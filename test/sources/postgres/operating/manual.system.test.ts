@@ -43,5 +43,6 @@ it('the queries show what the page says', async () => {
     including({ application_name: 'report', state: 'idle in transaction' }),
     [{ id: 'B-2', consumer: 'ann', attempt: 1 }],
     [{ reason: 'sold out', count: '1' }],
+    [{ id: 'A-1', state: 'ready', payload: '{"sku":"A-1"}' }],
   ])
 })

@@ -183,6 +183,14 @@ it('is plain JSON, and the sum of several workers can be judged', { tags: 'slow'
   }),
 )
 
+it('the sum takes its last error from a worker whose calls have failed in this report', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const report = await firstSecondOf(pipe(queue.source(), handler('a', throwing(new Error('new')))))
+    const stale = { ...report, details: report.details.map((step) => ({ ...step, failed: 0, lastError: 'old' })) }
+    expect(sumFigures([stale, report]).details[1].lastError).toBe('Error: new')
+  }))
+
 it('idle workers do not hide that one worker uses up a rateLimit', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)

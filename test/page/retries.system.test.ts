@@ -42,11 +42,10 @@ it('a finding says that its button runs one group, and the tab runs all', async 
   await reach(5)
   isFixed = true
   const tab = await newTab(await serve(watched))
-  await tab.load('')
+  await tab.load('queues/pay?state=retries')
   await tab.sees('run the retries with this error (3 of 5).')
-  await tab.follow('Show retries')
   await tab.press('Run now', tab.get('list', 'Findings'))
-  await tab.sees('Made 3 messages ready. Left 2 messages with another error waiting.')
+  await tab.sees('Made 3 messages ready. Left 2 messages with another error in the tab Retries.')
   await tab.sees('2 messages wait for a retry.')
   await tab.get('button', 'Run all').dblclick()
   await tab.sees('Made 2 messages ready.')

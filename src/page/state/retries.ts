@@ -88,6 +88,6 @@ export async function endRetries(queue: string, action: keyof typeof RESULTS, li
 function describeEnd(action: keyof typeof RESULTS, changed: number, { total, others }: Listed): Label {
   if (changed === 0) return [`${GONE} Nothing changed.`, 'warning']
   const gone = changed < total ? ` The waits of the other ${count(total - changed)} had ended meanwhile.` : ''
-  const left = others > 0 ? ` Left ${counted(others, 'message')} with another error waiting.` : ''
+  const left = others > 0 ? ` Left ${counted(others, 'message')} with another error in the tab Retries.` : ''
   return [RESULTS[action](counted(changed, 'message')) + gone + left, 'good']
 }

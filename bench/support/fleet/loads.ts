@@ -45,7 +45,7 @@ export const PEERS: Readonly<Record<StoreName, Readonly<Record<string, readonly 
   etcd: {},
 }
 
-export const FLEETS = [1, 4, 16]
+const FLEETS = [1, 4, 16]
 
 /** The loads of the default run. */
 export const USUAL_LOADS: Readonly<Record<StoreName, readonly LoadName[]>> = {

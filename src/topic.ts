@@ -182,7 +182,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     this.#unstoredGroups.delete(group)
   }
 
-  /** Fulfils when the store has all groups that were opened so far. `undefined` if it has them now. */
+  /** Resolves when the store has all groups that were opened so far. `undefined` if it has them now. */
   #waitForGroups(): Promise<unknown> | undefined {
     if (this.#unstoredGroups.size === 0) return undefined
     const wait = Promise.all([...this.#unstoredGroups].map((group) => this.#storeGroup(group)))

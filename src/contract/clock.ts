@@ -42,7 +42,7 @@ export interface Clock {
   after(delayMs: number, work: () => void, options?: TimerOptions): Timer
   /** Runs `work` when the pending promise callbacks have run, before any timer. In virtual time at once. */
   afterMicrotasks(work: () => void): void
-  /** Fulfils in the next iteration of the event loop, when all work that needs no I/O is done. */
+  /** Resolves in the next iteration of the event loop, when all work that needs no I/O is done. */
   yieldToEventLoop(): Promise<void>
   /** As `Math.random()`. In virtual time always 0.5. */
   random(): number
@@ -109,7 +109,7 @@ function virtualClock(scheduler: SchedulerLike): Clock {
   }
 }
 
-/** Fulfils after `ms`. When the signal aborts, the timer stops and the promise rejects with the signal's reason. */
+/** Resolves after `ms`. When the signal aborts, the timer stops and the promise rejects with the signal's reason. */
 export function sleep(clock: Clock, ms: number, { signal, ...options }: SleepOptions = {}): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
@@ -138,7 +138,7 @@ export function every(clock: Clock, ms: number, work: () => void, given?: TimerO
   return { stop: () => timer.stop() }
 }
 
-/** Fulfils when the promise has settled, or when the time is up. */
+/** Resolves when the promise has settled, or when the time is up. */
 export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unknown>): Promise<void> {
   let timer: Timer | undefined
   const timeIsUp = new Promise<void>((resolve) => {

@@ -22,7 +22,7 @@ export type Hint =
   /** A request has ended, or a message whose outcome was read with `watch`. `result` saves the requester a read. */
   | { readonly kind: 'outcome'; readonly id: string; readonly result?: Uint8Array }
   | { readonly kind: 'lease'; readonly state: LeaseState }
-  /** The store cannot be reached. The stream of hints goes on. */
+  /** The store cannot be reached. The stream of hints continues. */
   | { readonly kind: 'down'; readonly error: Error }
   /** The driver receives hints from now on. It may have missed earlier ones. */
   | { readonly kind: 'up' }

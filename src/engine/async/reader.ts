@@ -9,7 +9,7 @@ export const DONE: Result<never> = { done: true, value: undefined }
 /** Reads a flow once, from its start to its end. */
 export interface Reader<T> {
   next(): Promise<Result<T>>
-  /** Ends the flow for this reader. Fulfils when its consumers hold no message any more. */
+  /** Ends the flow for this reader. Resolves when its consumers hold no message any more. */
   return(): Promise<unknown>
   /** The source of the values has the option `credit`. */
   readonly hasCredit?: boolean | undefined
@@ -17,7 +17,7 @@ export interface Reader<T> {
   readonly credit?: number | undefined
   /** Returns false if this reader needs a pending `next()` for each value that it may fetch. */
   takeStandingOrder?(order: StandingOrder): boolean
-  /** Pushes every value to an observer that cannot request values. Fulfils at the end. */
+  /** Pushes every value to an observer that cannot request values. Resolves at the end. */
   each?(observer: (value: T) => void): Promise<void>
 }
 

@@ -33,7 +33,7 @@ interface Ending {
   whenOver(): Promise<void>
 }
 
-/** Calls back when all claims are over. Remove the listener when their deliveries go on. */
+/** Calls back when all claims are over. Remove the listener when their deliveries continue. */
 export function onceOver(claims: readonly Ending[], callback: () => unknown): Listener {
   const listener = new Listener<void>(callback)
   const only = claims.length === 1 ? claims[0] : undefined
@@ -42,7 +42,7 @@ export function onceOver(claims: readonly Ending[], callback: () => unknown): Li
   return listener
 }
 
-/** Fulfils with `undefined` if the claim ends first. `Promise.race` would keep the answer in memory for as long as the claim. */
+/** Resolves to `undefined` if the claim ends first. `Promise.race` would keep the answer in memory for as long as the claim. */
 export function unlessOver<A>(claim: Ending, answer: Promise<A>): Promise<A | undefined> {
   return new Promise((resolve, reject) => {
     void answer.then(resolve, reject).then(() => onOver.remove())

@@ -57,7 +57,7 @@ export class TransactionWatch {
     await this.#check(boundMs, ack)
   }
 
-  /** Fulfils with no states during an outage, and when all the acks have ended in another way. */
+  /** Resolves to no states during an outage, and when all the acks have ended in another way. */
   async #read(acks: readonly WatchedAck[], boundMs: number): Promise<readonly AckState[]> {
     const call = this.queue.send(() => Promise.all(acks.map((ack) => ack.read())), boundMs)
     void Promise.all(acks.map(({ ended }) => ended)).then(() => call.abandon([]))

@@ -41,7 +41,7 @@ export class SplitTurns {
     return this.#yielding
   }
 
-  /** Fulfils when the split may make its next part. Its last part is `leaving` the stage. */
+  /** Resolves when the split may make its next part. Its last part is `leaving` the stage. */
   async awaitTurn(whole: HeldClaim, leaving: Promise<void> | undefined): Promise<void> {
     await leaving
     for (const pause of this.#pauses.get(whole) ?? []) await pause

@@ -7,7 +7,7 @@ import type { AnyDelivery, Deliveries } from '../claims/delivery.js'
 import type { StepName } from '../claims/step-name.js'
 import { cooldownKeyOf } from './claim-groups.js'
 
-/** A guessed wait is this share of the waits so far. So the work goes on soon after a short refusal has ended. */
+/** A guessed wait is this share of the waits so far. So the work continues soon after a short refusal has ended. */
 const GROWTH = 0.1
 const MAX_GUESS_MS = 60_000
 /** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */

@@ -54,7 +54,7 @@ export function emitWarning(warning: Error & { readonly code?: unknown }): void 
   }
 }
 
-/** Calls user code. If it throws or rejects, the process warns, and the stream goes on. */
+/** Calls user code. If it throws or rejects, the process warns, and the stream continues. */
 export function callObserver(work: () => unknown): void {
   const warn = (error: unknown) =>
     error instanceof Error ? emitWarning(error) : process.emitWarning(String(error), 'MillraceObserverWarning')

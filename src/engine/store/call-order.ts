@@ -99,12 +99,12 @@ export class CallOrder {
     this.#orderedCalls.giveUp(error)
   }
 
-  /** Fulfils when all calls so far have started. `undefined` if they have. */
+  /** Resolves when all calls so far have started. `undefined` if they have. */
   whenStarted(): Promise<void> | undefined {
     return this.#first ? this.#inTurn(READ, undefined, async () => {}) : undefined
   }
 
-  /** Fulfils when a read or a first claim may start. `undefined` if it may now. */
+  /** Resolves when a read or a first claim may start. `undefined` if it may now. */
   whenReadable(signal: AbortSignal): Promise<void> | undefined {
     const ready = this.#queue.whenReady(signal)
     return this.#first && this.#preparing === 0 ? this.#inTurn(READ, ready, async () => {}) : ready
@@ -142,7 +142,7 @@ export class CallOrder {
     return this.#inTurn({ kind: 'alone', subjects }, this.#queue.whenReady(), run)
   }
 
-  /** As `alone`, for a task that changes only the messages of one key. Calls for other keys go on meanwhile. */
+  /** As `alone`, for a task that changes only the messages of one key. Calls for other keys continue meanwhile. */
   search<R>({ key, isPurge }: { key: string; isPurge: boolean }, task: (send: Send) => Promise<R>): Promise<R> {
     const ordered = this.#orderedCalls
     const run = async (boundMs: () => number | undefined) => {
@@ -184,7 +184,7 @@ export class CallOrder {
     return Promise.all([ready, prepared])
   }
 
-  /** Starts a call when `need` has fulfilled, and the calls before it have started. */
+  /** Starts a call when `need` has resolved, and the calls before it have started. */
   #inTurn<R>(
     turn: Turn,
     need: Promise<unknown> | undefined,

@@ -45,7 +45,7 @@ export function endOfCall(members: Deliveries, thrown?: { readonly error: unknow
   return { as: errors.length > members.length / 2 ? endingBy(error.cause) : 'succeeded', succeeded: NONE, errors }
 }
 
-/** Tells the circuits of the members that have succeeded. Call it when the function has returned, before the members go on. */
+/** Tells the circuits of the members that have succeeded. Call it when the function has returned, before the members continue. */
 export function tellCircuits(members: Deliveries): void {
   for (const member of members)
     if (member.policies.circuits && endingOf(member) === 'succeeded')

@@ -22,7 +22,7 @@ export class Endings<R> {
     readonly onSettled: ((...end: End<R>) => void) | undefined,
   ) {}
 
-  /** Fulfils when all have ended. */
+  /** Resolves when all have ended. */
   settleAll(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     if (deliveries.length === 1) return this.#settle(deliveries[0] as AnyDelivery, settle, value, error)
     const settling = deliveries.map((delivery) => this.#settle(delivery, settle, value, error))

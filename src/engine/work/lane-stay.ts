@@ -62,7 +62,7 @@ export class LaneStay {
     this.#free()
   }
 
-  /** A batch may also hold messages of a consumer that goes on. The function may still settle those. */
+  /** A batch may also hold messages of a consumer that continues. The function may still settle those. */
   #giveUp(): void {
     this.isGivenUp = true
     for (const { held } of this.work.deliveries) if (!held.isHeld) held.abortGivenUp()

@@ -29,7 +29,7 @@ export function transform<T, R>(source: Observable<T>, change: Change<T, R>): Ba
 
 /**
  * Changes deliveries by a function of the user, which may be async. If it throws or rejects, the delivery has failed,
- * and the stream goes on.
+ * and the stream continues.
  */
 export function changeDeliveries<T, R, A>(
   name: 'filter' | 'mapPayload',

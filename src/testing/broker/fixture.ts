@@ -76,7 +76,7 @@ export class Probe {
     return message
   }
 
-  /** Fulfils with the first message that comes within so many spans. */
+  /** Resolves to the first message that comes within so many spans. */
   watch(spans: number): Promise<BrokerMessage | undefined> {
     return this.#poll(this.begin(spans))
   }

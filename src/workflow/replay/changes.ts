@@ -16,7 +16,7 @@ export class Changes {
     readonly earlier: readonly Changes[],
   ) {}
 
-  /** `position` is that of the last event which the function has got. Code that has gone on from there has left a later trace. */
+  /** `position` is that of the last event which the function has got. Code that has continued from there has left a later trace. */
   answer(name: string, position: number): boolean {
     const recorded = this.history.changes.get(name)
     const isNew = recorded

@@ -66,7 +66,7 @@ export class FunctionPromises {
   followsValues = false
   readonly #rejections = new Map<Link, unknown>()
 
-  /** Calls `push`, which lets the function go on and must not throw. Fulfils when the function waits again. */
+  /** Calls `push`, which lets the function continue and must not throw. Resolves when the function waits again. */
   async run(push: () => void): Promise<void> {
     if (functionsAtWork++ === 0) stopHooks = startHooks()
     current = newLink(this)

@@ -34,7 +34,7 @@ export class TakenValues {
     else wait.valueId = valueId
   }
 
-  /** Returns the id of each such value once. While the function goes on, it may come back to a wait that it has not replaced. */
+  /** Returns the id of each such value once. While the function continues, it may come back to a wait that it has not replaced. */
   takeIgnored(hasFunctionEnded: boolean): string[] {
     const ids: string[] = []
     for (const [step, { call, link, valueId }] of this.#waits) {

@@ -18,7 +18,7 @@ export interface Host {
   readonly keepsFailed: boolean
   readonly turns: Turns
   readonly whenWaiting: 'keep' | 'free'
-  /** A run that goes on after a wait comes before all new runs, and the lanes go to the runs in the order of their requests. */
+  /** A run that continues after a wait comes before all new runs, and the lanes go to the runs in the order of their requests. */
   readonly resumesFirst: boolean
   /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
   queueNamed(name: string): OpenQueue<unknown>
@@ -27,7 +27,7 @@ export interface Host {
 /** The claim behind an activation. */
 export interface ActivationContext {
   readonly delivery: RunDelivery
-  /** Fulfils when the store has the changes of the activation. */
+  /** Resolves when the store has the changes of the activation. */
   readonly stored: Promise<void>
   /** Ends the calls of the activation to the store when the claim is over. */
   readonly signal: AbortSignal

@@ -125,7 +125,7 @@ export class EtcdClient {
     })
   }
 
-  /** Fulfils with `undefined` if the lease has ended. With `maxDeadlineMs` it tries only once. */
+  /** Resolves to `undefined` if the lease has ended. With `maxDeadlineMs` it tries only once. */
   renew(id: string, maxDeadlineMs?: number): Promise<LeaseTerm | undefined> {
     const terms = maxDeadlineMs === undefined ? {} : { isOnce: true, maxDeadlineMs }
     return this.#cluster.call((client, options) => keepAlive(client, options, { id, sentAt: this.clock.now() }), terms)

@@ -214,13 +214,6 @@ export const RECIPES: Record<string, Recipe> = {
     }),
     effects: [...NUMBERS, 'swapped 40'],
   },
-  'one message instead of firstValueFrom': {
-    page: 'manual/rxjs',
-    from: 'const order = await orders.receive',
-    within: 'for (;;) { $ }',
-    queue: 'orders',
-    names: ({ handler }) => ({ ship: handler }),
-  },
   'a handler inside an RxJS operator': {
     page: 'manual/rxjs',
     from: 'await runWorker(orders.source().pipe(rx.mergeMap(handle',

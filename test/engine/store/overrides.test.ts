@@ -49,6 +49,15 @@ it("a worker's new limit does not let the restart of a producer undo the operato
   expect(await start({ limits: { maxLength: 10 } })).toMatchObject({ limits: { maxLength: 99, maxClaimed: 3 } })
 })
 
+it("a deploy that changes one limit keeps the operator's other limit", async () => {
+  const { start, operator } = setUp()
+  await start({ limits: { maxClaimed: 10, maxLength: 1_000 } })
+  await operator().configure({ limits: { maxClaimed: 2 } })
+  const deployed = { limits: { maxClaimed: 10, maxLength: 2_000 } }
+  for (const _ of ['deploy', 'restart'])
+    expect(await start(deployed)).toMatchObject({ limits: { maxClaimed: 2, maxLength: 2_000 } })
+})
+
 it('a first maxDeliveries in the code counts as a change, also if it is the default', async () => {
   const { start, operator } = setUp()
   await operator().configure({ maxDeliveries: 3 })

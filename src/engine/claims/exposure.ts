@@ -15,7 +15,8 @@ export function exposureOf(home: Home, to: object | undefined, field: string): E
   if (!own || !target || target.options.codec) return undefined
   const message =
     `${field} names no codec, but queue ${describeValue(home.name)} has the codec ${describeValue(own.name)}. ` +
-    `Give queue ${describeValue(target.name)} that codec too, or codec: json() to store its messages readable`
+    `Give queue ${describeValue(target.name)} that codec too, or codec: json() to store its messages readable. ` +
+    'A queue keeps its first codec, so if that one exists already as JSON, only a queue with a new name can encrypt'
   return new InvalidOptionError(field, target.name, 'a queue with a codec', message)
 }
 

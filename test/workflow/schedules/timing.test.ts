@@ -43,6 +43,16 @@ describe('a pattern', () => {
         await schedules.set('report', queue, null, { cron: advised })
       }
     }))
+
+  it.each([
+    ['0 12 * * ? *', '0 12 * * * *'],
+    ['0 0 9 ? * 2', '0 0 9 * * 2'],
+  ])('%j is refused with the pattern that keeps its times', (cron, kept) =>
+    inVirtualTime(async ({ schedules, queue }) => {
+      await expect(schedules.set('report', queue, null, { cron })).rejects.toThrow(`here, write "${kept}"`)
+      await schedules.set('report', queue, null, { cron: kept })
+    }),
+  )
 })
 
 describe('at a change of the clock', () => {

@@ -17,6 +17,7 @@ export const LINES = [
   'copy',
   'dead orders',
   'dead orders --id routed',
+  'delete trips failed --yes',
   'enqueue orders 1 --id new',
   'failed trips',
   'key-limits orders',

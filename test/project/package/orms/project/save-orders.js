@@ -1,4 +1,4 @@
-// Saves orders through one ORM, and prints each error and the summary. A message has one attempt, so each counted failure kills it.
+// Saves orders through one ORM, and prints each error and the summary. Each second attempt fails, so a counted failure kills its message.
 import { mergeMap, Queue, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
@@ -22,10 +22,11 @@ const ORMS = {
 }
 
 const database = await ORMS[orm]()
-const orders = new Queue('orders', { backend: memoryBackend(), maxDeliveries: 1 })
+const orders = new Queue('orders', { backend: memoryBackend(), maxDeliveries: 2 })
 await orders.enqueueAll(skus.map((sku) => ({ payload: { sku } })))
 
-async function save({ payload }) {
+async function save({ payload, attempt }) {
+  if (attempt > 1) throw new Error('a failure has counted')
   try {
     await database.save(payload)
   } catch (error) {

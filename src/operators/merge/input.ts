@@ -121,6 +121,9 @@ export class MergeInput implements ClaimThrottle {
 
   admit(loop: Claimant, wanted: number): number {
     if (this.isUnlimited) return wanted
+    // The message of a stage in a group has got its lane at its claim.
+    const { nextClaim } = loop
+    if (nextClaim && wanted > 0 && this.#granted.has(nextClaim.parent ?? nextClaim)) return 1
     this.#endAbsence(loop)
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {

@@ -1,5 +1,5 @@
 /** A group or a window emits its first message as soon as it begins, before a step in it has requested one. */
-import { collect, forEach, mergeMap, pipe, rateLimit, through } from 'millrace'
+import { collect, forEach, merge, mergeMap, pipe, rateLimit, through } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -21,6 +21,7 @@ describe.each([
 ])('%s gets the first message of each group', (_, step) => {
   it.each([
     ['before a loop', (groups) => loop(pipe(groups, rx.mergeMap(step)))],
+    ['before merge', (groups) => loop(merge([pipe(groups, rx.mergeMap(step))]))],
     ['before a handler', (groups) => collect(pipe(groups, rx.mergeMap(step), mergeMap(String, 1)))],
     [
       'with a loop for each group',

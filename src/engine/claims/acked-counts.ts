@@ -12,6 +12,7 @@ interface Holder {
   /** Closes when the box may have passed a message on. */
   readonly nextMove: Subscription | undefined
   readonly isSilent: boolean
+  readonly isIdle: boolean
   /** False if Millrace sees nothing leave the box. */
   readonly showsOutput: boolean
   readonly end: Subscription
@@ -21,29 +22,44 @@ interface Holder {
 export class AckedCounts {
   /** The first message that leaves decides: as its delivery, or as another value, such as the result of `map`. */
   leaveAs: 'deliveries' | 'values' | undefined
+  /** The box has begun a promise or an inner Observable for a value, as `mergeMap` does. So it is no buffer. */
+  worksInside = false
   /** By the owner, because a `merge` may join several consumers. */
   readonly counts = new Map<SettledWork, Count>()
 
   constructor(readonly box: Holder) {}
 
-  get first(): Count | undefined {
-    return this.counts.values().next().value
+  /** The operator has used the counted messages up, or has dropped them on purpose. */
+  get isEmpty(): boolean {
+    return (this.worksInside || !this.box.isSilent) && this.box.isIdle
   }
 
-  add(held: HeldClaim): AckedBuffer {
+  /** Forgets the messages that have left unseen, as most members of an array do after `map` and `bufferCount`. */
+  beforeValue(): void {
+    if (this.counts.size > 0 && this.leaveAs !== 'deliveries' && this.isEmpty) this.end(false)
+  }
+
+  /** A message has left the box in another way than through its output. */
+  takeOne(): void {
+    this.#first?.subtract()
+  }
+
+  /** The value stands for at most `weight` messages. */
+  add(held: HeldClaim, weight = 1): AckedBuffer {
     const count = this.counts.get(held.settledWork) ?? new Count(this, held.settledWork, held)
     count.size += 1
+    count.weight = Math.max(count.weight, weight)
     return count
   }
 
-  /** A value has come out. If it stands for one of the messages without being its delivery, returns a claim of the same consumer. */
-  onValue(deliveries: Deliveries): HeldClaim | undefined {
+  /** A value has come out. If it stands for one of the messages without being its delivery, returns the count of that message. */
+  onValue(deliveries: Deliveries): Count | undefined {
     const isOwn = deliveries.some(({ held }) => held.buffer && held.buffer === this.counts.get(held.settledWork))
-    const count = this.first
+    const count = this.#first
     if (!count || (this.leaveAs ? this.leaveAs === 'deliveries' : isOwn)) return undefined
     this.leaveAs = 'values'
     count.subtract()
-    return deliveries.length === 0 ? count.origin : undefined
+    return deliveries.length === 0 ? count : undefined
   }
 
   /** Unless `isCut`, the operator has dropped the missing messages on purpose, as `filter` does. */
@@ -52,10 +68,15 @@ export class AckedCounts {
       if (isCut) count.drop()
       else count.clear()
   }
+
+  get #first(): Count | undefined {
+    return this.counts.values().next().value
+  }
 }
 
-class Count implements AckedBuffer {
+export class Count implements AckedBuffer {
   size = 0
+  weight = 1
   isDropped = false
   #awaited: Subscription | undefined
   readonly #onMoved = (): void => this.owner.onChange()
@@ -87,8 +108,8 @@ class Count implements AckedBuffer {
   }
 
   drop(): void {
-    this.isDropped = this.#isKnown
-    if (this.isDropped) this.owner.onDropped(this.size, () => this.all.box.section.exit.closed)
+    this.isDropped = this.#isKnown && !this.all.isEmpty
+    if (this.isDropped) this.owner.onDropped(this.size * this.weight, () => this.all.box.section.exit.closed)
     this.clear()
   }
 

@@ -8,9 +8,8 @@
  */
 import { isObservable, type Subscription } from 'rxjs'
 import { isSubscriber } from '../async/subscriber.js'
-import { AckedCounts } from '../claims/acked-counts.js'
+import { AckedCounts, type Count } from '../claims/acked-counts.js'
 import type { Deliveries } from '../claims/delivery.js'
-import type { HeldClaim } from '../claims/held-claim.js'
 import { Inside } from './inside.js'
 import { finalizersOf, isOpen, type Link, mayKeepValues } from './links.js'
 import { offerOf, type Place } from './offer.js'
@@ -39,7 +38,7 @@ export class Box implements Place {
   #surplus = 0
   /** The same for results. An array counts as its members. */
   #resultsOwed = 0
-  #acked: AckedCounts | undefined
+  acked: AckedCounts | undefined
 
   /** The box passes a value on at once or never, as `filter` and `map` do. */
   #isPrompt = true
@@ -68,18 +67,12 @@ export class Box implements Place {
 
   // --- what goes in and out
 
-  /** `isResult`: a flow has emitted the value or has caused it. `acked`: it stands for an acked message of that claim's consumer. */
-  receive(
-    input: Input,
-    value: unknown,
-    deliveries: Deliveries,
-    isResult: boolean,
-    from?: Box,
-    acked?: HeldClaim,
-  ): void {
+  /** `isResult`: a flow has emitted the value or has caused it. `acked`: it stands for messages of that count. */
+  receive(input: Input, value: unknown, deliveries: Deliveries, isResult: boolean, from?: Box, acked?: Count): void {
     const { links } = input
     if (input.state === 'ended') return
     if (input.state === 'new') this.#onFirstValue(input)
+    this.acked?.beforeValue()
     this.latestIn = ++lastNumber
     this.#surplus += 1
     this.#hasInputCompleted = false
@@ -88,12 +81,13 @@ export class Box implements Place {
     else this.#isMixed = true
     if (!this.next && isResult) this.#latestResult = value
     for (const { held } of deliveries) offerOf(held)?.moveTo(this, from)
-    this.#countAcked(deliveries, acked)
+    this.#countAcked(deliveries, acked, value)
 
     this.section.pass(this, links[0] as Link, value, deliveries, isResult)
 
-    if (this.#isPrompt && this.next) this.#acked?.end(false)
+    if (this.#isPrompt && this.next) this.acked?.end(false)
     else if (links.length > 2) this.inside.afterValue(links)
+    else if (this.acked && !this.acked.worksInside) this.acked.worksInside = !!this.inside.findWait(isSubscriber)
   }
 
   emit(value: unknown, deliveries: Deliveries): void {
@@ -104,8 +98,8 @@ export class Box implements Place {
     this.#resultsOwed -= owed
     this.#mayWrap ||= deliveries.length === 0 && !this.inside.handleChain
     if (!this.#emitsStreams && isObservable(value)) this.#onFirstStream(passing)
-    const isResult = passing ? passing.isResult : owed > 0 || (!this.#isMixed && this.latestIn > 0)
-    this.next?.box.receive(this.next, value, deliveries, isResult, this, this.#acked?.onValue(deliveries))
+    const isResult = passing?.isResult ?? (owed > 0 || deliveries.length > 0 || (!this.#isMixed && this.latestIn > 0))
+    this.next?.box.receive(this.next, value, deliveries, isResult, this, this.acked?.onValue(deliveries))
   }
 
   onInputEnd(input: Input, ending: Ending): void {
@@ -120,20 +114,16 @@ export class Box implements Place {
     const { tail, boxes, passing } = this.section
     const isDone = ending === 'complete' && this.#hasInputCompleted
     this.#ending = ending
-    if (ending !== 'error' && !isDone && tail.origin && this.isAtWork) tail.onCut('unsubscribed')
+    // Without a flow, the box may be an inner Observable that `switchMap` cancels on purpose.
+    if (ending !== 'error' && !isDone && tail.origin && fed.has(this.output) && this.isAtWork)
+      tail.onCut('unsubscribed')
     boxes.delete(this.output)
 
     // The value that ends a box, as in the notifier of `takeUntil`, has done its job.
-    if (ending === 'complete' && passing?.box === this && this.isSilent) this.onTaken()
+    if (ending === 'complete' && passing?.box === this && this.isSilent) this.acked?.takeOne()
     // A `take` in a row may cut a `delay` short even after the last value.
-    const isCut = !isDone || isSubscriber(this.inside.innerWait)
-    this.#acked?.end(isCut && !(this.#isPrompt && this.next))
+    this.acked?.end((!isDone || isSubscriber(this.inside.innerWait)) && !(this.#isPrompt && this.next))
     this.next?.box.onInputEnd(this.next, ending)
-  }
-
-  /** An acked message has left the box in another way than through its output. */
-  onTaken(): void {
-    this.#acked?.first?.subtract()
   }
 
   // --- for claimed messages
@@ -169,6 +159,12 @@ export class Box implements Place {
 
   get showsOutput(): boolean {
     return this.next !== undefined || this.#isReader
+  }
+
+  /** Only a buffer could hold a value. `zip` and a user's operator may hold some although they are not silent. */
+  get isIdle(): boolean {
+    const mayHide = this.inside.hiddenRoots || (this.#isMixed && this.acked?.leaveAs === 'deliveries')
+    return this.next !== undefined && !mayHide && !this.nextMove
   }
 
   get nextMove(): Subscription | undefined {
@@ -222,16 +218,18 @@ export class Box implements Place {
   #onFirstStream(passing: Passing | undefined): void {
     this.#emitsStreams = true
     if (passing?.box !== this) return
-    this.#countAcked(passing.deliveries, undefined)
-    this.#countAcked([], this.#acked?.onValue([]))
+    this.#countAcked(passing.deliveries)
+    this.#countAcked([], this.acked?.onValue([]))
   }
 
-  #countAcked(deliveries: Deliveries, acked: HeldClaim | undefined): void {
+  #countAcked(deliveries: Deliveries, acked?: Count, value?: unknown): void {
     for (const { held } of deliveries)
       if (held.isAckedAhead && !held.buffer?.isDropped) held.moveTo(this.#ackedCounts?.add(held))
     if (!acked) return
-    if (!this.next) this.section.onAckedValue(acked)
-    if (this.next || this.section.reader?.buffersForLanes) this.#ackedCounts?.add(acked)
+    // A stop must wait for the work on this value, as for that on a result.
+    if (!this.next) this.section.outer.border.tail?.onHandler(acked.origin, 'ends')
+    if (this.next || this.section.reader?.buffersForLanes)
+      this.#ackedCounts?.add(acked.origin, Math.max(acked.weight, sizeOf(value)))
   }
 
   /** `undefined` if the messages have arrived, because a subscriber gets them, or gets their group. */
@@ -239,8 +237,8 @@ export class Box implements Place {
     const next = this.next?.box
     if (next && this.#emitsStreams) return next.next && next.#ackedCounts
     if (this.end.closed || (this.#isPrompt && !this.showsOutput)) return undefined
-    this.#acked ??= new AckedCounts(this)
-    return this.#acked
+    this.acked ??= new AckedCounts(this)
+    return this.acked
   }
 }
 

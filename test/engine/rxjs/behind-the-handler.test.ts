@@ -129,6 +129,17 @@ describe('what follows a handler', () => {
     }),
   )
 
+  it('an endless stream does not delay a stop that comes after the end of the source', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 3)
+      const flow = pipe(queue.source({ until: 'empty' }), mergeMap(enrich, 8), rx.mergeWith(rx.NEVER), rx.count())
+      expect([await collect(flow, { signal: stopAt(55) }), helpers.scheduler.now(), seen.warnings]).toEqual([
+        [3],
+        55,
+        [],
+      ])
+    }))
+
   it('a stop lets each branch behind share finish, beside an endless stream', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 150)
@@ -181,6 +192,14 @@ describe('what follows a handler', () => {
       expect(seen.warnings).toEqual(warnings)
     }),
   )
+
+  it('switchMap cancels an inner pipe without a warning', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 10)
+      const preview = (row: number) => pipe(rx.of(row), rx.concatMap(saver(100).save))
+      await drain(pipe(queue.source(), mergeMap(enrich, 1), rx.switchMap(preview)))
+      expect(seen.warnings).toEqual([])
+    }))
 
   it('an unsubscribe does not take the work before handle for results', () =>
     marbles(async (helpers) => {

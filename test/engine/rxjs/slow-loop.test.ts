@@ -98,6 +98,18 @@ describe.each([
     marbles(async (helpers) => expect((await play(helpers, 130)).unread).toBeLessThanOrEqual(5)))
 })
 
+it('a flood of other values lets autoAck ack only one unread message', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 100)
+    let [reads, deliveries] = [0, 0]
+    for await (const value of pipe(queue.source({ autoAck: true }), rx.mergeWith(rx.interval(300)))) {
+      if (typeof value !== 'number') deliveries += 1
+      if (++reads === 50) break
+      await wait(1_000)
+    }
+    expect([deliveries > 2, seen.acks.length - deliveries]).toEqual([true, 1])
+  }))
+
 it('a slow loop leaves the rate of the handler alone downstream of share', () =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 100)

@@ -236,6 +236,29 @@ describe.each([
     }))
 })
 
+describe('an unsubscribe', () => {
+  const payloads = rx.map(({ payload }) => payload)
+  const saveIn = (ms: number) => rx.concatMap(() => wait(ms))
+
+  it.each([
+    ['arrays that are saved', [], [payloads, rx.bufferCount(10), saveIn(1)]],
+    ['the rest of a buffer', ['2'], [payloads, rx.bufferCount(7), saveIn(1)]],
+    ['the members of arrays that wait', ['20'], [payloads, rx.bufferCount(10), saveIn(700)]],
+    ['work that has emitted nothing', [], [rx.mergeMap(() => rx.timer(1).pipe(rx.ignoreElements()))]],
+    ['what switchMap has superseded', [], [rx.switchMap(() => wait(1))]],
+    ['what debounceTime has dropped', [], [rx.debounceTime(5), mergeMap(rx.noop, 1)]],
+  ])('counts %s as %j', (_, counts, operators) =>
+    inVirtualTime(async (helpers) => {
+      const { queue, warnings } = await backlogOf(helpers, 30, 0)
+      const subscription = pipe(queue.source({ autoAck: true }), ...operators).subscribe()
+      await wait(1_000)
+      subscription.unsubscribe()
+      await wait(10)
+      expect(warnings.flatMap((text) => /up to (\d+) acked/.exec(text)?.[1] ?? [])).toEqual(counts)
+    }),
+  )
+})
+
 it('a stop flushes the acked messages in a buffer after an endless stream', () =>
   inVirtualTime(async (helpers) => {
     const { queue, seen, warnings, job, now } = await backlogOf(helpers, 5, 10)

@@ -16,8 +16,8 @@ import { expect, it } from 'vitest'
 import { upTo } from '../../support/pipelines.js'
 import { scaled } from '../../support/scale.js'
 import { faultsIn, pairsOf } from './check.js'
-import { OF_RXJS } from './operators.js'
-import { enders, planOf, upstreamNames } from './plan.js'
+import { NESTED, OF_RXJS } from './operators.js'
+import { enders, type Plan, planOf, upstreamNames } from './plan.js'
 
 const SLOW = { tags: 'slow', timeout: scaled(60_000) }
 
@@ -32,6 +32,21 @@ it('each operator keeps each rule after take, takeWhile or takeUntil', SLOW, asy
 it('each operator keeps each rule with a map and a slow loop downstream of the handler', SLOW, async () => {
   const slowLoop = { handler: 'mergeMap', sink: 'forEach', lanes: 1, messages: 12, readMs: 1_000 } as const
   expect(await faultsIn(pairsOf(upstreamNames, ['map'], 1).map((plan) => ({ ...plan, ...slowLoop })))).toEqual([])
+})
+
+it('each step in a group or a window keeps each rule', SLOW, async () => {
+  const readers = [
+    { handler: 'none', sink: 'loop' },
+    { handler: 'mergeMap', sink: 'run' },
+  ] as const
+  const plans = pairsOf(Object.keys(NESTED), ['map'], 1).flatMap((plan) =>
+    upTo(7).flatMap((index) =>
+      readers.map(
+        (reader): Plan => ({ ...plan, ...reader, upstream: [[plan.upstream[0][0], index + 1]], downstream: [] }),
+      ),
+    ),
+  )
+  expect(await faultsIn(plans)).toEqual([])
 })
 
 it('the chains have each operator of RxJS that works according to the manual', () => {

@@ -153,7 +153,7 @@ const within = (divide: Step, names: string[]): Entry => ({
   reorders: true,
 })
 
-const NESTED: Record<string, Entry> = {
+export const NESTED: Record<string, Entry> = {
   'our step in groups': within(rx.groupBy(parity), STEPS),
   'our step in windows': within(rx.windowCount(3), STEPS),
   'our stage in groups': { ...within(rx.groupBy(parity), STAGES), hidesStage: true },

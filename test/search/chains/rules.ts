@@ -1,4 +1,4 @@
-/** The rules that each chain must keep. `docs/guarantees.md` states them, and `docs/manual/rxjs.md` their limits. */
+/** The rules that each chain must keep. `docs/guarantees.md` states them, and `docs/manual/rxjs.md` those of RxJS operators. */
 import { isDeepStrictEqual } from 'node:util'
 import { upTo } from '../../support/pipelines.js'
 import { DOWNSTREAM, UPSTREAM } from './operators.js'

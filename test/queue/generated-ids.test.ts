@@ -16,5 +16,6 @@ it('the id of a message or a run does not follow from the one before it', async 
   for (const make of [() => queue.enqueue(1), () => flow.start(null)]) {
     const made = await Promise.all(Array.from({ length: 500 }, make))
     expect(bitsAtEndOf(made.map(({ id }) => id))).toBeGreaterThanOrEqual(60)
+    expect(new Set(made.map(({ id }) => id.slice(-16))).size).toBe(500)
   }
 })

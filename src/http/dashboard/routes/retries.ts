@@ -69,7 +69,8 @@ async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promi
   const retries: SeenRetry[] = []
   let after = cursor === undefined ? undefined : decodeCursor<string>(listing, cursor)
   do {
-    const { items, next } = await scan.read<StoredRetry>('retries', { after, limit: MAX_STEP_LETTERS - retries.length })
+    const limit = MAX_STEP_LETTERS - retries.length
+    const { items, next } = await scan.read<StoredRetry>('retries', { after, limit, withoutPayloads: true })
     for (const retry of items)
       if (fitsError(lastErrorOf(retry), { error })) retries.push({ id: retry.id, dueAt: retry.dueAt })
     after = next

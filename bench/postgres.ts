@@ -1,5 +1,5 @@
 // PostgreSQL beside pg-boss, graphile-worker and DBOS, with a million messages, and under an open transaction.
-// Words choose scenarios: `matrix`, `service`, `failing`, `durable`, `depth` or `snapshot`, and more such as `'4 processes' '10 lanes'`.
+// Words choose scenarios: `matrix`, `service`, `failing`, `durable`, `replies`, `depth` or `snapshot`, and more such as `'4 processes' '10 lanes'`.
 // `--minutes 10` sets how long the transaction of `snapshot` stays open.
 import { parseArgs } from 'node:util'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
@@ -7,6 +7,7 @@ import { installPeers, installServers } from './support/peers.js'
 import { depthScenarios } from './support/postgres/depth.js'
 import { rateScenarios, snapshotScenarios } from './support/postgres/rates.js'
 import { reserveReleaseFolder } from './support/postgres/release.js'
+import { replyScenario } from './support/postgres/replies.js'
 import { serviceScenario } from './support/postgres/service.js'
 import { Workers } from './support/postgres/workers.js'
 import { runBench } from './support/runner.js'
@@ -41,6 +42,7 @@ await runBench({
     [
       ...rateScenarios(workers),
       serviceScenario(workers),
+      replyScenario(server),
       ...depthScenarios(server),
       ...snapshotScenarios(workers, minutes),
     ],

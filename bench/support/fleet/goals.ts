@@ -34,6 +34,16 @@ export const GOALS: readonly Goal[] = [
       figure('redis', 'retries', 24, COLUMNS.requests) / figure('redis', 'retries', 4, COLUMNS.requests),
   },
   {
+    title: 'etcd: the share of 16 workers',
+    bound: 'at least 0.85',
+    reachedIn: (figure) => figure('etcd', 'plain', 16, COLUMNS.share),
+  },
+  {
+    title: 'etcd with keys: the share of 16 workers',
+    bound: 'at least 0.75',
+    reachedIn: (figure) => figure('etcd', 'keys', 16, COLUMNS.share),
+  },
+  {
     title: 'etcd with a prefetch: the share of 16 workers',
     bound: 'at least 0.85',
     reachedIn: (figure) => figure('etcd', 'prefetch', 16, COLUMNS.share),

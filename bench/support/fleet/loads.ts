@@ -51,7 +51,7 @@ const FLEETS = [1, 4, 16]
 export const USUAL_LOADS: Readonly<Record<StoreName, readonly LoadName[]>> = {
   redis: ['plain', 'retries'],
   postgres: ['plain', 'keys', 'rate', 'key-rate'],
-  etcd: ['plain', 'prefetch'],
+  etcd: ['plain', 'keys', 'prefetch'],
 }
 
 /** Retries on Redis also get 24 workers, because one goal is about that fleet. */

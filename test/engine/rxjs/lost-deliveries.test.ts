@@ -3,7 +3,7 @@ import { type Delivery, handle, mergeMap, PipelineError, pipe, run } from 'millr
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const LEASE_MS = 3_000
 const LONG_MS = 3 * LEASE_MS
@@ -46,6 +46,14 @@ it.each([
       )
     })
 })
+
+it('a retry that swallows that error leaves a warning', () =>
+  marbles(async (helpers) => {
+    const { queue, seen } = await numbers(helpers, 2)
+    const flow = pipe(queue.source({ leaseMs: LEASE_MS }), rx.filter(isEven), rx.retry(), mergeMap(work, 1))
+    await run(flow, { signal: stopAt(LONG_MS), graceMs: 10 })
+    expect(seen.warnings).toContain('MILLRACE_STALLED')
+  }))
 
 it.each([
   ['a slow lookup', [slowly, mergeMap(work, 2)]],

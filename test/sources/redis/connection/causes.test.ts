@@ -33,6 +33,8 @@ async function idleWorker(rig: Rig, target: RedisTarget) {
   await queue.outcome('a')
   // The server confirms subscriptions in their order.
   await firstValueFrom(new DriverClient(backend, 'later').driver.arrivals())
+  // The backend leaves its unused channels now. Later, that write could meet the closed connection.
+  clock.advance(1_000)
   for (const _ of ['the claim after the ack', 'the claim after the subscription']) await queue.stats()
 
   /** Ends each pause between two attempts to connect, until there are so many warnings. Returns the last. */

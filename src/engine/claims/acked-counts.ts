@@ -90,12 +90,14 @@ export class Count implements AckedBuffer {
     owner.buffers.add(this)
   }
 
-  awaitNext(): boolean {
-    return this.#await(this.all.box.nextMove)
-  }
-
-  awaitEnd(): boolean {
-    return this.#await(this.all.box.isSilent ? this.all.box.end : undefined)
+  awaitMove(mayTakeLong: boolean): boolean {
+    const { nextMove, isSilent, end } = this.all.box
+    const until = nextMove ?? (mayTakeLong && isSilent ? end : undefined)
+    if (!until || !this.#isKnown) return false
+    this.#awaited?.remove(this.#onMoved)
+    until.add(this.#onMoved)
+    this.#awaited = until
+    return true
   }
 
   leave(): void {
@@ -123,13 +125,5 @@ export class Count implements AckedBuffer {
 
   get #isKnown(): boolean {
     return this.all.box.showsOutput || this.all.leaveAs === 'deliveries'
-  }
-
-  #await(until: Subscription | undefined): boolean {
-    if (!until || !this.#isKnown) return false
-    this.#awaited?.remove(this.#onMoved)
-    until.add(this.#onMoved)
-    this.#awaited = until
-    return true
   }
 }

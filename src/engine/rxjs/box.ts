@@ -16,7 +16,7 @@ import { offerOf, type Place } from './offer.js'
 import type { Passing, Section } from './section.js'
 import { fed, isCall } from './wiring.js'
 
-export type Ending = 'complete' | 'error' | 'unsubscribe'
+type Ending = 'complete' | 'error' | 'unsubscribe'
 
 /** One way into a box. `links` leads to the output of the box, unless a `share` breaks that way. */
 export interface Input {
@@ -49,7 +49,7 @@ export class Box implements Place {
   #emitsStreams = false
   #getsResults = false
 
-  #ending: Ending | undefined
+  ending: Ending | undefined
   #hasInputCompleted = false
   /** It goes on without an input, as `retry` and `switchMap` do. It may have dropped values with that input. */
   #hasLostInput = false
@@ -111,9 +111,10 @@ export class Box implements Place {
 
   /** Call it before the end goes on, while the subscribers still show what the box waits for. */
   onEnd(ending: Ending): void {
+    if (this.ending) return
     const { tail, boxes, passing } = this.section
     const isDone = ending === 'complete' && this.#hasInputCompleted
-    this.#ending = ending
+    this.ending = ending
     // Without a flow, the box may be an inner Observable that `switchMap` cancels on purpose.
     if (ending !== 'error' && !isDone && tail.origin && fed.has(this.output) && this.isAtWork)
       tail.onCut('unsubscribed')
@@ -130,8 +131,8 @@ export class Box implements Place {
 
   holder(isPatient: boolean): Subscription | undefined {
     if (!this.end.closed) return isPatient || !this.#hasLostInput || !this.next ? this.end : this.#wait
-    const hasPassedAll = this.#ending === 'complete' || this.#isPrompt || this.#emitsStreams
-    return this.#mayWrap && hasPassedAll && this.#ending !== 'error' ? this.next?.box.holder(isPatient) : undefined
+    const hasPassedAll = this.ending === 'complete' || this.#isPrompt || this.#emitsStreams
+    return this.#mayWrap && hasPassedAll && this.ending !== 'error' ? this.next?.box.holder(isPatient) : undefined
   }
 
   get hasLostDeliveries(): boolean {
@@ -143,7 +144,7 @@ export class Box implements Place {
 
   /** This box or a later one has emitted an error. */
   get hasFailed(): boolean {
-    return this.#ending === 'error' || this.next?.box.hasFailed === true
+    return this.ending === 'error' || this.next?.box.hasFailed === true
   }
 
   get hasReachedExit(): boolean {

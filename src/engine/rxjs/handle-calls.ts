@@ -7,30 +7,22 @@
 import type { Reporter } from '../events/reporter.js'
 
 export class HandleCalls {
-  #running = 0
-  #wasJustCancelled = false
-  #hasSwitched = false
-
-  get running(): number {
-    return this.#running
-  }
-
+  running = 0
   /** An operator has cancelled one call for the next. */
-  get hasSwitched(): boolean {
-    return this.#hasSwitched
-  }
+  hasSwitched = false
+  #wasJustCancelled = false
 
   /** `isNewOffer`: the operator is receiving an offer right now. Otherwise it has taken this one from its buffer. */
   onBegan(isNewOffer: boolean, reporter: Reporter | undefined): void {
-    if (this.#wasJustCancelled && (isNewOffer || this.#running === 0) && !this.#hasSwitched) {
-      this.#hasSwitched = true
+    if (this.#wasJustCancelled && (isNewOffer || this.running === 0) && !this.hasSwitched) {
+      this.hasSwitched = true
       reporter?.emit({ type: 'held-back', why: isNewOffer ? 'switched' : 'cancelled', limit: 1 })
     }
-    this.#running += 1
+    this.running += 1
   }
 
   onEnded(isCancelled: boolean): void {
-    this.#running -= 1
+    this.running -= 1
     if (!isCancelled) return
     this.#wasJustCancelled = true
     queueMicrotask(() => {

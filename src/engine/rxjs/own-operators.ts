@@ -10,8 +10,9 @@
  */
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
 import { captureContext } from '../../contract/background.js'
+import { Ambient } from './ambient.js'
 import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.js'
-import { Output, subscribing, whileSubscribing } from './subscribing.js'
+import { Output, subscribing } from './subscribing.js'
 
 export interface AnyFlow {
   readonly isHandled: boolean
@@ -29,9 +30,9 @@ interface Candidate {
 }
 
 /** The innermost subscribe of a box on the stack. */
-export let current: BoxSubscription | undefined
+export const current = new Ambient<BoxSubscription>()
 /** The candidate that is subscribing now. */
-let undecided: Candidate | undefined
+const undecided = new Ambient<Candidate>()
 
 /** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
 export class BoxSubscription {
@@ -60,13 +61,9 @@ export class BoxSubscription {
 
   subscribe(observable: Observable<unknown>): Subscription {
     const before = finalizersOf(this.#output).length
-    const outer = current
-    current = this
     try {
-      return whileSubscribing(this.#output, () => observable.subscribe(this.#output))
+      return current.during(this, () => subscribing.during(this.#output, () => observable.subscribe(this.#output)))
     } finally {
-      current = outer
-
       // Without a teardown, the sink would wait for ever for a consumer that a `take` has left.
       const latest = this.#latest
       if (latest && !this.#hasTeardown(latest.input, this.#linksFrom(latest.output), before))
@@ -94,7 +91,7 @@ export class BoxSubscription {
     this.#latest = { input, output }
     this.onFed(output)
     joined.set(input, output)
-    return whileSubscribing(this.#output, subscribe)
+    return subscribing.during(this.#output, subscribe)
   }
 
   addCandidate(flow: AnyFlow, input: Link): Candidate {
@@ -140,36 +137,28 @@ export function subscribeObserver<T>(
   const mayBeOperator = observer.next && observer.complete && !isObservable(observer)
   return new Observable<T>((input) => {
     if (operator) return operator.addInput(input, () => subscribe(input))
-    return subscribeApart(mayBeOperator ? current?.addCandidate(flow, input) : undefined, () => subscribe(input))
+    return subscribeApart(mayBeOperator ? current.value?.addCandidate(flow, input) : undefined, () => subscribe(input))
   }).subscribe(observer)
 }
 
 /** Finds the operator to which `pipe` has handed this flow. It may subscribe late, after a delay or an error. */
 function operatorOn(flow: AnyFlow, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
   // Downstream of a handler, a stop would spend its whole grace on an operator that never completes.
-  if (current?.source === flow) return complete || !flow.isHandled ? current : undefined
+  if (current.value?.source === flow) return complete || !flow.isHandled ? current.value : undefined
   return complete && [...(flow.takers ?? [])].find(({ lacksInput }) => lacksInput)
 }
 
 /** Calls `start` as soon as the sink of the present subscription is known, and always within this tick. */
 export function whenSinkIsKnown(flow: AnyFlow | undefined, start: () => void): void {
-  if (!undecided) return start()
-  const { within, starts } = undecided
+  if (!undecided.value) return start()
+  const { within, starts } = undecided.value
   // An Observable that builds a flow is not an operator on it. But an operator of `pipe` may build on its source.
   if (flow && within.built.has(flow) && !within.source) return start()
-  const [inContext, output] = [captureContext(), subscribing]
-  starts.push(() => inContext(() => whileSubscribing(output, () => whenSinkIsKnown(flow, start))))
+  const [inContext, output] = [captureContext(), subscribing.value]
+  starts.push(() => inContext(() => subscribing.during(output, () => whenSinkIsKnown(flow, start))))
 }
 
 /** Hides the enclosing subscription and its sink from `subscribe`. */
 function subscribeApart<R>(candidate: Candidate | undefined, subscribe: () => R): R {
-  const outer = { current, undecided }
-  current = undefined
-  undecided = candidate
-  try {
-    return whileSubscribing(undefined, subscribe)
-  } finally {
-    current = outer.current
-    undecided = outer.undecided
-  }
+  return current.during(undefined, () => undecided.during(candidate, () => subscribing.during(undefined, subscribe)))
 }

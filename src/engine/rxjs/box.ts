@@ -81,6 +81,7 @@ export class Box implements Place {
     else this.#isMixed = true
     if (!this.next && isResult) this.#latestResult = value
     for (const { held } of deliveries) offerOf(held)?.moveTo(this, from)
+    if (this.inside.handleChain && deliveries[0]) offerOf(deliveries[0].held)?.offers.expectReaders()
     this.#countAcked(deliveries, acked, value)
 
     this.section.pass(this, links[0] as Link, value, deliveries, isResult)

@@ -260,3 +260,11 @@ it('take before handle causes no warning while a later operator saves a result',
     const flow = chain(queue.source({ credit: 1 }), rx.take(3), rx.mergeMap(payloadOf), slowly(50), rx.toArray())
     expect([await rx.lastValueFrom(flow), seen.warnings]).toEqual([upTo(3), []])
   }))
+
+it('take after handle ends at once, although a later round of repeat has begun no call', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    await run(chain(queue.source(), rx.take(2), rx.repeat(), rx.concatMap(handle(worker<number>(5))), rx.take(1)))
+    expect(rx.asyncScheduler.now()).toBe(5)
+    expect(await queue.stats()).toMatchObject({ ready: 8, claimed: 0 })
+  }))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { quiet, stopAt, upTo } from '../../support/pipelines.js'
 import { Random } from '../../support/random.js'
-import { inHours, MINUTE, orders, restartingAfter } from '../../support/service-outages/kit.js'
+import { inHours, MINUTE, orders, restartingAfter, UNCLEAR } from '../../support/service-outages/kit.js'
 
 it('no message dies in 100 restarts of a service during a batch', async () => {
   const random = new Random(1)
@@ -11,7 +11,13 @@ it('no message dies in 100 restarts of a service during a batch', async () => {
       const [concurrency, accepted] = [8 + random.below(57), 5 + random.below(55)]
       const { queue } = await orders(helpers, 60)
       const call = restartingAfter(accepted, MINUTE, () => 50 + random.below(500))
-      const options = { concurrency, signal: stopAt(3 * MINUTE), handleSignals: false, ...quiet }
+      const options = {
+        concurrency,
+        signal: stopAt(3 * MINUTE),
+        handleSignals: false,
+        outlastOutages: UNCLEAR,
+        ...quiet,
+      }
       const { acked } = await queue.runWorker(call, options)
       if (acked < 60) losses.push({ concurrency, accepted, acked })
     })

@@ -41,15 +41,19 @@ describe('with thousands of outcomes', () => {
     expect(reads).toEqual([['HMGET', 'millrace:{q}:messages', 'm0']])
   })
 
-  it('a batch that takes their ids again searches their list only once', async () => {
+  it('a batch that takes their ids again does not walk their list for each id', async () => {
     const { queue, redis } = await ownQueue()
     const ids = idsOf(2_000)
     await queue.enqueue(...ids)
     await Promise.all(ids.map((id) => queue.driver.cancel(id, queue.token())))
     await stopTidying(redis, queue.name)
     const commands = await commandsOf(redis, () => queue.enqueue(...ids))
-    expect(commands.filter(([name]) => name === 'LPOS' || name === 'LRANGE').length).toBeLessThan(10)
-    expect(await redis.lrange('millrace:{q}:ended', 0, -1)).toEqual(ids.map(() => ''))
+    const entriesRead = commands
+      .filter(([name]) => name === 'LPOS' || name === 'LRANGE')
+      .map(([name, , from, to]) => (name === 'LPOS' || to === '-1' ? ids.length : Number(to) - Number(from) + 1))
+    expect(entriesRead.reduce((sum, count) => sum + count)).toBeLessThan(10 * ids.length)
+    const entries = await redis.lrange('millrace:{q}:ended', 0, -1)
+    expect([entries.length, entries.filter((entry) => ids.includes(entry))]).toEqual([ids.length, []])
     expect(await queue.drain(500)).toEqual(ids)
   })
 

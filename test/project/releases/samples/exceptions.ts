@@ -6,4 +6,5 @@
  */
 export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
   ['production', 'makes a dead letter after about 75 minutes', 'retried for two days'],
+  ['import', 'through three stops and a kill', 'A script that a signal stops now rejects'],
 ]

@@ -7,7 +7,7 @@
  *   site.system.ts    runs the cases of one group, and keeps their bill
  *   meters.ts         counts requests and connections on the wire
  *
- * All cases of a store wait side by side. The bounds grow with the time that has really passed, so a slow host cannot
+ * All cases of a round wait side by side. The bounds grow with the time that has really passed, so a slow host cannot
  * exceed them.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -25,10 +25,19 @@ import { QUEUE_GROUPS } from './ways.system.js'
 
 ignoreStalls()
 
-const STORES = [
-  ['Redis', REDIS, parseRedis],
-  ['PostgreSQL', { ...POSTGRES, start: () => startPostgres({ settings: { max_connections: 1_000 } }) }, parsePostgres],
-  ['etcd', ETCD, parseEtcd],
+const GROUPS = [...QUEUE_GROUPS, ...OTHER_GROUPS]
+const ROOMY_POSTGRES = { ...POSTGRES, start: () => startPostgres({ settings: { max_connections: 1_000 } }) }
+
+/** A call of gRPC is costly. On a busy host, one process cannot serve the workers of all groups in time. */
+const ETCD_ROUNDS = [0, 1, 2, 3].map((round, _, { length }) => {
+  const groups = GROUPS.filter(({ lacksEtcd }, index) => !lacksEtcd && index % length === round)
+  return [`etcd, in round ${round + 1}`, ETCD, parseEtcd, groups] as const
+})
+
+const ROUNDS = [
+  ['Redis', REDIS, parseRedis, GROUPS],
+  ['PostgreSQL', ROOMY_POSTGRES, parsePostgres, GROUPS],
+  ...ETCD_ROUNDS,
 ] as const
 
 /** A wait begins with short pauses, such as those of `until` and of an outage. The count begins after them. */
@@ -43,8 +52,7 @@ const SPARE_REQUESTS = 10
 /** The pools of PostgreSQL grow when calls coincide. */
 const SPARE_CONNECTIONS = 4
 
-describe.each(STORES)('on %s', (name, store, parser) => {
-  const groups = [...QUEUE_GROUPS, ...OTHER_GROUPS].filter(({ lacksEtcd }) => name !== 'etcd' || !lacksEtcd)
+describe.each(ROUNDS)('on %s', (_, store, parser, groups) => {
   const sites = groups.map((group, index) => new Site(group, `group${index}`))
   let stop = async () => {}
 

@@ -108,7 +108,7 @@ async function leavesNoListener(bench: Bench): Promise<void> {
   await bench.atOnce('the cancels', Promise.all(ended))
 }
 
-/** A wait that times out while its claim is on its way must release the message, as a cancel does. */
+/** A wait that times out while its claim is on its way releases the message. That was its first claim, so it tries once more. */
 async function timedOutInFlight(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
@@ -116,15 +116,17 @@ async function timedOutInFlight(bench: WaitingBench): Promise<void> {
   // Its first call may have to connect, which takes longer than the bound.
   await queue.stats()
   const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
-  // A timeout before the grant would withdraw the claim, and `receive` would rightly try once more.
+  // A timeout before the grant would withdraw the claim, and leave nothing to release.
   const granted = bench.briefly(() => fault.reached)
   const receiving = queue.receive({ timeoutMs: bench.briefMs })
   receiving.catch(() => {})
   await granted
   await bench.stays(bench.briefMs + 50, 'ended before the claim was answered', receiving)
   fault.release()
-  assert.equal(await bench.atOnce('the wait', receiving), undefined)
-  await untouched(peer)
+  const delivery = await bench.atOnce('the wait', receiving)
+  assert.deepEqual([delivery?.payload, delivery?.attempt, delivery?.deliveryCount], ['first', 1, 1])
+  assert.equal(await delivery?.ack(), 'settled')
+  await assertDepths(peer, { ready: 1, enqueuedTotal: 2, ackedTotal: 1 })
 }
 
 /** One claim for three readers: all three messages go back in their order. */

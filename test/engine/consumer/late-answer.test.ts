@@ -1,0 +1,33 @@
+/** The first answer of a slow store comes after the timeout of the call. */
+import { BackendUnavailableError } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+
+const slow = (ms: number) => ({ latencies: { claim: `${ms}ms r` } })
+
+describe.each([
+  ['receive', async (queue, options) => (await queue.receive(options))?.payload],
+  ['take', (queue, options) => queue.take(options)],
+])('%s', (_, call) => {
+  it('gets a ready message', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, slow(100))
+      await queue.enqueue('a')
+
+      expect(await call(queue, { timeoutMs: 50 })).toBe('a')
+    }))
+
+  it('gets nothing from an empty queue', () =>
+    marbles(async ({ testQueue }) => {
+      expect(await call(testQueue('', undefined, slow(100)), { timeoutMs: 50 })).toBeUndefined()
+    }))
+
+  it('rejects if one more second is too little, and leaves the message ready', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, slow(1_500))
+      await queue.enqueue('a')
+
+      await expect(call(queue, { timeoutMs: 50 })).rejects.toBeInstanceOf(BackendUnavailableError)
+      expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
+    }))
+})

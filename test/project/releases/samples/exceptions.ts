@@ -4,7 +4,4 @@
  * An exception has a name from `samples.system.test.ts`, a part of the break that the test prints, and words of its upgrade step in
  * the changelog.
  */
-export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
-  ['production', 'makes a dead letter after about 75 minutes', 'retried for two days'],
-  ['import', 'through three stops and a kill', 'A script that a signal stops now rejects'],
-]
+export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = []

@@ -54,7 +54,7 @@ export const RABBITMQ_4 = fromConda('rabbitmq-4', '../lib/rabbitmq/sbin/rabbitmq
 /** A second emulator of SQS. */
 export const MOTO = fromConda('moto', 'moto_server', ['moto=5.1', 'flask', 'flask-cors'])
 
-/** Only the system tests need these. */
+/** Only the long tests need these. */
 export const CLIENTS = [
   { binary: 'chromium', packages: ['chromium'], brew: 'chromium', variable: 'MILLRACE_CHROMIUM' },
   { binary: 'curl', packages: ['curl'], brew: 'curl' },

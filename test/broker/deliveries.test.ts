@@ -135,7 +135,7 @@ describe("the broker's limit", () => {
     expect([(await to.stats()).ready, stored[0]?.count, warnings]).toEqual([1, 20, []])
   })
 
-  it('does not end a message while the queue for dead letters is full', { tags: 'slow' }, () =>
+  it('does not end a message while the queue for dead letters is full', () =>
     onFakeClock(async () => {
       const { source, acked, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
       const to = newQueue({ limits: { maxLength: 2 } })
@@ -145,8 +145,7 @@ describe("the broker's limit", () => {
       await to.purge()
       await stopAfter(40_000, working)
       expect([(await to.stats()).ready, acked.length]).toEqual([2, 2])
-    }),
-  )
+    }))
 
   for (const [title, limit, maxDeliveries, attempts] of [
     ['cuts a maxDeliveries that is higher', { deliveries: 3 }, 6, 2],

@@ -4,7 +4,7 @@
  */
 
 import { natsClusterRig } from '../support/broker/rigs/nats.js'
-import { outlastsCrashes, startForFile } from './promises.system.js'
+import { outlastsCrashes, startForFile } from './promises.real-time.js'
 
 const { server, filled } = await startForFile(natsClusterRig)
 outlastsCrashes(natsClusterRig, server, filled)

@@ -23,11 +23,11 @@ import { block, pause } from '../support/real-time.js'
 import { startNats } from '../support/servers/nats.js'
 import { startSlowLink } from '../support/servers/slow-link.js'
 import { gate, until } from '../support/wait.js'
-import { keepsOrder } from './order.system.js'
-import { runsPage } from './pages.system.js'
-import { runsPipelines } from './pipelines.system.js'
-import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.system.js'
-import { consumeInTrace, traceparent } from './traces.system.js'
+import { keepsOrder } from './order.real-time.js'
+import { runsPage } from './pages.real-time.js'
+import { runsPipelines } from './pipelines.real-time.js'
+import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.real-time.js'
+import { consumeInTrace, traceparent } from './traces.real-time.js'
 
 const { filled, port } = await keepsPromises(natsRig)
 

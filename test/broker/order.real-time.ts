@@ -6,7 +6,7 @@ import type { Observable } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { numbers, type RigQueue } from '../support/broker/rigs/rig.js'
 import { gate, until } from '../support/wait.js'
-import { LONG_LEASE_MS } from './promises.system.js'
+import { LONG_LEASE_MS } from './promises.real-time.js'
 
 type Work = (deliveries: Delivery<number> | Delivery<number>[]) => Promise<void>
 

@@ -1,4 +1,4 @@
-/** The order in which a source hands out and releases the messages that it has held. `order.system.ts` has the real brokers. */
+/** The order in which a source hands out and releases the messages that it has held. `order.real-time.ts` has the real brokers. */
 import { type Delivery, mergeMap, oneAtATime, pipe, route, run } from 'millrace'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it } from 'vitest'

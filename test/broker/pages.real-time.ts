@@ -1,4 +1,4 @@
-/** Runs the programs of a page that need the client of a broker. `pages.system.test.ts` compiles them. */
+/** Runs the programs of a page that need the client of a broker. `pages.long.test.ts` compiles them. */
 import { execFile } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { promisify } from 'node:util'

@@ -22,7 +22,7 @@ import type { Observable } from 'rxjs'
 import { describe, expect, it, type TestContext, vi } from 'vitest'
 import { numbers, type RigQueue } from '../support/broker/rigs/rig.js'
 import { until } from '../support/wait.js'
-import { LONG_LEASE_MS } from './promises.system.js'
+import { LONG_LEASE_MS } from './promises.real-time.js'
 
 const FILE = '["a","bad","b","c"]'
 

@@ -3,7 +3,7 @@ import { consume } from 'millrace'
 import { rabbitMq } from 'millrace/broker'
 import { expect, it, vi } from 'vitest'
 import { type Connection, declareQueue } from './rabbit-mq-queue.js'
-import { consumeInTrace, traceparent } from './traces.system.js'
+import { consumeInTrace, traceparent } from './traces.real-time.js'
 
 export function answersRequests(connection: Connection): void {
   const declare = declareQueue.bind(undefined, connection)

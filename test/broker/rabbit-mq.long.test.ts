@@ -1,4 +1,4 @@
 import { rabbitRig } from '../support/broker/rigs/rabbit.js'
-import { testRabbitMq } from './rabbit-mq.system.js'
+import { testRabbitMq } from './rabbit-mq.real-time.js'
 
 await testRabbitMq(rabbitRig, 3)

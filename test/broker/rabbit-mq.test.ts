@@ -104,7 +104,7 @@ it('does not take a fetch that closes its channel for an empty queue', () =>
     await adapter.close?.()
   }))
 
-it('pings with its own prefetch when the messages end, and sends nothing while it is idle', { tags: 'slow' }, () =>
+it('pings with its own prefetch when the messages end, and sends nothing while it is idle', () =>
   onFakeClock(async () => {
     const channel = channelOf()
     const source = brokerSource('q', rabbitMq({ createChannel: async () => channel }, 'q', { prefetch: 7 }))
@@ -116,8 +116,7 @@ it('pings with its own prefetch when the messages end, and sends nothing while i
     await pass(60_000)
     expect(channel.prefetch.mock.calls).toEqual([[7], [7], [7]])
     await Promise.all([source.stop(), working])
-  }),
-)
+  }))
 
 describe('the prefetch', () => {
   /** Each subscription pushes its whole prefetch once. */

@@ -65,7 +65,7 @@ describe('a broker source in virtual time', () => {
   it.each([
     ['alone', (source) => pipe(source, mergeMap(takes(2), 2))],
     ['merged', (source, { testQueue }) => pipe(merge([[source], [testQueue('x|').source()]]), mergeMap(takes(4), 1))],
-  ])('can stop at every instant, %s', { tags: 'slow' }, async (_, scenario) => {
+  ])('can stop at every instant, %s', async (_, scenario) => {
     const { runs } = await cancelSweep({
       arrivals: 'ab-c',
       options: { broker: {}, latencies: { claim: 's-r' } },
@@ -279,7 +279,7 @@ describe('brokerConformance', () => {
 
   brokerConformance({ name: 'a test queue', describe, it: inFakeTime, open: open() })
 
-  it.each(['ack', 'release', 'extend'])('fails an adapter whose %s does nothing', { tags: 'slow' }, async (verb) => {
+  it.each(['ack', 'release', 'extend'])('fails an adapter whose %s does nothing', async (verb) => {
     const tests: (() => Promise<void>)[] = []
     brokerConformance({
       name: 'broken',

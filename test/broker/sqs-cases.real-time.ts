@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { numbers } from '../support/broker/rigs/rig.js'
 import { openSqs, type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.js'
 import { pause } from '../support/real-time.js'
-import { passesFifoBatchCases } from './sqs-fifo-batch.system.js'
+import { passesFifoBatchCases } from './sqs-fifo-batch.real-time.js'
 
 const untilEmpty = { until: 'empty' } as const
 const fails = () => Promise.reject(new Error('no'))

@@ -1,7 +1,7 @@
 import { batch, consume, type Delivery, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
-import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'
 import { seeded } from '../../conformance/wait.js'
+import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { scaled } from '../support/scale.js'
 import { fakeSqs } from './fake-sqs.js'
@@ -41,7 +41,6 @@ describe('the option fifoBatch', () => {
     [200, 200, 30, 60],
   ])(
     'lets %i messages in %i groups run in order, with at most %i receives and %i deletes',
-    { tags: 'slow' },
     (count, groups, receives, deletes) =>
       onFakeClock(async () => {
         const queue = fifo(count, groups)
@@ -215,7 +214,6 @@ describe('after a failure under fifoBatch', () => {
 
 it.each(Array.from({ length: scaled(6) }, (_, seed) => seed + 1))(
   'two workers with fifoBatch keep the order through failures, and leave no claim at a stop, with seed %i',
-  { tags: 'slow' },
   (seed) =>
     onFakeClock(async () => {
       const [random, groups] = [seeded(seed), [1, 3, 12][seed % 3]]

@@ -6,7 +6,7 @@ import { numbers } from '../support/broker/rigs/rig.js'
 import { type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.js'
 import { gate, until } from '../support/wait.js'
 import { watchOrder } from './group-order.js'
-import { LONG_LEASE_MS } from './promises.system.js'
+import { LONG_LEASE_MS } from './promises.real-time.js'
 
 type Open = (name: string, bodies: readonly string[], groups?: number) => Promise<SqsQueue>
 

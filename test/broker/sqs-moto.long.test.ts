@@ -3,11 +3,11 @@ import { devNull } from 'node:os'
 import { expect, it, onTestFinished } from 'vitest'
 import { isMissing, MOTO } from '../../scripts/programs.js'
 import { MOTO_STOPS, motoRig, openSqs } from '../support/broker/rigs/sqs.js'
-import { runsPage } from './pages.system.js'
-import { runsPipelines } from './pipelines.system.js'
-import { keepsPromises } from './promises.system.js'
-import { passesSqsCases } from './sqs-cases.system.js'
-import { consumeInTrace, traceparent } from './traces.system.js'
+import { runsPage } from './pages.real-time.js'
+import { runsPipelines } from './pipelines.real-time.js'
+import { keepsPromises } from './promises.real-time.js'
+import { passesSqsCases } from './sqs-cases.real-time.js'
+import { consumeInTrace, traceparent } from './traces.real-time.js'
 
 if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
 else {

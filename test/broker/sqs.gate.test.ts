@@ -28,7 +28,7 @@ describe('the receives that SQS bills', () => {
     ['one FIFO group', 1, () => 30, 1.05],
     ['three FIFO groups', 3, (payload: number) => 7 * (payload % 9), 2],
     ['a hundred FIFO groups', 100, (payload: number) => 7 * (payload % 9), 1.15],
-  ])('are few in a backlog with %s', { tags: 'slow' }, (_, groups, msOf, perMessage) =>
+  ])('are few in a backlog with %s', (_, groups, msOf, perMessage) =>
     onFakeClock(async () => {
       const queue = fakeSqs(200, groups)
       const attempts = new Set<number>()
@@ -42,7 +42,7 @@ describe('the receives that SQS bills', () => {
   it.each([
     ['one lane', 1, 10],
     ['slow handlers', 10, 20_000],
-  ])('take no message ahead for %s', { tags: 'slow' }, (_, concurrency, ms) =>
+  ])('take no message ahead for %s', (_, concurrency, ms) =>
     onFakeClock(async () => {
       const queue = fakeSqs(30)
       async function handle({ payload }: Delivery<number>): Promise<void> {
@@ -101,7 +101,7 @@ describe('a message that SQS has granted', () => {
     expect(await working).toMatchObject({ acked: 1 })
   })
 
-  it.each([1, 2, 3, 4, 5])('is handled although request %i hangs', { tags: 'slow' }, (hung) =>
+  it.each([1, 2, 3, 4, 5])('is handled although request %i hangs', (hung) =>
     onFakeClock(async () => {
       const queue = fakeSqs(100)
       queue.client.receiveMessage.mockImplementation((input) =>
@@ -142,32 +142,29 @@ describe('the delay of a retry on SQS', () => {
     [0, 200, 1_000],
     [0, 24 * HOUR_MS, 11 * HOUR_MS],
     [3 * HOUR_MS, 24 * HOUR_MS, 9 * HOUR_MS - 60_000],
-  ])(
-    'after a handler of %i ms, %i ms become %i ms, and onFailure says so',
-    { tags: 'slow' },
-    (handlerMs, wantedMs, delayMs) =>
-      onFakeClock(async () => {
-        const queue = fakeSqs(1)
-        const onFailure = vi.fn(() => void source.stop())
-        const source = queue.source({ leaseMs: 4 * HOUR_MS, maxLeaseMs: 4 * HOUR_MS })
-        const fails = () => pass(handlerMs).then(() => Promise.reject(new Error('no')))
-        await run(
-          pipe(
-            source,
-            retryLater(() => wantedMs),
-            mergeMap(fails, 1),
-          ),
-          { onFailure },
-        )
-        expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry', delayMs }]])
-        expect(queue.client.changeMessageVisibilityBatch.mock.lastCall[0].Entries).toMatchObject([
-          { VisibilityTimeout: delayMs / 1_000 },
-        ])
-      }),
+  ])('after a handler of %i ms, %i ms become %i ms, and onFailure says so', (handlerMs, wantedMs, delayMs) =>
+    onFakeClock(async () => {
+      const queue = fakeSqs(1)
+      const onFailure = vi.fn(() => void source.stop())
+      const source = queue.source({ leaseMs: 4 * HOUR_MS, maxLeaseMs: 4 * HOUR_MS })
+      const fails = () => pass(handlerMs).then(() => Promise.reject(new Error('no')))
+      await run(
+        pipe(
+          source,
+          retryLater(() => wantedMs),
+          mergeMap(fails, 1),
+        ),
+        { onFailure },
+      )
+      expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry', delayMs }]])
+      expect(queue.client.changeMessageVisibilityBatch.mock.lastCall[0].Entries).toMatchObject([
+        { VisibilityTimeout: delayMs / 1_000 },
+      ])
+    }),
   )
 })
 
-it('a RetryAfter of a day keeps its message hidden for nearly as long as SQS can', { tags: 'slow' }, () =>
+it('a RetryAfter of a day keeps its message hidden for nearly as long as SQS can', () =>
   onFakeClock(async () => {
     const queue = fakeSqs(2)
     const endsAt = Date.now() + 12 * HOUR_MS
@@ -184,8 +181,7 @@ it('a RetryAfter of a day keeps its message hidden for nearly as long as SQS can
     await pass(11 * HOUR_MS)
     expect(queue.hidden()).toMatchObject([{ deliveries: 1 }, { deliveries: 1 }])
     await Promise.all([source.stop(), working])
-  }),
-)
+  }))
 
 describe('the clients and errors of SQS', () => {
   const errorOf = (name: string, httpStatusCode: number, message = '') =>

@@ -3,8 +3,8 @@ import { brokerSource } from 'millrace/broker'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { numbers } from '../support/broker/rigs/rig.js'
 import { openSqs, sqsRig } from '../support/broker/rigs/sqs.js'
-import { keepsPromises, LONG_LEASE_MS } from './promises.system.js'
-import { passesSqsCases } from './sqs-cases.system.js'
+import { keepsPromises, LONG_LEASE_MS } from './promises.real-time.js'
+import { passesSqsCases } from './sqs-cases.real-time.js'
 
 const { port } = await keepsPromises(sqsRig)
 passesSqsCases(port)

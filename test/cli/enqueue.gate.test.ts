@@ -20,7 +20,7 @@ async function withLines(lines: readonly string[], options = {}) {
 
 const numbers = (count: number) => Array.from({ length: count }, (_, at) => String(at + 1))
 
-it('stores a value digit for digit, with its options, and once for an id', { tags: 'slow' }, async () => {
+it('stores a value digit for digit, with its options, and once for an id', async () => {
   const { url, queue } = await openStore()
   const value = '{"n":12345678901234567890,"price":1.10}'
   const options = ['--id', 'a', '--key', 'k', '--priority', '3', '--delay', '1.5h', '-H', 'a=b=c', '-H', 'd=']
@@ -47,7 +47,7 @@ it.each([
   [['@topic/news', '1', '--create'], /@topic\/news has no group/],
   [['@topic/news/a', '1', '--create'], /there is no queue @topic/],
   [['@workflow/a', '1', '--create'], /there is no queue @workflow/],
-])('refuses %j, and stores nothing', { tags: 'slow' }, async (words, error) => {
+])('refuses %j, and stores nothing', async (words, error) => {
   const { url, backend, queue } = await openStore()
   expect(await millrace('enqueue', url, ...words)).toMatchObject({ code: 1, err: expect.stringMatching(error) })
   expect([await backend.queues(), await queue.size()]).toEqual([['q'], 0])
@@ -94,19 +94,15 @@ it('stores the lines of a pipe in their order, with ids and keys from their fiel
 it.each([
   ['no JSON', '{"a":', /line 1050: it is not valid JSON/],
   ['too large', `"${'x'.repeat(100)}"`, /line 1050: .*maxPayloadBytes/],
-])(
-  'stops at a line that is %s, and goes on from there without loss or duplicates',
-  { tags: 'slow' },
-  async (_, bad, error) => {
-    const all = numbers(1_100)
-    const { file, run, texts } = await withLines(all.with(1_049, bad), { limits: { maxPayloadBytes: 50 } })
-    const stopped = await run()
-    expect(stopped).toMatchObject({ code: 1, out: 'Stored 1049 in q.\n', err: expect.stringMatching(error) })
-    writeFileSync(file, all.join('\n'))
-    expect(await run(...(/--from-line \d+/.exec(stopped.err)?.[0].split(' ') ?? []))).toMatchObject({ code: 0 })
-    expect(await texts()).toEqual(all)
-  },
-)
+])('stops at a line that is %s, and goes on from there without loss or duplicates', async (_, bad, error) => {
+  const all = numbers(1_100)
+  const { file, run, texts } = await withLines(all.with(1_049, bad), { limits: { maxPayloadBytes: 50 } })
+  const stopped = await run()
+  expect(stopped).toMatchObject({ code: 1, out: 'Stored 1049 in q.\n', err: expect.stringMatching(error) })
+  writeFileSync(file, all.join('\n'))
+  expect(await run(...(/--from-line \d+/.exec(stopped.err)?.[0].split(' ') ?? []))).toMatchObject({ code: 0 })
+  expect(await texts()).toEqual(all)
+})
 
 it.each([
   ['one array', '\ufeff[{"a":1},{"a":2}]\n\n', /one JSON array\. Add --array .* or --no-array/],

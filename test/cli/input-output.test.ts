@@ -107,7 +107,7 @@ it.each(MISTAKES)('shows no password for %j %j', async (...args) => {
   expect(err).not.toContain('s3cr3t')
 })
 
-it('counts the dead letters that have too many different errors for a table', { tags: 'slow' }, async () => {
+it('counts the dead letters that have too many different errors for a table', async () => {
   const { url, queue } = await openStore()
   const inLetters = (id: number) => String(id).replace(/\d/g, (digit) => 'klmnopqrst'.charAt(Number(digit)))
   await queue.enqueueAll(Array.from({ length: 1_002 }, (_, id) => ({ payload: `no order ${inLetters(id)}` })))

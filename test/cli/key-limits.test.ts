@@ -4,25 +4,21 @@ import { millrace, openStore } from '../support/cli/in-process.js'
 
 const SETTINGS = { perKey: { concurrency: 2 }, rate: { limit: 2, perMs: 1_000, perKey: true } }
 
-it.each(['q', 'w', '@workflow/w'])(
-  'key-limits changes only the named limits of a key of %s',
-  { tags: 'slow' },
-  async (name) => {
-    const { url, backend } = await openStore(SETTINGS)
-    await new Workflow('w', { backend }).configure(SETTINGS)
-    const run = async (...flags: string[]) => (await millrace('key-limits', url, name, ...flags)).out
-    expect(await run()).toBe('No key has limits of its own.\n')
-    await run('--key', 'acme', '--concurrency', '20', '--rate-limit', 'api=100', '--rate-limit', 'mail=5')
-    expect(await run('--key', 'acme', '--rate', '9')).toMatch(/^acme +20 +9 +api=100 mail=5$/m)
-    await run('--key', 'acme', '--concurrency', 'none', '--rate-limit', 'mail=none')
-    expect(JSON.parse(await run('--json'))).toEqual([
-      { key: 'acme', limits: { rate: { limit: 9 }, rateLimits: { api: 100 } } },
-    ])
-    expect(await run('--key', 'acme', '--clear')).toBe('Key acme has no limits of its own.\n')
-  },
-)
+it.each(['q', 'w', '@workflow/w'])('key-limits changes only the named limits of a key of %s', async (name) => {
+  const { url, backend } = await openStore(SETTINGS)
+  await new Workflow('w', { backend }).configure(SETTINGS)
+  const run = async (...flags: string[]) => (await millrace('key-limits', url, name, ...flags)).out
+  expect(await run()).toBe('No key has limits of its own.\n')
+  await run('--key', 'acme', '--concurrency', '20', '--rate-limit', 'api=100', '--rate-limit', 'mail=5')
+  expect(await run('--key', 'acme', '--rate', '9')).toMatch(/^acme +20 +9 +api=100 mail=5$/m)
+  await run('--key', 'acme', '--concurrency', 'none', '--rate-limit', 'mail=none')
+  expect(JSON.parse(await run('--json'))).toEqual([
+    { key: 'acme', limits: { rate: { limit: 9 }, rateLimits: { api: 100 } } },
+  ])
+  expect(await run('--key', 'acme', '--clear')).toBe('Key acme has no limits of its own.\n')
+})
 
-it('key-limits lists several pages, and keeps control characters from the terminal', { tags: 'slow' }, async () => {
+it('key-limits lists several pages, and keeps control characters from the terminal', async () => {
   const { url, queue } = await openStore()
   for (let n = 0; n < 120; n++) await queue.setKeyLimits(`\x1b[2J${n}`, { rateLimits: { '\x1b[2J': 1 } })
   const { out } = await millrace('key-limits', url, 'q', '--limit', '200')

@@ -93,7 +93,7 @@ it.each(['purge refused', 'remove refused --force'])(
   },
 )
 
-it('status shows that the first queue fails, and leads to all its letters', { tags: 'slow' }, async () => {
+it('status shows that the first queue fails, and leads to all its letters', async () => {
   const { command, orders } = await setUp()
   await orders.deadLetters.purge('own')
   const { out } = await command('status')
@@ -112,7 +112,7 @@ it('peek and dead show the id and the attempts that a letter had in its first qu
   )
 })
 
-it('keeps the JSON that scripts read', { tags: 'slow' }, async () => {
+it('keeps the JSON that scripts read', async () => {
   const { command, refused } = await setUp()
   const json = async (line: string) => JSON.parse((await command(`${line} --json`)).out)
   const [{ id }] = await messagesOf(refused)

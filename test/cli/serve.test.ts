@@ -31,7 +31,7 @@ async function started(options: Partial<ServeOptions> = {}, backend: Backend = m
   return { line, origin, port: Number(port), key: hash.slice('#key='.length), errors, statusOf }
 }
 
-it('prints its address with a new key, and shows only the page without it', { tags: 'slow' }, async () => {
+it('prints its address with a new key, and shows only the page without it', async () => {
   const { line, key, statusOf, errors } = await started()
   expect(line).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#key=[\w-]{32}\n$/)
   expect((await started()).key).not.toBe(key)

@@ -7,9 +7,7 @@ import { outage, shop } from '../support/diagnosis/shop.js'
 import { upTo } from '../support/pipelines.js'
 import { until } from '../support/wait.js'
 
-it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', {
-  tags: 'slow',
-}, async () => {
+it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', async () => {
   const { url, backend, queue } = await openStore()
   await new Queue('a', { backend }).pause()
   await queue.enqueue(1)
@@ -38,7 +36,7 @@ it('prints the troubles under an unchanged table, the gravest first, each with a
   expect((await millrace('status', url)).out).not.toContain('\n\n')
 })
 
-it('finds a run that waits for a value, and offers the line that sends it', { tags: 'slow' }, async () => {
+it('finds a run that waits for a value, and offers the line that sends it', async () => {
   const { url, backend } = await openStore()
   const { order } = shop(backend)
   await order.start('wait', { id: 'a' })
@@ -59,7 +57,7 @@ it('finds a run that waits for a value, and offers the line that sends it', { ta
   expect((await millrace('runs', url, 'order')).out).toMatch(/\norder +a +done /)
 })
 
-it('groups failed runs by error, and retries one group after a yes', { tags: 'slow' }, async () => {
+it('groups failed runs by error, and retries one group after a yes', async () => {
   const { url, backend } = await openStore()
   const { mail, service } = await outage(backend, {
     a1: 'HTTP 503 for 1',
@@ -79,7 +77,7 @@ it('groups failed runs by error, and retries one group after a yes', { tags: 'sl
   expect(ends.map(({ state }) => state)).toEqual(['done', 'done', 'failed'])
 })
 
-it('deletes an ended run after a yes, and no open one', { tags: 'slow' }, async () => {
+it('deletes an ended run after a yes, and no open one', async () => {
   const { url, backend } = await openStore()
   const { mail } = await outage(backend, { a: 'down' })
   const remove = (...words: string[]) => millrace('delete', url, 'mail', ...words)
@@ -91,7 +89,7 @@ it('deletes an ended run after a yes, and no open one', { tags: 'slow' }, async 
   expect(await remove('later', '--yes')).toMatchObject({ code: 1, out: expect.stringContaining('has not ended') })
 })
 
-it('lists the newest runs of all workflows, or those whose id begins with a text', { tags: 'slow' }, async () => {
+it('lists the newest runs of all workflows, or those whose id begins with a text', async () => {
   const { url, backend } = await openStore()
   await outage(backend, { old: 'down' })
   await new Workflow('zebra', { backend }).start(null, { id: 'new' })
@@ -100,7 +98,7 @@ it('lists the newest runs of all workflows, or those whose id begins with a text
   expect(await runs('--id-prefix', 'ol')).toMatchObject([{ id: 'old' }])
 })
 
-it('lists a bounded number of failing keys, and purges only one key after a yes', { tags: 'slow' }, async () => {
+it('lists a bounded number of failing keys, and purges only one key after a yes', async () => {
   const { url, backend } = await openStore()
   const hooks = new Queue('hooks', { backend, perKey: {} })
   await failKeys(
@@ -121,7 +119,7 @@ it('lists a bounded number of failing keys, and purges only one key after a yes'
   expect(await hooks.stats()).toMatchObject({ ready: 42, delayed: 21 })
 })
 
-it('the question before the purge of a key counts all messages that will go', { tags: 'slow' }, async () => {
+it('the question before the purge of a key counts all messages that will go', async () => {
   const { url, backend } = await openStore()
   const hooks = new Queue('hooks', { backend })
   await hooks.enqueueAll([...'aaab'].map((key) => ({ payload: 1, key })))
@@ -137,7 +135,7 @@ it.each([
   ['peek --state dead --state ready', 'millrace: --state takes one value, so only the last counts: ready\n'],
   ['enqueue 1 -H a=1 -H b=2 --key a --key a', ''],
   ['purge --state dead --state ready --yes --yes', ''],
-])('%s warns only of a value that it drops', { tags: 'slow' }, async (line, err) => {
+])('%s warns only of a value that it drops', async (line, err) => {
   const { url, backend } = await openStore()
   await new Queue('hooks', { backend }).enqueue(1)
   const [verb, ...words] = line.split(' ')

@@ -1,7 +1,7 @@
 /**
  * The verbs that show and change single messages.
  *
- * They use only what the conformance suite checks on each store. So SQLite stands for all, and `command.system.test.ts` takes
+ * They use only what the conformance suite checks on each store. So SQLite stands for all, and `command.long.test.ts` takes
  * one tour on each of the others.
  */
 
@@ -15,7 +15,7 @@ const HOUR_MS = 3_600_000
 const openOrders = (options: Partial<QueueOptions<unknown>> = {}) => openStore(options, 'orders')
 
 describe('on sqlite', () => {
-  it('says why a message is where it is', { tags: 'slow' }, async () => {
+  it('says why a message is where it is', async () => {
     const { url, queue } = await openOrders({ consumer: 'worker 7' })
     await queue.enqueueAll(['a', 'b', 'c', 'd'].map((id) => ({ id, payload: id })))
     await (await queue.tryReceive())?.deadLetter('out of paper')
@@ -99,7 +99,7 @@ describe('on sqlite', () => {
     },
   )
 
-  it('requeues no letter into a full key, and status names that key', { tags: 'slow' }, async () => {
+  it('requeues no letter into a full key, and status names that key', async () => {
     const { url, queue } = await openOrders({ perKey: { maxLength: 2 }, limits: { whenFull: 'dropOldest' } })
     const key = 'anna\x1b[2J'
     await queue.enqueue('x', { id: 'x', key })
@@ -142,7 +142,7 @@ describe('on sqlite', () => {
     expect(await queue.explain('a')).toMatchObject({ state: 'cancelled' })
   })
 
-  it('pauses one key, where keys take turns', { tags: 'slow' }, async () => {
+  it('pauses one key, where keys take turns', async () => {
     const { url, queue } = await openOrders({ perKey: {} })
     await queue.enqueueAll(['a', 'b'].map((key) => ({ payload: key, key })))
     expect((await millrace('pause', url, 'orders', '--key', 'a')).out).toBe('key a of orders is paused.\n')
@@ -159,7 +159,7 @@ it.each([
   [['configure', 'orders', '{"limits":{"maxLength":1},"limits":{}}'], 'has the name "limits" twice'],
   [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'has another value already'],
   [['enqueue', 'orders', '1', '-H', 'Cookie: a=1'], 'Write NAME=VALUE'],
-])('refuses %j, which it would store as another value', { tags: 'slow' }, async ([verb = '', ...words], cause) => {
+])('refuses %j, which it would store as another value', async ([verb = '', ...words], cause) => {
   const { url } = await openOrders()
   expect(await millrace(verb, url, ...words)).toMatchObject({ code: 1, err: expect.stringContaining(cause) })
 })
@@ -169,7 +169,7 @@ it('rounds no time', async () => {
   expect(JSON.parse(out).settings.rate.perMs).toBe(1.5)
 })
 
-it('removes a queue or a workflow after a yes, and its content only with --force', { tags: 'slow' }, async () => {
+it('removes a queue or a workflow after a yes, and its content only with --force', async () => {
   const { url, backend, queue } = await openOrders()
   await queue.enqueue(1)
   await new Workflow('orders', { backend }).start(1)
@@ -182,7 +182,7 @@ it('removes a queue or a workflow after a yes, and its content only with --force
   expect(await backend.queues()).toEqual([])
 })
 
-it('configure asks before it deletes dead letters', { tags: 'slow' }, async () => {
+it('configure asks before it deletes dead letters', async () => {
   const { url, queue } = await openOrders()
   await bury(queue, ['a', 'b', 'c'])
   const configure = (...words: string[]) => millrace('configure', url, 'orders', '--max-dead', ...words)

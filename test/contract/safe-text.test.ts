@@ -56,7 +56,7 @@ describe('a password', () => {
     expectNoSecret(error)
   })
 
-  it('is not among the fields of a backend', { tags: 'slow' }, () => {
+  it('is not among the fields of a backend', () => {
     expectNoSecret(redisBackend(`${url}?hashTag=t`))
     expectNoSecret(postgresBackend(url.replace('redis', 'postgres')))
     expectNoSecret(etcdBackend({ hosts: '127.0.0.1:1', auth: { username: 'ada', password: SECRET } }))

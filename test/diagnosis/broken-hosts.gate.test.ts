@@ -32,7 +32,7 @@ async function firstFindings(handlers, waitsMs: number[], { maxDeliveries = 5, u
   return firsts
 }
 
-describe('diagnose()', { tags: 'slow' }, () => {
+describe('diagnose()', () => {
   const NAMED = { sentence: expect.stringMatching(/^All calls of worker "host-0" have failed.*ENOENT$/) }
 
   it('names one broken host of three at its first report, in an alarm that advises no pause', async () => {

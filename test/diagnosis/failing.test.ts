@@ -29,7 +29,7 @@ describe('failing', () => {
       expect(remedy.action).toEqual({ verb: 'dead', queue: 'jobs' })
     }))
 
-  it('is an alarm while most messages die', { tags: 'slow' }, () =>
+  it('is an alarm while most messages die', () =>
     scene({ maxDeliveries: 1 }, async ({ queue, work, sendEvery }) => {
       work(1, fail)
       void sendEvery(100)
@@ -37,8 +37,7 @@ describe('failing', () => {
       const sentence = expect.stringMatching(/^Nearly all calls fail.* 1\d\d messages are dead/)
       const remedy = { text: expect.stringContaining('requeue the dead letters') }
       expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence, remedy }])
-    }),
-  )
+    }))
 
   it('gives the cause of the key with the most messages, and names that key', () =>
     scene({ perKey: {} }, async ({ queue, send }) => {
@@ -82,7 +81,7 @@ describe('failing', () => {
       expect((await queue.diagnose()).map(({ remedy }) => remedy.action.verb)).toEqual(['dead', 'run-retries'])
     }))
 
-  it('is an alarm in a bad deploy, before any message dies, and needs no pause', { tags: 'slow' }, () =>
+  it('is an alarm in a bad deploy, before any message dies, and needs no pause', () =>
     scene({}, async ({ queue, work, sendEvery }) => {
       work(1, fail)
       void sendEvery(100)
@@ -90,8 +89,7 @@ describe('failing', () => {
       const [{ severity, sentence, remedy }] = await queue.diagnose()
       expect([severity, sentence]).toEqual(['alarm', expect.stringMatching(/^Nearly all calls fail.*no address/)])
       expect([remedy.action.verb, remedy.pauseFirst]).toEqual(['run-retries', undefined])
-    }),
-  )
+    }))
 
   it('says how many of the retries its action runs', () =>
     scene({}, async ({ queue, send, work }) => {

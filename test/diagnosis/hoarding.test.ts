@@ -50,14 +50,10 @@ it.each([
     /in bulkhead.*queue of its own/,
     { steps: bounded },
   ],
-])(
-  'with %s, a finding names a remedy that gives the other worker its share',
-  { tags: 'slow' },
-  async (_, scene, advice, remedy) => {
-    expect(await play(scene)).toEqual({ advice: expect.stringMatching(advice), lastWorks: false })
-    expect(await play({ ...scene, ...remedy })).toEqual({ advice: undefined, lastWorks: true })
-  },
-)
+])('with %s, a finding names a remedy that gives the other worker its share', async (_, scene, advice, remedy) => {
+  expect(await play(scene)).toEqual({ advice: expect.stringMatching(advice), lastWorks: false })
+  expect(await play({ ...scene, ...remedy })).toEqual({ advice: undefined, lastWorks: true })
+})
 
 it('a single worker may hold the backlog', async () => {
   expect(await play({ steps: bounded, workers: 1 })).toEqual({ advice: undefined, lastWorks: true })

@@ -170,7 +170,7 @@ describe('a worker with twenty queues', () => {
       expect((await read())[0].details[0]).toMatchObject({ succeeded: 1, failedInARow: 0 })
     }))
 
-  it('lets a diagnosis name a broken worker beside it', { tags: 'slow' }, () =>
+  it('lets a diagnosis name a broken worker beside it', () =>
     scene(async ({ start, startOthers, feed, read }) => {
       startOthers()
       // Of each two messages, the healthy worker takes one.
@@ -183,8 +183,7 @@ describe('a worker with twenty queues', () => {
         await wait(5_000)
         expect((await read())[0].brokenWorkers).toMatchObject([{ name: 'broken' }])
       }
-    }),
-  )
+    }))
 
   it('publishes each report of its last queue, once it has stopped the others', () =>
     scene(async ({ store, start, startOthers, feed }) => {

@@ -66,7 +66,7 @@ it('has no status for an unknown run, and creates no workflow', async () => {
   expect(await backend.queues()).toEqual([])
 })
 
-it('follows the attempts of a closure, which no retry hastens', { tags: 'slow' }, async () => {
+it('follows the attempts of a closure, which no retry hastens', async () => {
   const backend = memoryBackend()
   const reply = deferred()
   const order = workOn(new Workflow('order', { backend }), async (run) => {

@@ -16,24 +16,22 @@ function service(healthy: Plan['call'], more: Partial<Plan> = {}): Partial<Plan>
   return { sink: 'runWorker', settings: { perKey: {} }, backlog: { acme: 100 }, traffic, lanes: 8, call, ...more }
 }
 
-it.each([true, false])('a dead tenant is only a note, with publishReports: %s', { tags: 'slow' }, (publishReports) =>
+it.each([true, false])('a dead tenant is only a note, with publishReports: %s', (publishReports) =>
   withDeployment(service(taking(100), { publishReports }), async ({ queue }) => {
     await wait(40_300)
     expect(await queue.diagnose()).toMatchObject([NOTE])
   }),
 )
 
-it('a dead tenant hides no overload', { tags: 'slow' }, () =>
+it('a dead tenant hides no overload', () =>
   withDeployment(service(taking(2_000), { lanes: 4 }), async ({ queue }) => {
     await wait(40_300)
     const remedy = { text: expect.stringMatching(/^Start more workers/) }
     expect(await queue.diagnose()).toMatchObject([{ code: 'falling-behind', severity: 'warning', remedy }, NOTE])
-  }),
-)
+  }))
 
 it.each([true, false])(
   'a dead tenant does not hide that nearly all calls fail, with publishReports: %s',
-  { tags: 'slow' },
   (publishReports) => {
     const expired = () => wait(100).then(() => Promise.reject(new Error('HTTP 401')))
     return withDeployment(service(expired, { publishReports }), async ({ queue }) => {
@@ -49,7 +47,7 @@ it.each([true, false])(
   },
 )
 
-it('the pause comes first when nearly all calls fail, and the messages have few attempts', { tags: 'slow' }, () => {
+it('the pause comes first when nearly all calls fail, and the messages have few attempts', () => {
   const call = () => wait(100).then(() => Promise.reject(new Error('HTTP 401')))
   return withDeployment({ backlog: { none: 400 }, settings: { maxDeliveries: 5 }, call }, async ({ queue }) => {
     await wait(2_000)
@@ -57,7 +55,7 @@ it('the pause comes first when nearly all calls fail, and the messages have few 
   })
 })
 
-it('a backlog that dies is not said to shrink', { tags: 'slow' }, () => {
+it('a backlog that dies is not said to shrink', () => {
   const call = () => wait(100).then(() => Promise.reject(new TypeError('no address')))
   return withDeployment({ backlog: { none: 400 }, settings: { maxDeliveries: 1 }, call }, async ({ queue }) => {
     await wait(2_000)
@@ -65,7 +63,7 @@ it('a backlog that dies is not said to shrink', { tags: 'slow' }, () => {
   })
 })
 
-it('an outage of all tenants names its own error, and goes with its cause', { tags: 'slow' }, () => {
+it('an outage of all tenants names its own error, and goes with its cause', () => {
   let isDown = false
   const call = () => (isDown ? Promise.reject(new Error('no gateway', { cause: { status: 503 } })) : wait(100))
   return withDeployment(service(call, { workers: 2 }), async ({ queue }) => {
@@ -79,7 +77,7 @@ it('an outage of all tenants names its own error, and goes with its cause', { ta
   })
 })
 
-it('a finding names the one worker whose calls fail, and blames no key', { tags: 'slow' }, () =>
+it('a finding names the one worker whose calls fail, and blames no key', () =>
   withDeployment(service(taking(1_500)), async ({ queue, backend }) => {
     const broken = new Queue('jobs', { backend, consumer: 'pod-4', onWarning: () => {} })
     const stop = new AbortController()
@@ -94,16 +92,14 @@ it('a finding names the one worker whose calls fail, and blames no key', { tags:
     expect(first).toMatchObject(saying(/^All calls of worker "pod-4" have failed.*ECONNREFUSED/))
     expect(JSON.stringify(others)).not.toContain('Tell the owner')
     await working
-  }),
-)
+  }))
 
-it('no finding names a healthy worker that gets only probes', { tags: 'slow' }, () =>
+it('no finding names a healthy worker that gets only probes', () =>
   withDeployment(service(taking(100), { workers: 3, backlog: {} }), async ({ queue }) => {
     for (const _ of upTo(4)) expect(await wait(30_300).then(() => queue.diagnose())).toMatchObject([NOTE])
-  }),
-)
+  }))
 
-it('a dead tenant does not pass for the cause of a bad deploy', { tags: 'slow' }, () =>
+it('a dead tenant does not pass for the cause of a bad deploy', () =>
   withDeployment(service(taking(100)), async (deployment) => {
     await wait(10_000)
     await deployment.deploy(service(() => Promise.reject(new TypeError('no address'))))
@@ -111,8 +107,7 @@ it('a dead tenant does not pass for the cause of a bad deploy', { tags: 'slow' }
     await deployment.queue.pause()
     await wait(6_000)
     expect(await deployment.queue.diagnose()).toMatchObject([{ code: 'paused' }, saying(/no address$/), NOTE])
-  }),
-)
+  }))
 
 it('a remedy names no setting that the workers have', () => {
   const plan = service(hang, { backlog: { ben: 9 }, traffic: { cleo: 1 }, lanes: 1, timeoutMs: 600_000 })
@@ -124,7 +119,7 @@ it('a remedy names no setting that the workers have', () => {
   })
 })
 
-it('a report keeps the text of an error, and lets go of the error', { tags: 'slow' }, async () => {
+it('a report keeps the text of an error, and lets go of the error', async () => {
   setFlagsFromString('--expose-gc')
   const outcomes = new Outcomes()
   const error = new WeakRef(new Error('bad gateway'))

@@ -103,7 +103,7 @@ it('names a run whose wait a retry has opened again, until a value is stored', a
   expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
 })
 
-it('counts more failed runs than it reads', { tags: 'slow' }, async () => {
+it('counts more failed runs than it reads', async () => {
   const backend = memoryBackend()
   await startAll(shop(backend).order, 'fail', 60)
   expect((await diagnoseWorkflow(backend, 'order'))[0]?.sentence).toMatch(/^60 runs have failed/)

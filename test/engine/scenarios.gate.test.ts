@@ -1,7 +1,6 @@
 /** The scenarios of the engine. Those of one operator are in its folder below `test/operators`. */
 import { describe } from 'vitest'
 import { testInMemory } from '../support/engine-scenarios.js'
-import { itSlowIf } from '../support/slow.js'
 import { asyncContexts } from './scenarios/async-contexts.js'
 import { autoAck } from './scenarios/auto-ack.js'
 import { calledOffWork } from './scenarios/called-off-work.js'
@@ -39,5 +38,5 @@ const CONCERNS = [
 ]
 
 describe('the engine', () => {
-  for (const concern of CONCERNS) testInMemory(concern, itSlowIf(/thousand|restarts for a second|never answered/))
+  for (const concern of CONCERNS) testInMemory(concern)
 })

@@ -170,7 +170,7 @@ describe('for browsers, the server', () => {
       expect(await send(method, 'https://other.example')).toEqual([403, null, null])
   })
 
-  it('begins a stream while its queue cannot open', { tags: 'slow' }, async () => {
+  it('begins a stream while its queue cannot open', async () => {
     const { queue, backend } = memoryQueue()
     const outage = backend.inject({ verb: 'settings', kind: 'fail-request', times: 1_000 })
     const stream = await (await served(queue)).listen()
@@ -212,7 +212,7 @@ describe('a slow client', () => {
     expect(String(await once(client, 'data'))).toMatch(/^HTTP\/1.1 408.*connection: close/s)
   })
 
-  it('loses its message and its room when it does not read', { tags: 'slow' }, async () => {
+  it('loses its message and its room when it does not read', async () => {
     const { queue } = memoryQueue({ limits: { maxPayloadBytes: 20_000_000 } })
     await queue.enqueue('x'.repeat(12_000_000), { id: 'm' })
     const { server } = await served(queue, { bodyTimeoutMs: 50 })
@@ -222,7 +222,7 @@ describe('a slow client', () => {
     expect(await queue.receive()).toMatchObject({ id: 'm', attempt: 1, deliveryCount: 1 })
   })
 
-  it('makes other large deliveries wait, unclaimed, until it has gone', { tags: 'slow' }, async () => {
+  it('makes other large deliveries wait, unclaimed, until it has gone', async () => {
     const { queue } = memoryQueue({ limits: { maxPayloadBytes: 20_000_000 } })
     const { server, call } = await served(queue, { maxBufferedBytes: 1 })
     await queue.enqueue('x'.repeat(12_000_000))

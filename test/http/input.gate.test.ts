@@ -213,7 +213,7 @@ describe('the parsers', () => {
     fc.assert(fc.property(value, fc.nat(), fc.uint8Array({ maxLength: 1 }), reads), runs)
   })
 
-  it('take each number that JavaScript prints, and a whole number only if it prints the same', { tags: 'slow' }, () => {
+  it('take each number that JavaScript prints, and a whole number only if it prints the same', () => {
     const takes = (double: number, whole: bigint) => {
       expect(parseExactly(double.toExponential(), 'n')).toBe(double || 0)
       const parse = expect(() => parseExactly(String(whole), 'n'))
@@ -235,7 +235,7 @@ describe('the parsers', () => {
     fc.assert(fc.property(fc.oneof(fc.string(), encoded), reads), runs)
   })
 
-  it('answer any arguments without a fault of the server, and without the key', { tags: 'slow' }, async () => {
+  it('answer any arguments without a fault of the server, and without the key', async () => {
     const { text } = await served(memoryQueue().queue)
     const name = fc.constantFrom(
       'id',

@@ -75,7 +75,7 @@ it.each(['route', 'runEvents'] as const)('%s counts as a waiter until its client
   await until('the place is free', async () => (await get('r')).status === 200)
 })
 
-it('runEvents refuses stream 1,001, unless maxWaiters allows it', { tags: 'slow' }, async () => {
+it('runEvents refuses stream 1,001, unless maxWaiters allows it', async () => {
   const { agent } = await startAgent()
   const get = (options = {}) => runEvents(agent, 'r', new Request('http://localhost/', withLastId('999999')), options)
   await Promise.all(Array.from({ length: 1_000 }, () => get()))

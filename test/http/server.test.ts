@@ -27,9 +27,7 @@ describe('serve', () => {
     await expect(serve(options)).rejects.toMatchObject({ code: 'ERR_MILLRACE_INVALID_OPTION' })
   })
 
-  it('ends waiters and streams when it closes, and answers a settlement that is on its way', {
-    tags: 'slow',
-  }, async () => {
+  it('ends waiters and streams when it closes, and answers a settlement that is on its way', async () => {
     const { queue, backend } = await filled('a')
     const { server, call, receive, listen } = await served(queue)
     const settle = backend.inject({ verb: 'settle', kind: 'hold-reply' })
@@ -47,19 +45,15 @@ describe('serve', () => {
 })
 
 describe('actions', () => {
-  it.each(['a/b@c', '100%', '%2F%25', 'ü ?#+&\n', '12'])(
-    'take %j as a name and as an id',
-    { tags: 'slow' },
-    async (id) => {
-      const { call, receive } = await served(queueOn(memoryQueue().backend, {}, id))
-      const message = { id, payload: null, key: 'k', priority: 3, headers: { a: 'b' } }
-      await call('push', message)
-      const delivery = await receive()
-      expect(delivery).toMatchObject(message)
-      await call('ack', { token: delivery.token })
-      expect((await call(`outcome?id=${encodeURIComponent(id)}`)).body).toEqual({ state: 'done' })
-    },
-  )
+  it.each(['a/b@c', '100%', '%2F%25', 'ü ?#+&\n', '12'])('take %j as a name and as an id', async (id) => {
+    const { call, receive } = await served(queueOn(memoryQueue().backend, {}, id))
+    const message = { id, payload: null, key: 'k', priority: 3, headers: { a: 'b' } }
+    await call('push', message)
+    const delivery = await receive()
+    expect(delivery).toMatchObject(message)
+    await call('ack', { token: delivery.token })
+    expect((await call(`outcome?id=${encodeURIComponent(id)}`)).body).toEqual({ state: 'done' })
+  })
 
   it('refuse the token of a claim that a retry has ended', async () => {
     const { queue } = await filled('a')

@@ -28,7 +28,7 @@ describe.each([
     ['a loop over batches', (source) => ignoreAll(pipe(source, batch({ size: 3, withinMs: 1 })))],
     ['a loop behind tap', (source) => ignoreAll(pipe(source, tap(noop)))],
     ['a loop behind merge', (source) => ignoreAll(merge([[source]]))],
-  ])(`holds ${bound} deliveries in %s, and warns`, { tags: 'slow' }, (_, loop) =>
+  ])(`holds ${bound} deliveries in %s, and warns`, (_, loop) =>
     marbles(async (helpers) => {
       const warnings = recordWarnings()
       const queue = await queueOf(helpers, bound + 10)
@@ -43,7 +43,7 @@ describe.each([
 })
 
 describe('a loop', () => {
-  it('holds 1,000 deliveries of merged sources together', { tags: 'slow' }, () =>
+  it('holds 1,000 deliveries of merged sources together', () =>
     marbles(async (helpers) => {
       const queues = [await queueOf(helpers, 600), await queueOf(helpers, 600)]
       const sources = queues.map((queue) => queue.source())
@@ -51,8 +51,7 @@ describe('a loop', () => {
       await frames(10)
       expect(queues.map((queue) => queue.inspect().stats.claimed)).toEqual([500, 500])
       await Promise.all([looping, ...sources.map((source) => source.stop({ graceMs: 0 }))])
-    }),
-  )
+    }))
 
   it('goes on when a delivery is settled', () =>
     marbles(({ testQueue, expectObservable }) => {
@@ -61,7 +60,7 @@ describe('a loop', () => {
       expectObservable(queue.acks).toBe('-----(ab)-(cd)')
     }))
 
-  it('that settles each batch gets batches of more than 1,000, and no warning', { tags: 'slow' }, () =>
+  it('that settles each batch gets batches of more than 1,000, and no warning', () =>
     marbles(async (helpers) => {
       const warnings = recordWarnings()
       const source = (await queueOf(helpers, 1_200)).source({ until: 'empty' })
@@ -71,8 +70,7 @@ describe('a loop', () => {
         for (const member of members) void member.ack()
       }
       expect([sizes, warnings()]).toEqual([[1_100, 100], []])
-    }),
-  )
+    }))
 
   it('gets all that take lets through', () =>
     marbles(async ({ testQueue }) => {

@@ -121,7 +121,7 @@ describe('sources behind the merge of RxJS', () => {
     ['behind our filter', (sources) => rx.merge(...sources.map(all)), 1],
     ['behind our merge', (sources) => rx.merge(...sources.map((source) => merge([[source]]))), 1],
     ['as batches', (sources) => rx.merge(...sources.map(batch({ size: 2, withinMs: 50 }))), 2],
-  ])('fill the lanes, and hold one more each at most: %s', { tags: 'slow' }, (_, join, size) =>
+  ])('fill the lanes, and hold one more each at most: %s', (_, join, size) =>
     marbles(async ({ testQueue }) => {
       const queues = Array.from({ length: 4 }, () => testQueue(BACKLOG))
       const most = { running: 0, claimed: 0 }

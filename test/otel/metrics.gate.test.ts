@@ -179,7 +179,7 @@ describe('observeQueues', () => {
     expect(existsSync(file)).toBe(false)
   })
 
-  it('reads 1,000 queues, 16 at a time', { tags: 'slow' }, async () => {
+  it('reads 1,000 queues, 16 at a time', async () => {
     const { collect } = startSdk()
     const backend = backendOfTest(faultyBackend(memoryBackend()))
     await Promise.all(range(1_000).map((n) => new Queue(`q${n}`, { backend }).enqueue(n)))

@@ -2,7 +2,7 @@
 import { Outage, Queue } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, textOf, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 

@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { it, onTestFinished } from 'vitest'
 import { addDeadLetters } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 import { startRedis } from '../support/servers/redis-server.js'
 
 const { open } = useBrowser()

@@ -8,7 +8,7 @@ import type { Locator } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { listening } from '../support/http/mounted/mounts.js'
 import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 import { expectStats } from '../support/queues.js'
 import { pause } from '../support/real-time.js'
 

@@ -3,7 +3,7 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { sendMails } from '../support/history/mails.js'
 import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 

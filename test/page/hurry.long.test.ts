@@ -4,7 +4,7 @@ import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { outage } from '../support/diagnosis/shop.js'
 import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, useBrowser } from '../support/page/tab.system.js'
+import { NARROW, serve, type Tab, useBrowser } from '../support/page/tab.real-time.js'
 
 const { open, newTab } = useBrowser()
 

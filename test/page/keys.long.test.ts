@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { range } from '../../conformance/wait.js'
 import { failKeys } from '../support/diagnosis/failing-keys.js'
 import { onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 

@@ -5,7 +5,7 @@ import type { Locator } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { workOn } from '../support/diagnosis/shop.js'
 import { addDeadLetters, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 
 const { newTab } = useBrowser()
 

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { refuseOrders } from '../support/diagnosis/routed.js'
 import { fail, letClockMove, queueOf, worker } from '../support/page/scenes/scene.js'
 import { addDeadLetters, onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 
 const { newTab } = useBrowser()
 

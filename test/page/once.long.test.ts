@@ -4,7 +4,7 @@ import { OTHER_SCENES } from '../support/page/scenes/others.js'
 import { QUEUE_SCENES } from '../support/page/scenes/queues.js'
 import type { Scene } from '../support/page/scenes/scene.js'
 import { onServer, onSqlite } from '../support/page/stores.js'
-import { serve, type Tab, useBrowser } from '../support/page/tab.system.js'
+import { serve, type Tab, useBrowser } from '../support/page/tab.real-time.js'
 
 const { newTab } = useBrowser()
 

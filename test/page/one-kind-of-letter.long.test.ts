@@ -2,7 +2,7 @@
 import { deadLetter, mergeMap, Queue, retryLater, run } from 'millrace'
 import { expect, it } from 'vitest'
 import { addDeadLetters, idsOf, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 const focusOf = (tab: Tab) => tab.page.locator(':focus')

@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { broadcast, bulkhead, mapPayload, mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { readPipelines } from '../../src/diagnosis/pipelines.js'
 import { range } from '../../conformance/wait.js'
+import { readPipelines } from '../../src/diagnosis/pipelines.js'
 import { onServer, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.system.js'
+import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 const MARKUP = '<img src=x onerror=alert(1)>'

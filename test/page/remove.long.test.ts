@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 

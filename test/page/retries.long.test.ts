@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { queueOf, worker } from '../support/page/scenes/scene.js'
 import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 
 const { newTab } = useBrowser()
 

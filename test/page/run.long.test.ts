@@ -4,7 +4,7 @@ import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { workOn } from '../support/diagnosis/shop.js'
 import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 

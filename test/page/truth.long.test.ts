@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { refuseOrders } from '../support/diagnosis/routed.js'
 import { outage, shop, workOn } from '../support/diagnosis/shop.js'
 import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { serve, textOf, useBrowser } from '../support/page/tab.system.js'
+import { serve, textOf, useBrowser } from '../support/page/tab.real-time.js'
 import { gate } from '../support/wait.js'
 
 const { open } = useBrowser()

@@ -4,7 +4,7 @@ import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { outage } from '../support/diagnosis/shop.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.system.js'
+import { serve, useBrowser } from '../support/page/tab.real-time.js'
 import { expectStats } from '../support/queues.js'
 
 const { open, newTab } = useBrowser()

@@ -1,4 +1,4 @@
-/** Counts what a server reads for `queue.get`. `test/sources/sqlite/plans.test.ts` holds the same verbs to the indexes of SQLite. */
+/** Counts what a server reads for `queue.get`. `test/sources/sqlite/plans.gate.test.ts` holds the same verbs to the indexes of SQLite. */
 import { Redis } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'

@@ -26,7 +26,7 @@ async function waitForMany(queue: Queue<number>, count: number) {
 }
 
 describe('many calls that wait for an outcome', () => {
-  it('cost each hint the same, however many they are', { tags: 'slow' }, () =>
+  it('cost each hint the same, however many they are', () =>
     marbles(async ({ scheduler }) => {
       let looks = 0
       const get = (hint: object, field: PropertyKey) => {
@@ -41,10 +41,9 @@ describe('many calls that wait for an outcome', () => {
       await consume(queue.source({ until: 'empty' }), () => {})
       expect((await Promise.all(outcomes)).filter(({ state }) => state === 'done')).toHaveLength(300)
       expect(looks).toBeLessThan(300 * 20)
-    }),
-  )
+    }))
 
-  it('share one poll of 100 a second with the requests, which finds every end without a hint', { tags: 'slow' }, () =>
+  it('share one poll of 100 a second with the requests, which finds every end without a hint', () =>
     marbles(async ({ scheduler }) => {
       const backend = faultyBackend(memoryBackend({ scheduler }))
       const queue = new Queue<number>('q', {
@@ -64,8 +63,7 @@ describe('many calls that wait for an outcome', () => {
       expect((await Promise.all(outcomes)).filter(({ state }) => state === 'done')).toHaveLength(300)
       expect(await Promise.all(replies)).toEqual(replies.map((_, index) => index))
       expect(scheduler.frame).toBe(7_000)
-    }),
-  )
+    }))
 })
 
 it('a wait for the outcome of a purged or finished message settles', () =>

@@ -1,4 +1,4 @@
-/** What a log shows of the objects that users get. `pino.system.test.ts` has a real logger. */
+/** What a log shows of the objects that users get. `pino.long.test.ts` has a real logger. */
 import { inspect } from 'node:util'
 import {
   batch,

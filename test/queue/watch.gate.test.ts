@@ -66,7 +66,7 @@ describe('queue.watch', () => {
       ])
     }))
 
-  it('shows each progress of 100 messages within a second', { tags: 'slow' }, () =>
+  it('shows each progress of 100 messages within a second', () =>
     onFakeClock(async () => {
       const { web, worker } = await twoProcesses()
       await worker.cancel('a')
@@ -89,8 +89,7 @@ describe('queue.watch', () => {
 
       expect(delays).toHaveLength(300)
       expect(Math.max(...delays)).toBeLessThanOrEqual(751)
-    }),
-  )
+    }))
 
   it.each(['the message', 'its follow-up'])('emits the end of %s without waiting for a poll', (which) =>
     onFakeClock(async () => {
@@ -243,26 +242,23 @@ describe('many watchers', () => {
   it.each([
     { ids: 1, callsPerSecond: 4 },
     { ids: 1_000, callsPerSecond: 400 },
-  ])(
-    'of $ids ids make $callsPerSecond calls a second, and all get their end',
-    { tags: 'slow' },
-    ({ ids, callsPerSecond }) =>
-      onFakeClock(async () => {
-        const { backend, web, worker } = await twoProcesses()
-        const messages = await worker.enqueueAll(Array.from({ length: ids }, () => ({ payload: '' })))
-        const watchers = Array.from({ length: 1_000 }, (_, index) => follow(web.watch(messages[index % ids].id)))
-        await pass(100)
-        const before = backend.calls.length
-        await pass(1_000)
-        expect(backend.calls.length - before).toBe(callsPerSecond)
+  ])('of $ids ids make $callsPerSecond calls a second, and all get their end', ({ ids, callsPerSecond }) =>
+    onFakeClock(async () => {
+      const { backend, web, worker } = await twoProcesses()
+      const messages = await worker.enqueueAll(Array.from({ length: ids }, () => ({ payload: '' })))
+      const watchers = Array.from({ length: 1_000 }, (_, index) => follow(web.watch(messages[index % ids].id)))
+      await pass(100)
+      const before = backend.calls.length
+      await pass(1_000)
+      expect(backend.calls.length - before).toBe(callsPerSecond)
 
-        for (const { id } of messages) await worker.cancel(id)
-        await Promise.all(watchers.map(({ ended }) => ended))
-        expect(new Set(watchers.map(({ states }) => states().join()))).toEqual(new Set(['ready,cancelled']))
-      }),
+      for (const { id } of messages) await worker.cancel(id)
+      await Promise.all(watchers.map(({ ended }) => ended))
+      expect(new Set(watchers.map(({ states }) => states().join()))).toEqual(new Set(['ready,cancelled']))
+    }),
   )
 
-  it('of 900 ids see a progress within three seconds, as the manual says', { tags: 'slow' }, () =>
+  it('of 900 ids see a progress within three seconds, as the manual says', () =>
     onFakeClock(async () => {
       const { web, worker } = await twoProcesses()
       const delivery = await worker.receive()
@@ -275,10 +271,9 @@ describe('many watchers', () => {
         expect(seen.at(-1).progress).toBe(step)
       }
       await delivery.ack()
-    }),
-  )
+    }))
 
-  it('keep at most 100 polls in flight while the store is silent', { tags: 'slow' }, () =>
+  it('keep at most 100 polls in flight while the store is silent', () =>
     onFakeClock(async () => {
       const { backend, web, worker } = await twoProcesses()
       const messages = await worker.enqueueAll(Array.from({ length: 300 }, () => ({ payload: '' })))
@@ -289,8 +284,7 @@ describe('many watchers', () => {
       await pass(3_000)
 
       expect(backend.calls.length - before).toBe(100)
-    }),
-  )
+    }))
 })
 
 describe('a watcher in an outage', () => {

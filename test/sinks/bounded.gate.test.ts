@@ -34,7 +34,7 @@ describe('the parts of a split', () => {
     ['a list', { maxLength: 10, whenFull: 'dropOldest' }],
     ['one queue', { maxLength: 10 }],
     ['one queue', { maxLength: 15, whenFull: 'dropOldest' }],
-  ] as const)('all reach a quick worker through %s with %o', { tags: 'slow' }, (kind, limits) =>
+  ] as const)('all reach a quick worker through %s with %o', (kind, limits) =>
     marbles(async (helpers) => {
       const [{ queue }, { rows, archive }] = [await numbers(helpers, 1), targets(helpers, limits)]
       const work = worker<number>(8)
@@ -71,7 +71,7 @@ describe('the parts of a split', () => {
     ['280 rows', { maxLength: 300 }, 10, small(280), 300],
     ['small and large rows', { maxBytes: 50_000 }, 0, withLarge(8_000), 100],
     ['small and large rows', { maxBytes: 50_000 }, 10, withLarge(8_000), 100],
-  ] as const)('do not wait if %s fit into %o beside %i messages', { tags: 'slow' }, (_, limits, others, items, maxMs) =>
+  ] as const)('do not wait if %s fit into %o beside %i messages', (_, limits, others, items, maxMs) =>
     marbles(async (helpers) => {
       const [{ queue }, { rows }] = [await numbers(helpers, 1), targets(helpers, limits)]
       await rows.enqueueAll(upTo(others).map((payload) => ({ payload })))
@@ -93,22 +93,16 @@ describe('the parts of a split', () => {
       expect(enqueues()).toBe(2)
     }))
 
-  it.each(['reject', 'dropOldest'] as const)(
-    'of two flows all reach a worker that starts late, with %s',
-    { tags: 'slow' },
-    (whenFull) =>
-      marbles(async (helpers) => {
-        const [{ queue }, { rows, archive }] = [
-          await numbers(helpers, 0),
-          targets(helpers, { maxLength: 100, whenFull }),
-        ]
-        const [{ queue: other }, work] = [await numbers(helpers, 1), worker<number>(1)]
-        await queue.enqueue(1)
-        const move = (files) => toQueue(pipe(files.source({ until: 'empty' }), rowsOf(100)), [rows, archive])
-        const working = wait(130).then(() => rows.work(work, { concurrency: 10, signal: stopAt(1_000) }))
-        await Promise.all([move(queue), move(other), working])
-        expect(work.done).toHaveLength(200)
-      }),
+  it.each(['reject', 'dropOldest'] as const)('of two flows all reach a worker that starts late, with %s', (whenFull) =>
+    marbles(async (helpers) => {
+      const [{ queue }, { rows, archive }] = [await numbers(helpers, 0), targets(helpers, { maxLength: 100, whenFull })]
+      const [{ queue: other }, work] = [await numbers(helpers, 1), worker<number>(1)]
+      await queue.enqueue(1)
+      const move = (files) => toQueue(pipe(files.source({ until: 'empty' }), rowsOf(100)), [rows, archive])
+      const working = wait(130).then(() => rows.work(work, { concurrency: 10, signal: stopAt(1_000) }))
+      await Promise.all([move(queue), move(other), working])
+      expect(work.done).toHaveLength(200)
+    }),
   )
 })
 
@@ -132,7 +126,7 @@ describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
     it.each([
       ['one queue', { maxLength: 3 }],
       ['a list', { maxBytes: 3 }],
-    ])('reach %s with %o in their order, after a wait beyond maxLeaseMs', { tags: 'slow' }, (form, limits) =>
+    ])('reach %s with %o in their order, after a wait beyond maxLeaseMs', (form, limits) =>
       marbles(async (helpers) => {
         const leases = { leaseMs: 900, maxLeaseMs: 1_000 }
         const { seen, rows, to, flow, archive } = await setUp(helpers, { limits }, leases)
@@ -167,7 +161,7 @@ describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
       }))
   })
 
-  it('pass the middleware of the target once, and leave no claim at any instant of a stop', { tags: 'slow' }, () =>
+  it('pass the middleware of the target once, and leave no claim at any instant of a stop', () =>
     cancelSweep({
       arrivals: 'ab',
       frames: 14,
@@ -185,8 +179,7 @@ describe.each(['whole messages', 'parts'])('with waitForRoom, %s', (kind) => {
         await toQueue(flow, to, { signal, waitForRoom })
         expect(passed).toEqual([...new Set(passed)])
       },
-    }),
-  )
+    }))
 })
 
 describe('with waitForRoom', () => {
@@ -223,19 +216,16 @@ describe('with waitForRoom', () => {
 it.each([
   ['256 KiB', 1, 20, 'x'.repeat(100_000), 6],
   ['ten messages', 30, 1, 'x', 20],
-])(
-  'while the target does not answer, toQueue holds two calls of %s',
-  { tags: 'slow' },
-  (_, messages, parts, row, most) =>
-    marbles(async (helpers) => {
-      const { queue } = await numbers(helpers, messages)
-      const target = helpers.testQueue('', undefined, { latencies: { enqueue: { request: 50, reply: 0 } } })
-      const map = vi.fn(() => row)
-      const moving = toQueue(queue.source({ until: 'empty' }).pipe(flatMapPayload(() => upTo(parts))), target, map)
-      await wait(40)
-      expect(map.mock.calls.length).toBeLessThanOrEqual(most)
-      expect([(await moving).acked, target.inspect().stats.ready]).toEqual([messages, messages * parts])
-    }),
+])('while the target does not answer, toQueue holds two calls of %s', (_, messages, parts, row, most) =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, messages)
+    const target = helpers.testQueue('', undefined, { latencies: { enqueue: { request: 50, reply: 0 } } })
+    const map = vi.fn(() => row)
+    const moving = toQueue(queue.source({ until: 'empty' }).pipe(flatMapPayload(() => upTo(parts))), target, map)
+    await wait(40)
+    expect(map.mock.calls.length).toBeLessThanOrEqual(most)
+    expect([(await moving).acked, target.inspect().stats.ready]).toEqual([messages, messages * parts])
+  }),
 )
 
 it.each([

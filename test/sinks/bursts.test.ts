@@ -59,7 +59,7 @@ describe('near the bound', () => {
     expect([sizes, instants[9]]).toEqual([[...BURSTS, ...singles], 9 * 10 + 27 * 10])
   })
 
-  it('the wait takes ten seconds at most', { tags: 'slow' }, async () => {
+  it('the wait takes ten seconds at most', async () => {
     expect((await share(34, { callMs: 512 })).instants[9]).toBe(9 * 512 + 10_000)
   })
 
@@ -138,25 +138,22 @@ it.each([
   [3, 5_000],
   [6, 5_000],
   [6, 4_000],
-])(
-  'the bursts of %i workers leave room in %i bytes for the large rows of the others',
-  { tags: 'slow' },
-  (workers, maxBytes) =>
-    marbles(async (helpers) => {
-      const [store, limits] = [memoryBackend(), { maxBytes }]
-      const roundTrip = (send) =>
-        wait(2)
-          .then(send)
-          .finally(() => wait(2))
-      const backend = intercepted({ enqueue: roundTrip, usedBytes: roundTrip }, store)
-      const split = flatMapPayload(() => upTo(100).map((index) => 'x'.repeat(index % 20 === 19 ? 500 : 20)))
-      const importFile = async () => {
-        const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
-        await toQueue(queue.source({ until: 'empty' }).pipe(split), new Queue('rows', { backend, limits }), quiet)
-      }
-      const rows = new Queue('rows', { backend: store, limits })
-      const saving = rows.work(() => wait(3), { concurrency: workers, signal: stopAt(1_000) })
-      await Promise.all(upTo(workers).map(importFile))
-      expect((await saving).acked).toBe(100 * workers)
-    }),
+])('the bursts of %i workers leave room in %i bytes for the large rows of the others', (workers, maxBytes) =>
+  marbles(async (helpers) => {
+    const [store, limits] = [memoryBackend(), { maxBytes }]
+    const roundTrip = (send) =>
+      wait(2)
+        .then(send)
+        .finally(() => wait(2))
+    const backend = intercepted({ enqueue: roundTrip, usedBytes: roundTrip }, store)
+    const split = flatMapPayload(() => upTo(100).map((index) => 'x'.repeat(index % 20 === 19 ? 500 : 20)))
+    const importFile = async () => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      await toQueue(queue.source({ until: 'empty' }).pipe(split), new Queue('rows', { backend, limits }), quiet)
+    }
+    const rows = new Queue('rows', { backend: store, limits })
+    const saving = rows.work(() => wait(3), { concurrency: workers, signal: stopAt(1_000) })
+    await Promise.all(upTo(workers).map(importFile))
+    expect((await saving).acked).toBe(100 * workers)
+  }),
 )

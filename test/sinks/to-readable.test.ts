@@ -79,7 +79,7 @@ describe.each([
     expect(await failedIds(read, error, count)).toEqual(failed)
   })
 
-  it('fails a message that keeps timing out', { tags: 'slow' }, () =>
+  it('fails a message that keeps timing out', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
       let runs = 0
@@ -88,8 +88,7 @@ describe.each([
         await wait(1)
       }
       expect(runs).toBe(11)
-    }),
-  )
+    }))
 
   it("fails its message at any AbortError with whenLeft: 'fail'", async () => {
     expect(await failedIds(read, abortError(), 9, failsWhenLeft)).toEqual(['2'])

@@ -1,5 +1,5 @@
 /**
- * Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only system tests may.
+ * Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only long tests may.
  * After `ignoreStalls()` they keep steady time, as the timers of the library do.
  */
 import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'

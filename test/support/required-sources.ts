@@ -1,6 +1,6 @@
 import type { Plugin } from 'vitest/config'
 
-/** Node cannot `require` TypeScript, so the tests import that module. `test/project/package/upgrade.system.test.ts` runs the real loader. */
+/** Node cannot `require` TypeScript, so the tests import that module. `test/project/package/upgrade.long.test.ts` runs the real loader. */
 export const requiredSources: Plugin = {
   name: 'required-sources',
   load: (id) =>

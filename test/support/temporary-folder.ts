@@ -10,7 +10,7 @@ const REMOVE = 'read -r _ || { rm -rf "$1"; sleep 60; }; rm -rf "$1"'
 const PREFIX = 'millrace-tests-'
 
 export function setup(): (() => void) | undefined {
-  // Each project calls this. In nested folders the path of Chromium's socket would be too long.
+  // Some tests start Vitest themselves. In nested folders the path of Chromium's socket would be too long.
   if (basename(tmpdir()).startsWith(PREFIX)) return
   const folder = mkdtempSync(join(tmpdir(), PREFIX))
   // Some tests run programs as another user.

@@ -1,4 +1,4 @@
-/** Producers and consumers for tests that disturb servers and networks meanwhile. `traffic.system.ts` has those that take time. */
+/** Producers and consumers for tests that disturb servers and networks meanwhile. `traffic.real-time.ts` has those that take time. */
 import type { Queue, SourceEvent } from 'millrace'
 import { expect } from 'vitest'
 import { eventsOf } from './events.js'

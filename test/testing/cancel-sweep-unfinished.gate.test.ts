@@ -27,7 +27,7 @@ describe('a handler that ends quietly at its abort', () => {
       },
     })
 
-  it('passes', { tags: 'slow' }, () => sweep({}))
+  it('passes', () => sweep({}))
 
   it("fails with afterAbort: 'keep'", () =>
     expect(sweep({ afterAbort: 'keep' })).rejects.toThrow('is not done at its ack'))
@@ -40,9 +40,8 @@ describe('a loop over work that ends quietly at its abort', () => {
       scenario: (source, { signal }) => forEach(source, (order) => answer(order).then(() => settle(order)), { signal }),
     })
 
-  it('passes if it checks its signal before the ack', { tags: 'slow' }, () =>
-    sweep((order) => (order.signal.aborted ? order.release() : order.ack())),
-  )
+  it('passes if it checks its signal before the ack', () =>
+    sweep((order) => (order.signal.aborted ? order.release() : order.ack())))
 
   it('fails if it always acks', () =>
     expect(sweep((order) => order.ack())).rejects.toThrow('Check the signal before the ack'))
@@ -59,7 +58,7 @@ describe('a script', () => {
   it.each([
     ['its sink rejects at the signal', (flow, { signal }) => run(flow, { signal })],
     ['only source.stop() reaches it', (flow) => drain(flow)],
-  ])('passes if %s', { tags: 'slow' }, (_, script) => sweep(script))
+  ])('passes if %s', (_, script) => sweep(script))
 
   it('fails if it swallows that rejection', () =>
     expect(sweep((flow, { signal }) => run(flow, { signal }).catch(() => {}))).rejects.toThrow(

@@ -87,7 +87,7 @@ describe('what must hold after a cancel', () => {
 describe('a sweep', () => {
   const acked = (source: QueueSource<string>) => pipe(source, mergeMap(takes(1), 1))
 
-  it('cancels twice in each frame and at each call, in each way', { tags: 'slow' }, async () => {
+  it('cancels twice in each frame and at each call, in each way', async () => {
     const { runs, steps } = await cancelSweep({ arrivals: 'a', frames: 3, scenario: acked })
     expect(steps).toBeGreaterThanOrEqual(4)
     expect(runs).toBe(4 * 2 * (4 + steps))
@@ -134,9 +134,7 @@ describe('a sweep', () => {
     await expect(unconfirmed).rejects.toThrow('nothing is abandoned')
   })
 
-  it('fails if its frames end before the first message, unless a slow store is the reason', {
-    tags: 'slow',
-  }, async () => {
+  it('fails if its frames end before the first message, unless a slow store is the reason', async () => {
     await expect(cancelSweep({ arrivals: '-----a', frames: 2, scenario: acked })).rejects.toThrow('more frames')
     const { runs } = await cancelSweep({
       arrivals: 'a',

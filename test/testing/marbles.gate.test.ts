@@ -242,7 +242,7 @@ describe('a marble test that fails', () => {
     await expect(thrownInFrame).rejects.toThrow('in a frame')
   })
 
-  it('gives up when it waits for something that cannot come', { tags: 'slow' }, async () => {
+  it('gives up when it waits for something that cannot come', async () => {
     const test = marbles(() => new Promise<void>(() => {}))
     await expect(test).rejects.toThrow('for something that never happens in virtual time')
   })

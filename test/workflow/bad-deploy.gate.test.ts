@@ -88,23 +88,21 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
 })
 
 describe.each(['in a closure', 'in the handler of a message'])('%s', (name) => {
-  it('a TypeError of one order is undone within minutes, while the others succeed', { tags: 'slow' }, () =>
+  it('a TypeError of one order is undone within minutes, while the others succeed', () =>
     inVirtualTime(async (world) => {
       const shop = openShop(world)
       const orders = shop.orders(PLACES[name](shop, (n) => (n === 0 ? null : 'Berlin').length))
       for (const n of range(60)) await orders.start(n, { id: `${n}` }).then(() => wait(10_000))
       expect([await stateAfter(orders, '0', 0), shop.refunds]).toEqual(['failed', [0]])
-    }),
-  )
+    }))
 
-  it('a TypeError that is never fixed is undone after a day', { tags: 'slow' }, () =>
+  it('a TypeError that is never fixed is undone after a day', () =>
     inVirtualTime(async (world) => {
       const shop = openShop(world)
       const orders = shop.orders(PLACES[name](shop, throwing(new TypeError('bug'))))
       await orders.start(7, { id: 'r' })
       expect([await stateAfter(orders, 'r', DAY + 10 * MINUTE), shop.refunds]).toEqual(['failed', [7]])
-    }),
-  )
+    }))
 })
 
 it('a given blockWhen decides alone', () =>

@@ -21,7 +21,7 @@ function charged(run, refund) {
 it.each([
   [{}, ['failed', 'failed refund']],
   [{ keepMs: 7 * DAY_MS }, []],
-])('with the options %j, the runs %j outlast eight days, until they are deleted', { tags: 'slow' }, (options, kept) =>
+])('with the options %j, the runs %j outlast eight days, until they are deleted', (options, kept) =>
   inVirtualTime(async ({ flow, deploy }) => {
     const orders = flow(undefined, { ...options, onWarning() {} })
     const work = (run, id) => WORK[id](run)

@@ -10,7 +10,7 @@ describe('the status of a mapSettled', () => {
   const failsIf = ({ task }: World, fails: (n: number) => boolean) =>
     task<number, number>(({ payload }) => (fails(payload) ? Promise.reject(new Error(`no ${payload}`)) : payload))
 
-  it.each([3, 101, 1_100])('has the reason of a failed input among %i', { tags: 'slow' }, (total) =>
+  it.each([3, 101, 1_100])('has the reason of a failed input among %i', (total) =>
     inVirtualTime(async (world) => {
       const check = failsIf(world, (n) => n === total - 1)
       const order = world.flow(async (run) => void (await run.mapSettled('check', check, range(total))))
@@ -66,15 +66,13 @@ describe('a race with more than 1,000 open steps', () => {
         expect(await order.outcome('r', { timeoutMs: 60_000 })).toEqual({ state: 'done', result: 5_000 })
       })
 
-    it('ends at a sleep', { tags: 'slow' }, () => race((run) => run.sleep('deadline', 5_000)))
-    it('ends at the timeout of a wait', { tags: 'slow' }, () =>
-      race((run) => run.receive('stop', { timeoutMs: 5_000 })),
-    )
-    it('ends at a value', { tags: 'slow' }, () => race((run) => run.waitFor('stop'), 'stop'))
+    it('ends at a sleep', () => race((run) => run.sleep('deadline', 5_000)))
+    it('ends at the timeout of a wait', () => race((run) => run.receive('stop', { timeoutMs: 5_000 })))
+    it('ends at a value', () => race((run) => run.waitFor('stop'), 'stop'))
   })
 })
 
-it('a closure begins beside 1,000 waits', { tags: 'slow' }, () =>
+it('a closure begins beside 1,000 waits', () =>
   inVirtualTime(async ({ flow, note, log }) => {
     const order = flow((run) =>
       Promise.all([...range(1_000).map((n) => run.waitFor(`${n}`)), run.do('ask', note('ask'))]),
@@ -82,8 +80,7 @@ it('a closure begins beside 1,000 waits', { tags: 'slow' }, () =>
     await order.start(null, { id: 'r' })
     await order.outcome('r', { timeoutMs: 1_000 })
     expect(log).toEqual(['ask'])
-  }),
-)
+  }))
 
 describe('the error for a value that is too large says that no option helps', () => {
   const NO_OPTION = /has \d+ bytes.*No option raises/

@@ -49,7 +49,7 @@ describe('a function that retries for ever', () => {
     ],
   ]
 
-  it.each(loops)('fails its run after %s', { tags: 'slow' }, (_, attempt, cause) =>
+  it.each(loops)('fails its run after %s', (_, attempt, cause) =>
     inVirtualTime(async ({ play, task }) => {
       const to = task<null, null>()
       const { reason } = await play((run) => retry((n) => attempt(run, to, n)))
@@ -68,12 +68,11 @@ describe('a function that retries for ever', () => {
     })
   })
 
-  it('is told apart from one that begins far too many steps at once', { tags: 'slow' }, () =>
+  it('is told apart from one that begins far too many steps at once', () =>
     inVirtualTime(async ({ play }) => {
       const { reason } = await play((run) => Promise.all(range(11_100).map((n) => run.sleep(`s${n}`, 1))))
       expect(reason).toMatch(/^LimitError/)
-    }),
-  )
+    }))
 })
 
 it.each(['step', 'undo'] as const)('reports a call of run.%s that follows I/O beside an open step', (verb) =>

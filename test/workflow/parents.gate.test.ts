@@ -6,24 +6,20 @@ import { inVirtualTime, range, until, untilStep, viewOf, wait } from '../support
 const HOUR = 3_600_000
 const ONE_FOR_EACH_KEY = { perKey: { concurrency: 1 } }
 
-it(
-  'a parent keeps its place while its child is delayed, and while the child waits for a key of its own',
-  { tags: 'slow' },
-  () =>
-    inVirtualTime(async ({ flow, note, log }) => {
-      const tree: Workflow<null, unknown> = flow<null, unknown>(async (run) => {
-        if (run.id === 'blocker') return run.sleep('nap', 3 * HOUR)
-        if (run.id !== 'r') return run.do('work', note(run.id === 'next' ? 'next' : 'child'))
-        await run.step('delayed', tree, null, { delayMs: HOUR })
-        await run.step('of another key', tree, null, { key: 'b' })
-        return run.do('work', note('parent'))
-      }, ONE_FOR_EACH_KEY)
-      await tree.start(null, { id: 'blocker', key: 'b' })
-      for (const id of ['r', 'next']) await tree.start(null, { id, key: 'a' })
-      await tree.outcome('next')
-      expect(log).toEqual(['child', 'child', 'parent', 'next'])
-    }),
-)
+it('a parent keeps its place while its child is delayed, and while the child waits for a key of its own', () =>
+  inVirtualTime(async ({ flow, note, log }) => {
+    const tree: Workflow<null, unknown> = flow<null, unknown>(async (run) => {
+      if (run.id === 'blocker') return run.sleep('nap', 3 * HOUR)
+      if (run.id !== 'r') return run.do('work', note(run.id === 'next' ? 'next' : 'child'))
+      await run.step('delayed', tree, null, { delayMs: HOUR })
+      await run.step('of another key', tree, null, { key: 'b' })
+      return run.do('work', note('parent'))
+    }, ONE_FOR_EACH_KEY)
+    await tree.start(null, { id: 'blocker', key: 'b' })
+    for (const id of ['r', 'next']) await tree.start(null, { id, key: 'a' })
+    await tree.outcome('next')
+    expect(log).toEqual(['child', 'child', 'parent', 'next'])
+  }))
 
 it('a child that restarts, or that fails and has an undo, lets no other run of its key in', () =>
   inVirtualTime(async ({ flow, note, log }) => {
@@ -53,30 +49,27 @@ it('a place goes to a descendant behind another workflow, and comes back', () =>
     expect(log).toEqual(['x', 'y', 'parent', 'next'])
   }))
 
-it.each([ONE_FOR_EACH_KEY.perKey, { concurrency: 2 }])(
-  'parents of two keys that need each other go on: %o',
-  { tags: 'slow' },
-  (perKey) =>
-    inVirtualTime(async ({ flow, ticketsOf }) => {
-      const warnings: string[] = []
-      const work = (run: Run, key: string | null) =>
-        key ? run.sleep('nap', 10).then(() => run.step('child', tree, null, { key })) : run.sleep('nap', 10)
-      const tree: Workflow<string | null, unknown> = flow(work, {
-        perKey,
-        onWarning: ({ code }) => warnings.push(code),
-      })
-      const ids = range(4).flatMap((n) => [`a${n}`, `b${n}`])
-      for (const id of ids) await tree.start(id < 'b' ? 'b' : 'a', { id, key: id.charAt(0) })
-      for (const id of ids) expect((await tree.outcome(id, { timeoutMs: 60_000 })).state).toBe('done')
-      expect(new Set(warnings)).toEqual(new Set(['MILLRACE_PLACE_LENT']))
-      expect(await ticketsOf(tree)).toEqual({ queued: 0, placed: 0 })
-    }),
+it.each([ONE_FOR_EACH_KEY.perKey, { concurrency: 2 }])('parents of two keys that need each other go on: %o', (perKey) =>
+  inVirtualTime(async ({ flow, ticketsOf }) => {
+    const warnings: string[] = []
+    const work = (run: Run, key: string | null) =>
+      key ? run.sleep('nap', 10).then(() => run.step('child', tree, null, { key })) : run.sleep('nap', 10)
+    const tree: Workflow<string | null, unknown> = flow(work, {
+      perKey,
+      onWarning: ({ code }) => warnings.push(code),
+    })
+    const ids = range(4).flatMap((n) => [`a${n}`, `b${n}`])
+    for (const id of ids) await tree.start(id < 'b' ? 'b' : 'a', { id, key: id.charAt(0) })
+    for (const id of ids) expect((await tree.outcome(id, { timeoutMs: 60_000 })).state).toBe('done')
+    expect(new Set(warnings)).toEqual(new Set(['MILLRACE_PLACE_LENT']))
+    expect(await ticketsOf(tree)).toEqual({ queued: 0, placed: 0 })
+  }),
 )
 
 it.each([
   ['its own key', undefined],
   ['another key', 'c'],
-])('a large map of children with %s keeps no other key out', { tags: 'slow' }, (_, key) =>
+])('a large map of children with %s keeps no other key out', (_, key) =>
   inVirtualTime(async ({ flow, log }) => {
     const work = (run: Run) =>
       run.id === 'r'
@@ -93,7 +86,7 @@ it.each([
   }),
 )
 
-it('the children of a map use all places, also that of their parent', { tags: 'slow' }, () =>
+it('the children of a map use all places, also that of their parent', () =>
   inVirtualTime(async ({ flow }) => {
     const work = (run: Run) =>
       run.id === 'r' ? run.map('children', tree, Array(9).fill(null)) : run.sleep('nap', HOUR).then(() => null)
@@ -102,12 +95,10 @@ it('the children of a map use all places, also that of their parent', { tags: 's
     await untilStep(tree, 'children')
     await tree.outcome('r')
     expect((await tree.status('r'))?.endedAt).toBe(3 * HOUR)
-  }),
-)
+  }))
 
 it.each(range(12))(
   'a place comes back to the parent, although its next holder is cancelled: offers take %i calls',
-  { tags: 'slow' },
   (calls) =>
     inVirtualTime(async ({ backend: store, deploy, task, note, log }) => {
       // Only an offer is enqueued outside an ack. So the sweep moves the offer past the cancel.

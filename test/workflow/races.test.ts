@@ -114,33 +114,30 @@ describe('the end of keepMs', () => {
 })
 
 describe('a worker', () => {
-  it.each([2, 101])(
-    'that hangs while it retries a map of %i inputs leaves the reason in the status',
-    { tags: 'slow' },
-    (inputs) =>
-      inVirtualTime(async ({ backend, flow, task, deploy }) => {
-        const { name } = task<number, void>(({ payload }) => {
-          if (payload === 0) throw new NonRetryableError('no stock')
-        })
-        const mapOn = (store: Backend) => {
-          const items = new Task<number, void>(name, { backend: store })
-          return (run: Run) => run.map('items', items, [...Array(inputs).keys()])
-        }
-        const order = flow<null, unknown>()
-        const stop = deploy(order, mapOn(backend))
-        await order.start(null, { id: 'r' })
-        await order.outcome('r')
-        await stop()
-        await order.retry('r')
-        const doomed = stalling(backend, order, (verb) => verb === 'cancel')
-        deploy(doomed.flow, mapOn(doomed.backend))
-        await doomed.stalled
-        const status = await order.status('r')
-        doomed.resume()
+  it.each([2, 101])('that hangs while it retries a map of %i inputs leaves the reason in the status', (inputs) =>
+    inVirtualTime(async ({ backend, flow, task, deploy }) => {
+      const { name } = task<number, void>(({ payload }) => {
+        if (payload === 0) throw new NonRetryableError('no stock')
+      })
+      const mapOn = (store: Backend) => {
+        const items = new Task<number, void>(name, { backend: store })
+        return (run: Run) => run.map('items', items, [...Array(inputs).keys()])
+      }
+      const order = flow<null, unknown>()
+      const stop = deploy(order, mapOn(backend))
+      await order.start(null, { id: 'r' })
+      await order.outcome('r')
+      await stop()
+      await order.retry('r')
+      const doomed = stalling(backend, order, (verb) => verb === 'cancel')
+      deploy(doomed.flow, mapOn(doomed.backend))
+      await doomed.stalled
+      const status = await order.status('r')
+      doomed.resume()
 
-        expect(status?.end).toBeUndefined()
-        expect(status?.steps[0]?.end).toMatchObject({ reason: expect.stringContaining('no stock') })
-      }),
+      expect(status?.end).toBeUndefined()
+      expect(status?.steps[0]?.end).toMatchObject({ reason: expect.stringContaining('no stock') })
+    }),
   )
 
   it('that stops while its checkpoint is on its way costs the closure no attempt', () =>
@@ -163,7 +160,7 @@ describe('a worker', () => {
       await forgetRuns(order)
     }))
 
-  it('that wakes after a restart leaves its checkpoint to the readers of the stream', { tags: 'slow' }, () =>
+  it('that wakes after a restart leaves its checkpoint to the readers of the stream', () =>
     inVirtualTime(async ({ backend, flow, deploy, forgetRuns }) => {
       const work = async (run: Run, input: unknown) => input ?? run.restart(await run.do('step', () => 'again'))
       const order = flow<null, unknown>()
@@ -179,8 +176,7 @@ describe('a worker', () => {
 
       expect(await all(order.watch('r'))).toEqual(events)
       await forgetRuns(order)
-    }),
-  )
+    }))
 
   it('that wakes after its lease deletes no value of the next run with the same id', () =>
     inVirtualTime(async ({ backend, flow, deploy }) => {

@@ -8,7 +8,7 @@ import { callsOfFanOut } from './fan-out.js'
 it('a fan-out of 100 steps calls its function once, also in a busy store in memory', () =>
   on(memoryBackend(), async (world) => expect(await callsOfFanOut(world, 100)).toBe(1)))
 
-it('300 steps in a row call their function once', { tags: 'slow' }, () =>
+it('300 steps in a row call their function once', () =>
   on(memoryBackend(), async ({ play, twice }) => {
     const double = twice()
     let calls = 0
@@ -17,8 +17,7 @@ it('300 steps in a row call their function once', { tags: 'slow' }, () =>
       for (const n of range(300)) await run.step('double', double, n)
     })
     expect(calls).toBe(1)
-  }),
-)
+  }))
 
 it('a run needs no replay if the claim of its next message overtakes the answer to its last ack', () =>
   marbles(() => {

@@ -72,7 +72,7 @@ describe('status', () => {
 })
 
 describe('list', () => {
-  it('shows each run once, by state', { tags: 'slow' }, () =>
+  it('shows each run once, by state', () =>
     inVirtualTime(async ({ flow, deploy }) => {
       const runs = flow<number, void>()
       const stop = deploy(runs, async (run, n) => {
@@ -93,10 +93,9 @@ describe('list', () => {
       expect(await idsOf({ state: 'failed' })).toEqual(every(1))
       expect(await idsOf({ state: 'running' })).toEqual(['not begun', ...every(2)])
       expect([(await idsOf()).length, (await idsOf({ state: 'done', limit: 7 })).length]).toEqual([151, 7])
-    }),
-  )
+    }))
 
-  it('finds a run whose record moves, and does not read through results', { tags: 'slow' }, () =>
+  it('finds a run whose record moves, and does not read through results', () =>
     inVirtualTime(async ({ backend: store, twice, flow }) => {
       const double = twice()
       const runs = flow<number, void>(async (run, width) => {
@@ -113,8 +112,7 @@ describe('list', () => {
         ids.add(_.id)
       }
       expect([ids.size, calls.filter((verb) => verb !== 'read').length]).toEqual([120, 17])
-    }),
-  )
+    }))
 })
 
 describe('a process without the code', () => {

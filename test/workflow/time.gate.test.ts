@@ -6,15 +6,14 @@ import { scaled } from '../support/scale.js'
 import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from '../support/workflow/world.js'
 
 describe('the timers of a run', () => {
-  it('sleep for a week in two activations', { tags: 'slow' }, () =>
+  it('sleep for a week in two activations', () =>
     inVirtualTime(async ({ flow, statsOf }) => {
       const sleeper = flow<null, void>((run) => run.sleep('week', 7 * DAY))
       await sleeper.start(null, { id: 'r' })
       await sleeper.outcome('r')
       expect(await sleeper.status('r')).toMatchObject({ startedAt: 0, endedAt: 7 * DAY })
       expect((await statsOf(sleeper)).forwardedTotal).toBe(2)
-    }),
-  )
+    }))
 
   it('keep the order of ends through a time without workers', () =>
     inVirtualTime(async ({ task, flow, deploy }) => {
@@ -111,14 +110,14 @@ describe('the calls to the store', () => {
     return count
   }
 
-  it('do not grow faster than a map', { tags: 'slow' }, async () => {
+  it('do not grow faster than a map', async () => {
     const perChild = async (n: number) => (await callsOf((run, twice) => run.map('m', twice, range(n)))) / n
     const [few, many] = [await perChild(scaled(200)), await perChild(scaled(2_000))]
     expect(many).toBeLessThanOrEqual(few)
     expect(many).toBeLessThan(0.2)
   })
 
-  it('are a claim, an ack and the next claim for a step of a chain', { tags: 'slow' }, async () => {
+  it('are a claim, an ack and the next claim for a step of a chain', async () => {
     const chain = (length: number) =>
       callsOf(async (run, twice) => {
         for (const n of range(length)) await run.step(`s${n}`, twice, n)
@@ -126,7 +125,7 @@ describe('the calls to the store', () => {
     expect(((await chain(30)) - (await chain(10))) / 20).toBeLessThanOrEqual(3)
   })
 
-  it('are one for a quick closure', { tags: 'slow' }, async () => {
+  it('are one for a quick closure', async () => {
     const chain = (length: number) =>
       callsOf(async (run) => {
         for (const n of range(length)) await run.do('next', () => n)
@@ -141,7 +140,6 @@ it.each([
   [0, 6],
 ])(
   'with a maxCachedBytes of %s, three waiting runs of 100 kB cost %i calls of their function',
-  { tags: 'slow' },
   (maxCachedBytes, expected) =>
     inVirtualTime(async ({ flow, deploy }) => {
       const order = flow()

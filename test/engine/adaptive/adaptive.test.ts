@@ -73,7 +73,7 @@ describe('the options', () => {
     }))
 })
 
-it('each step finds its own number, also if they share one adaptive()', { tags: 'slow' }, () =>
+it('each step finds its own number, also if they share one adaptive()', () =>
   scene({ capacity: 2 }, async ({ queue, send, service, sink, reports, rateFor }) => {
     const concurrency = adaptive({ max: 12 })
     const saveAll = (rows) => pass(2_500).then(() => rows)
@@ -91,8 +91,7 @@ it('each step finds its own number, also if they share one adaptive()', { tags: 
     const [saturated, free] = reports.at(-1).details.flatMap((each) => each.adaptive ?? [])
     expect(free).toEqual({ limit: 12, max: 12, isSaturated: false })
     expect(saturated.limit).toBeLessThan(5)
-  }),
-)
+  }))
 
 it('a stop leaves no claim and no timer', () =>
   scene({}, async ({ queue, send, service }) => {
@@ -200,7 +199,7 @@ describe('the report', () => {
       expect(drawReport(reports.at(-1))).toContain('adaptive has found 6 of at most 6 lanes')
     }))
 
-  it('calls a saturated service a limit, also in the sum of two workers', { tags: 'slow' }, () => {
+  it('calls a saturated service a limit, also in the sum of two workers', () => {
     const backend = memoryBackend()
     return scene({ capacity: 4, backend }, async ({ send, work, service, reports, rateFor }) => {
       await send(400)

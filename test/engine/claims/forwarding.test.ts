@@ -21,7 +21,7 @@ describe('the copy of a message on another backend', () => {
     }),
   )
 
-  it('is stored for each message that uses an id again, by a real clock', { tags: 'slow' }, async () => {
+  it('is stored for each message that uses an id again, by a real clock', async () => {
     await using from = new Queue<number>('from', { backend: memoryBackend(), retention: { outcomesMs: 0 } })
     await using to = new Queue<number>('to', { backend: memoryBackend() })
     for (let number = 0; number < 300; number += 1) {

@@ -8,7 +8,7 @@ import { gate, tick, until } from '../../support/wait.js'
 aroundEach(onFakeClock)
 
 describe('credit', () => {
-  it('the mergeMap of RxJS never holds more messages than the credit', { tags: 'slow' }, async () => {
+  it('the mergeMap of RxJS never holds more messages than the credit', async () => {
     const { queue } = memoryQueue<number>()
     await queue.enqueueAll(Array.from({ length: 10_000 }, (_, payload) => ({ payload })))
     const hold = gate()

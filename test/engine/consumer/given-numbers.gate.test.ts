@@ -42,7 +42,7 @@ const FOUR_HOURS = { baseMs: 4 * HOUR_MS, jitter: 0 }
 describe.each([
   ['a queue', {}],
   ['a broker', { broker: OPTIONS }],
-])('on %s, no default cuts', { tags: 'slow' }, (_, options) => {
+])('on %s, no default cuts', (_, options) => {
   it.each([
     ['the timeoutMs of a handler', ({ job }) => [mergeMap(job, { timeoutMs })], [0]],
     [
@@ -80,7 +80,7 @@ it.each([
   ['maxLeaseMs', { maxLeaseMs: 4 * HOUR_MS }, 1],
   ['timeoutMs and a shorter maxLeaseMs', { timeoutMs, maxLeaseMs: HOUR_MS }, 0],
   ['the default maxLeaseMs of a day if no time is given', {}, 1],
-])('queue.runWorker obeys %s', { tags: 'slow' }, (_, options, acked) =>
+])('queue.runWorker obeys %s', (_, options, acked) =>
   play(async ({ queue, job, ending }) => {
     expect(await queue.runWorker(job, { ...options, ...ending, handleSignals: false })).toMatchObject({ acked })
   }),
@@ -110,7 +110,7 @@ it('adaptive begins with a min that exceeds its default lanes', () =>
 it.each([
   ['timeoutMs', 'job', { timeoutMs }, [0]],
   ['baseMs', 'failOnce', { retry: FOUR_HOURS }, [0, 4]],
-])('no default cuts the %s of a closure in a workflow', { tags: 'slow' }, (_, name, options, expectedStarts) =>
+])('no default cuts the %s of a closure in a workflow', (_, name, options, expectedStarts) =>
   play(async (scene) => {
     await using reports = new Workflow('reports', { backend: scene.queue.backend })
     await reports.start(null, { id: 'report' })

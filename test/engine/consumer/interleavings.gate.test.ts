@@ -1,13 +1,7 @@
 /** Thousands of orders in which a consumer begins, a message arrives, and the consumer leaves. */
 import type { Queue } from 'millrace'
 import { scenario, waitingScenario } from '../../../conformance/kit.js'
-import {
-  interleavings,
-  receiver,
-  type Show,
-  subscriber,
-  type Taker,
-} from '../../../conformance/stopping/leaving.js'
+import { interleavings, receiver, type Show, subscriber, type Taker } from '../../../conformance/stopping/leaving.js'
 import { testInMemory } from '../../support/engine-scenarios.js'
 import { scaled } from '../../support/scale.js'
 

@@ -58,7 +58,7 @@ describe('the iterator of a source', () => {
     expect((await queue.receive())?.payload).toBe('a')
   })
 
-  it('after an error in the middle, a new source goes on with the other messages', { tags: 'slow' }, async () => {
+  it('after an error in the middle, a new source goes on with the other messages', async () => {
     const { queue, backend } = memoryQueue<number>()
     await queue.enqueueAll(Array.from({ length: 1_000 }, (_, payload) => ({ payload })))
     const seen: number[] = []

@@ -20,7 +20,7 @@ describe('order and delays', () => {
       expect(elapsed()).toBe(delayMs)
     }))
 
-  it('five thousand messages that arrive in one millisecond come in order', { tags: 'slow' }, () =>
+  it('five thousand messages that arrive in one millisecond come in order', () =>
     onFakeClock(async () => {
       const { queue } = memoryQueue<number>()
       // The order of the ids is not that of the arrivals.
@@ -35,8 +35,7 @@ describe('order and delays', () => {
         ),
       )
       expect(seen).toEqual(Array.from({ length: 5_000 }, (_, index) => index))
-    }),
-  )
+    }))
 
   it('with ageing, a waiting message comes although urgent ones keep arriving', () =>
     onFakeClock(async () => {
@@ -53,7 +52,7 @@ describe('order and delays', () => {
       expect(served.length).toBeGreaterThan(1)
     }))
 
-  it('delayed messages that become due in each millisecond do not cost a call each', { tags: 'slow' }, () =>
+  it('delayed messages that become due in each millisecond do not cost a call each', () =>
     onFakeClock(async () => {
       const { queue, backend } = memoryQueue<number>()
       await queue.enqueueAll(Array.from({ length: 200 }, (_, payload) => ({ payload, delayMs: payload + 1 })))
@@ -69,8 +68,7 @@ describe('order and delays', () => {
       )
       expect(seen).toBe(200)
       expect(backend.calls.length - before).toBeLessThan(1_200)
-    }),
-  )
+    }))
 
   it.each([2 ** 31, 2 ** 32])('leases, delays and order hold across %d milliseconds of uptime', async (instant) => {
     const log: string[] = []

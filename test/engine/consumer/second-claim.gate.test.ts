@@ -86,7 +86,7 @@ describe('eight lanes with a backlog', () => {
       expect(results.join('')).toBe('abcdefghz')
     }))
 
-  it('never hold more than eight claims, at whatever step of a tick their handlers end', { tags: 'slow' }, () =>
+  it('never hold more than eight claims, at whatever step of a tick their handlers end', () =>
     fc.assert(
       fc.asyncProperty(fc.array(fc.nat(5), { minLength: 20, maxLength: 20 }), (steps) =>
         marbles(async ({ testQueue }) => {
@@ -104,8 +104,7 @@ describe('eight lanes with a backlog', () => {
         }),
       ),
       { seed: 1, numRuns: scaled(30) },
-    ),
-  )
+    ))
 
   it('stop in time while a schema hangs and the second claim grants nothing', () =>
     marbles(async ({ testQueue }) => {
@@ -141,7 +140,7 @@ describe.each([
     }),
   )
 
-  it('a cancel at any instant leaves no claim behind', { tags: 'slow' }, async () => {
+  it('a cancel at any instant leaves no claim behind', async () => {
     await cancelSweep({
       arrivals: BACKLOG,
       options: { latencies: { claim } },

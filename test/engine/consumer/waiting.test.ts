@@ -67,7 +67,7 @@ describe('waiting and cancelling', () => {
     outage.remove()
   })
 
-  it('a take that meets an enqueue and an abort in one tick loses nothing, 1 000 times', { tags: 'slow' }, async () => {
+  it('a take that meets an enqueue and an abort in one tick loses nothing, 1 000 times', async () => {
     const { queue } = memoryQueue<number>()
     let taken = 0
     for (let round = 0; round < 1_000; round += 1) {

@@ -33,7 +33,7 @@ describe('waking', () => {
     await Promise.all(pending)
   })
 
-  it('a hint passes to the next consumer when the first is cancelled before it claims', { tags: 'slow' }, async () => {
+  it('a hint passes to the next consumer when the first is cancelled before it claims', async () => {
     const { queue } = memoryQueue()
     for (let round = 0; round < 200; round += 1) {
       const stop = new AbortController()
@@ -51,7 +51,7 @@ describe('waking', () => {
     }
   })
 
-  it('a wake-up costs the same, however many consumers have waited before', { tags: 'slow' }, async () => {
+  it('a wake-up costs the same, however many consumers have waited before', async () => {
     const { queue } = memoryQueue<number>()
     const stop = new AbortController()
     for (let round = 0; round < 500; round += 1) {

@@ -120,23 +120,19 @@ describe.each(PIPES)('a stream of %s', (_name, play) => {
       expect(queue.claimsOf('1')).toMatchObject([{ unsubscribedFrame: 25 }])
     }))
 
-  it.each([undefined, 'SIGTERM'])(
-    'counts no attempt at an abort with the reason %s',
-    { tags: 'slow' },
-    async (reason) => {
-      for (const frame of [0, 1, 5, 7, 12])
-        await marbles(async (helpers) => {
-          const { queue, stats } = await queueOf(helpers, 30)
-          const stop = new AbortController()
-          const playing = play(queue.source(), save, stop.signal).catch(() => 'aborted')
-          await frames(frame)
-          stop.abort(reason)
-          expect(await playing).toBe('aborted')
-          await frames(1)
-          expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
-        })
-    },
-  )
+  it.each([undefined, 'SIGTERM'])('counts no attempt at an abort with the reason %s', async (reason) => {
+    for (const frame of [0, 1, 5, 7, 12])
+      await marbles(async (helpers) => {
+        const { queue, stats } = await queueOf(helpers, 30)
+        const stop = new AbortController()
+        const playing = play(queue.source(), save, stop.signal).catch(() => 'aborted')
+        await frames(frame)
+        stop.abort(reason)
+        expect(await playing).toBe('aborted')
+        await frames(1)
+        expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
+      })
+  })
 
   it('ends at an abort while its queues are idle', () =>
     marbles(async (helpers) => {

@@ -133,7 +133,7 @@ it.each([
     /"save" has met a RetryAfter.* of "enrich" is repeated/,
     'higher-quota',
   ],
-])('judges %s', { tags: 'slow' }, (_, operatorsOf, text, change) =>
+])('judges %s', (_, operatorsOf, text, change) =>
   marbles(async (helpers) => {
     const [, { bottleneck }] = await reportsOf(helpers, 250, operatorsOf())
     expect(`${bottleneck.sentence} ${bottleneck.remedy}`).toMatch(text)

@@ -169,7 +169,7 @@ it.each([
   }),
 )
 
-it('is plain JSON, and the sum of several workers can be judged', { tags: 'slow' }, () =>
+it('is plain JSON, and the sum of several workers can be judged', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 200)
     const failing = () => wait(99).then(() => Promise.reject(new Error('401')))
@@ -180,8 +180,7 @@ it('is plain JSON, and the sum of several workers can be judged', { tags: 'slow'
     const { steps, bottleneck } = judge(sumFigures(reports))
     expect(steps).toMatchObject([{ lanes: 1 }, { lanes: 4, perSecond: 40, working: 1 }])
     expect(bottleneck.sentence).toBe('"handler" has failed in 10 of 40 attempts, last with Error: 401.')
-  }),
-)
+  }))
 
 it('the sum takes its last error from a worker whose calls have failed in this report', () =>
   marbles(async (helpers) => {

@@ -46,7 +46,7 @@ async function reportOf(flow, sink = run) {
   return reports[1]
 }
 
-it('reports the rate and the shares of each step, and draws them', { tags: 'slow' }, () =>
+it('reports the rate and the shares of each step, and draws them', () =>
   marbles(async (helpers) => {
     const queue = helpers.testQueue<number>('')
     await queue.enqueueAll(upTo(300).map((payload) => ({ payload })))
@@ -72,8 +72,7 @@ it('reports the rate and the shares of each step, and draws them', { tags: 'slow
       '"mapPayload" is the slowest step: its lanes work 100 % of the time.',
       'Give it more lanes, or make its calls quicker.',
     ])
-  }),
-)
+  }))
 
 describe('the remedy is a prefetch if two steps take turns', () => {
   const read = (ms: number) => flatMapPayload(() => wait(ms).then(() => upTo(10)), { name: 'read' })
@@ -81,7 +80,7 @@ describe('the remedy is a prefetch if two steps take turns', () => {
   it.each([
     [40, 'save'],
     [70, 'read'],
-  ])('with a split of %i ms', { tags: 'slow' }, (ms, slowest) =>
+  ])('with a split of %i ms', (ms, slowest) =>
     marbles(async (helpers) => {
       const [plain, buffered] = [await numbers(helpers, 100), await numbers(helpers, 100)]
       const before = await reportOf(pipe(plain.queue.source(), read(ms), save(5, 1)))
@@ -219,7 +218,7 @@ describe('the bottleneck is', () => {
     ],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],
-  ])('%s', { tags: 'slow' }, (_, count, options, operatorsOf, kind, name) =>
+  ])('%s', (_, count, options, operatorsOf, kind, name) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, count, options)
       const { bottleneck, steps } = await reportOf(queue.source().pipe(...operatorsOf()))
@@ -238,13 +237,12 @@ describe('the bottleneck is', () => {
       expect(bottleneck.kind).toBe('no-messages')
     }))
 
-  it('not an empty queue beside a full one', { tags: 'slow' }, () =>
+  it('not an empty queue beside a full one', () =>
     marbles(async (helpers) => {
       const [empty, full] = [await numbers(helpers, 0, FAR), await numbers(helpers, 600, FAR)]
       const { bottleneck } = await reportOf(pipe(merge([empty.queue.source(), full.queue.source()]), save(1, 2)))
       expect(bottleneck.kind).toBe('round-trip')
-    }),
-  )
+    }))
 
   it('a limit if the lanes work for half of the time, and wait after a RetryAfter for the rest', () =>
     marbles(async (helpers) => {
@@ -276,7 +274,7 @@ describe('the bottleneck is', () => {
       expect(bottleneck).toMatchObject({ step: { name: 'enrich' }, sentence: expect.stringMatching(/in order/) })
     }))
 
-  it('the process, if its handlers block the event loop', { tags: 'slow' }, async () => {
+  it('the process, if its handlers block the event loop', async () => {
     await using queue = new Queue<number>('q', { backend: memoryBackend() })
     await queue.enqueueAll(upTo(1_000).map((payload) => ({ payload })))
     // biome-ignore lint/plugin: the pause is the handler's work, and bounds nothing

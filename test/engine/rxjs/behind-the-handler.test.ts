@@ -42,7 +42,7 @@ describe('what follows a handler', () => {
   ]
   const firstFor = (name: string) => (name === 'a second handler' ? mergeMapSettled : mergeMap)(enrich, 2)
 
-  it.each(tails)('the signal of the sink lets %s finish', { tags: 'slow' }, (name, tailOf) =>
+  it.each(tails)('the signal of the sink lets %s finish', (name, tailOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 150)
       const { saved, save } = saver(25)
@@ -72,7 +72,7 @@ describe('what follows a handler', () => {
 
   describe.each(['source', 'source and the sink'])('in a script, the signal of the %s', (where) => {
     // These buffers emit empty arrays faster than the saves end, so they are at work until the grace is over, and warn.
-    it.each(tails)('loses no result in %s, unless that waits for the completion', { tags: 'slow' }, (name, tailOf) =>
+    it.each(tails)('loses no result in %s, unless that waits for the completion', (name, tailOf) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 150)
         const { saved, save } = saver(25)
@@ -116,7 +116,7 @@ describe('what follows a handler', () => {
         ),
     ],
     ['share', (results, save) => results.pipe(rx.share(), inBatches(save))],
-  ])('the signal of the sink lets %s finish, and so does that of the source', { tags: 'slow' }, (_, tailOf) =>
+  ])('the signal of the sink lets %s finish, and so does that of the source', (_, tailOf) =>
     marbles(async (helpers) => {
       const [bySink, bySource] = [await numbers(helpers, 150), await numbers(helpers, 150)]
       const { saved, save } = saver(25)

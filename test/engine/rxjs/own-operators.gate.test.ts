@@ -75,15 +75,14 @@ function keepsThePromises(build: (rows: Rows, work: Work) => rx.Observable<unkno
       expect(seen.mostClaims).toBeLessThanOrEqual(5)
     }))
 
-  it('reports failures, and lets drain end', { tags: 'slow' }, () =>
+  it('reports failures, and lets drain end', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 6)
       const failed: string[] = []
       const flow = build(queue.source(), async ({ id }) => void expect(id).not.toBe('2'))
       const { acked } = await drain(flow, { onFailure: ({ id }) => failed.push(id) })
       expect([acked, failed, (await drain(flow)).acked]).toEqual([5, ['2'], 0])
-    }),
-  )
+    }))
 }
 
 describe.each(Object.entries({ passOn, withTeardown }))('the operator %s', (_, own) => {
@@ -131,7 +130,7 @@ describe.each<[string, (rows: () => Rows) => Rows]>([
   )
 })
 
-it('a composed operator loses no message at any instant of a stop', { tags: 'slow' }, () => {
+it('a composed operator loses no message at any instant of a stop', () => {
   const parseNumbers = (source: rx.Observable<Delivery<string>>) =>
     pipe(
       source,
@@ -165,13 +164,12 @@ it('a stop waits for the results that an operator holds', () =>
     expect(await collect(flow, { signal: stopAt(15), drainMs: 100 })).toEqual(['0', '1'])
   }))
 
-it('an operator that delays deliveries loses none at any instant of a stop', { tags: 'slow' }, () =>
+it('an operator that delays deliveries loses none at any instant of a stop', () =>
   cancelSweep({
     arrivals: 'ab-c',
     frames: 8,
     scenario: (source, { signal }) => run(passOn(pipe(source, delayed, mergeMap(worker(2), 2))), { signal }),
-  }),
-)
+  }))
 
 it('a source that an Observable builds and acks by hand still delivers one message at a time', () =>
   marbles(async (helpers) => {

@@ -115,9 +115,8 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, each) => total + each, 0)
 }
 
-it('a random pipeline never holds more than its bound, and accounts for every message', { tags: 'slow' }, () =>
+it('a random pipeline never holds more than its bound, and accounts for every message', () =>
   fc.assert(
     fc.asyncProperty(plans, (plan) => marbles((helpers) => play(plan, helpers))),
     { seed: 1, numRuns: scaled(100), includeErrorInReport: true },
-  ),
-)
+  ))

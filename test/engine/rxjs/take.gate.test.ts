@@ -55,7 +55,6 @@ const HANDLERS: Record<string, (work: (value: Delivery<number>) => Promise<void>
 describe.each(Object.keys(WAITS))('take before %s', (name) => {
   it.each(Object.keys(HANDLERS).flatMap((handler) => [1, 3].map((count) => [count, handler] as const)))(
     'passes %i on to %s',
-    { tags: 'slow' },
     (count, handler) =>
       marbles(
         async (helpers) => {

@@ -15,7 +15,7 @@ describe('with perKey', () => {
       expect(calls.map(({ at }) => at)).toEqual([0, 0, 1_000, 1_000])
     }))
 
-  it('50 keys that hang add at most one claim each to the lanes', { tags: 'slow' }, () =>
+  it('50 keys that hang add at most one claim each to the lanes', () =>
     marbles(async (helpers) => {
       const keys = upTo(50).map(String)
       const { queue, seen, call, send } = await tenants(helpers, Object.fromEntries(keys.map((key) => [key, HANGS])))
@@ -23,8 +23,7 @@ describe('with perKey', () => {
       await runFor(60_000, pipe(queue.source(), mergeMap(call, { concurrency: 8, timeoutMs: 2_000 })))
       expect(seen.mostClaims).toBeGreaterThan(8)
       expect(seen.mostClaims).toBeLessThanOrEqual(58)
-    }),
-  )
+    }))
 
   it('a message that has passed a stage waits, so that the stage does not run again', () =>
     marbles(async (helpers) => {
@@ -58,7 +57,7 @@ describe('with perKey', () => {
       expect(Math.min(...ahead.slice(-20))).toBe(0)
     }))
 
-  it('a wide, slow stage keeps a narrow step of a lone key busy', { tags: 'slow' }, () =>
+  it('a wide, slow stage keeps a narrow step of a lone key busy', () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers)
       await send('anna', 300)
@@ -71,8 +70,7 @@ describe('with perKey', () => {
         ),
       )
       expect(callsOf('anna', 3_000).length).toBeGreaterThanOrEqual(145)
-    }),
-  )
+    }))
 
   it.each([
     ['a stage', () => mapPayload(() => wait(60), {})],
@@ -158,17 +156,16 @@ describe('without perKey', () => {
       expect(callsOf('ben')[0]?.at).toBe(1_000)
     }))
 
-  it('a new worker reads past a long run of such a key, before any call has succeeded', { tags: 'slow' }, () =>
+  it('a new worker reads past a long run of such a key, before any call has succeeded', () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
       await send('anna', 900)
       await send('ben', 1)
       await runFor(2_000, pipe(queue.source(), mergeMap(call, 4)))
       expect(callsOf('ben')[0]?.at).toBe(1_000)
-    }),
-  )
+    }))
 
-  it('the step reads on when a cancel makes room in a full look-ahead', { tags: 'slow' }, () =>
+  it('the step reads on when a cancel makes room in a full look-ahead', () =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers, { anna: HANGS }, {})
       await queue.enqueueAll(upTo(1_004).map((payload) => ({ payload, id: `${payload}`, key: 'anna' })))
@@ -176,42 +173,33 @@ describe('without perKey', () => {
       void wait(2_500).then(() => queue.cancel('50'))
       await runFor(20_000, pipe(queue.source(), mergeMap(call, 4)))
       expect(callsOf('ben')[0]?.at).toBe(2_500)
-    }),
-  )
+    }))
 
-  it('the worker warns when that key fills the look-ahead', { tags: 'slow' }, () =>
+  it('the worker warns when that key fills the look-ahead', () =>
     marbles(async (helpers) => {
       const { queue, seen, call, send } = await tenants(helpers, { anna: HANGS }, {})
       await send('anna', 1_010)
       await send('ben', 1)
       await runFor(10_000, pipe(queue.source(), mergeMap(call, 4)))
       expect(seen).toMatchObject({ mostClaims: 1_004, warnings: ['MILLRACE_BLOCKED'] })
-    }),
-  )
+    }))
 })
 
-it(
-  'a worker with more full keys than a claim can skip does not claim and release their messages again and again',
-  { tags: 'slow' },
-  () =>
-    marbles(async (helpers) => {
-      const { queue, call, send, callsOf } = await tenants(
-        helpers,
-        Object.fromEntries(upTo(300).map((n) => [n, HANGS])),
-      )
-      const [source, failed] = [queue.source(), new Set()]
-      const failsThenHangs = (each) =>
-        each.key === 'anna' || failed.has(each.key) ? call(each) : failed.add(each.key) && each.deadLetter()
-      let deliveries = 0
-      source.events.subscribe(({ type }) => type === 'delivered' && ++deliveries === 3_000 && void source.stop())
-      await send('anna', 1)
-      for (const n of upTo(300)) await send(`${n}`, 3)
-      void send('anna', 1, 15_000)
-      await runFor(16_000, pipe(source, mergeMap(failsThenHangs, 32)))
-      expect(deliveries).toBeLessThan(1_500)
-      expect(callsOf('anna').map(({ at }) => at)).toEqual([0, 15_000])
-    }),
-)
+it('a worker with more full keys than a claim can skip does not claim and release their messages again and again', () =>
+  marbles(async (helpers) => {
+    const { queue, call, send, callsOf } = await tenants(helpers, Object.fromEntries(upTo(300).map((n) => [n, HANGS])))
+    const [source, failed] = [queue.source(), new Set()]
+    const failsThenHangs = (each) =>
+      each.key === 'anna' || failed.has(each.key) ? call(each) : failed.add(each.key) && each.deadLetter()
+    let deliveries = 0
+    source.events.subscribe(({ type }) => type === 'delivered' && ++deliveries === 3_000 && void source.stop())
+    await send('anna', 1)
+    for (const n of upTo(300)) await send(`${n}`, 3)
+    void send('anna', 1, 15_000)
+    await runFor(16_000, pipe(source, mergeMap(failsThenHangs, 32)))
+    expect(deliveries).toBeLessThan(1_500)
+    expect(callsOf('anna').map(({ at }) => at)).toEqual([0, 15_000])
+  }))
 
 it('a warning names the key that has all lanes of a small step, while another key waits', () =>
   marbles(async (helpers) => {

@@ -60,7 +60,6 @@ const rowsOf = (queue, pay = paidStage()) =>
 describe.each(Object.entries(STEPS))('in %s', (_, stepOf) => {
   it.each(Object.entries(ERRORS))(
     'calls that wait out %s lend their lanes, and take one again to go on',
-    { tags: 'slow' },
     (_, errorOf) =>
       marbles(async (helpers) => {
         const {

@@ -142,7 +142,7 @@ describe('a key passes the backlog of another that waits upstream of a step with
         broadcast([mergeMap(call, 2), (all) => pipe(all, batches, mergeMap(done, 8))]),
       ],
     }).flatMap(([name, stepsOf]) => [0, 1].map((hanging) => [name, hanging, stepsOf])),
-  )('%s, while %i calls hang', { tags: 'slow' }, (_, hanging, stepsOf) =>
+  )('%s, while %i calls hang', (_, hanging, stepsOf) =>
     marbles(async (helpers) => {
       const { queue, call, send, callsOf } = await tenants(helpers, { cleo: HANGS })
       await send('cleo', hanging)
@@ -224,22 +224,18 @@ describe('order', () => {
   )
 })
 
-it(
-  'the report counts a step as busy although lanes stay free on purpose, and has no further step',
-  { tags: 'slow' },
-  () =>
-    marbles(async (helpers) => {
-      const { queue, call, send } = await tenants(helpers)
-      const reports: FlowReport[] = []
-      await send('anna', 100)
-      await runFor(2_100, pipe(queue.source(), mergeMap(call, 4)), {
-        onReport: (each) => reports.push(each),
-        reportEveryMs: 1_000,
-      })
-      expect(reports[1]?.steps).toMatchObject([{ kind: 'source' }, { lanes: 4, working: 1 }])
-      expect(reports[1]?.bottleneck.kind).toBe('step')
-    }),
-)
+it('the report counts a step as busy although lanes stay free on purpose, and has no further step', () =>
+  marbles(async (helpers) => {
+    const { queue, call, send } = await tenants(helpers)
+    const reports: FlowReport[] = []
+    await send('anna', 100)
+    await runFor(2_100, pipe(queue.source(), mergeMap(call, 4)), {
+      onReport: (each) => reports.push(each),
+      reportEveryMs: 1_000,
+    })
+    expect(reports[1]?.steps).toMatchObject([{ kind: 'source' }, { lanes: 4, working: 1 }])
+    expect(reports[1]?.bottleneck.kind).toBe('step')
+  }))
 
 it.each([
   ['claimed', () => {}],

@@ -45,7 +45,7 @@ describe.each(Object.entries(STAGES))('the cleanUp of %s', (_, stage) => {
   it.each([
     ['messages', rx.identity],
     ['parts', flatMapPayload(() => upTo(2))],
-  ])('has removed each file of %s once when a stop at any instant has ended', { tags: 'slow' }, (_, upstream) =>
+  ])('has removed each file of %s once when a stop at any instant has ended', (_, upstream) =>
     marbles(async (helpers) => {
       for (const ms of upTo(10)) {
         const [{ queue }, { make, read, cleanUp, expectClean }] = [await numbers(helpers, 4), disk()]

@@ -28,7 +28,7 @@ describe('a batch behind a stage', () => {
     ['two lanes with a prefetch', (save) => mergeMap(save, 2, { prefetch: 1 }), 8 + 500],
     ['a concurrency that can change', (save) => mergeMap(save, new rx.BehaviorSubject(2)), 8 + 400],
     ['the mergeMap of RxJS', (save) => rx.mergeMap(handle(save), 2), 8 + 600],
-  ])('fills while %s save, within a bound on claims', { tags: 'slow' }, (_, handlerOf, maxClaims) =>
+  ])('fills while %s save, within a bound on claims', (_, handlerOf, maxClaims) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 1_100)
       const save = worker<number>(1_000)
@@ -230,7 +230,7 @@ describe('a batch whose members hold the next messages back', () => {
     }))
 })
 
-it('batches of many keys do not go back to the queue again and again while their lane is busy', { tags: 'slow' }, () =>
+it('batches of many keys do not go back to the queue again and again while their lane is busy', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 60)
     const byKey = batch<number>({ size: 20, withinMs: 10, by: ({ payload }) => payload % 30 })
@@ -238,5 +238,4 @@ it('batches of many keys do not go back to the queue again and again while their
       pipe(queue.source({ maxLeaseMs: 60_000 }), byKey, mergeMap(worker(1_500), 1)),
     )
     expect([acked, released]).toEqual([60, 19])
-  }),
-)
+  }))

@@ -69,7 +69,7 @@ describe('a branch whose messages cannot afford a crash', () => {
       expect(await working).toMatchObject({ acked: 54, released: 0 })
     }))
 
-  it('keeps their order, and the other branch keeps its rate', { tags: 'slow' }, () =>
+  it('keeps their order, and the other branch keeps its rate', () =>
     marbles(async (helpers) => {
       const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
       const { queue } = await numbers(helpers, 1_000, { maxDeliveries: 1, latencies })
@@ -78,8 +78,7 @@ describe('a branch whose messages cannot afford a crash', () => {
       const flow = pipe(queue.source(), ordersAndClicks(concatMap(charge), isClick, count))
       expect(await run(flow, { signal: stopAt(600) })).toMatchObject({ acked: 1_000 })
       expect(charge.done).toEqual(upTo(1_000).filter((n) => !isClick(n)))
-    }),
-  )
+    }))
 })
 
 describe('retries that cannot afford a crash', () => {

@@ -236,9 +236,7 @@ describe('the calls of one queue object', () => {
       expect(await payloadsOf(group)).toEqual(NUMBERS)
     }))
 
-  it('keep their order when the first gives up on a lock of SQLite, and the second gets it', {
-    tags: 'slow',
-  }, async () => {
+  it('keep their order when the first gives up on a lock of SQLite, and the second gets it', async () => {
     const path = freshPath()
     const backend = faultyBackend(backendOn(path, { busyTimeoutMs: 100 }))
     let hasGivenUp = false

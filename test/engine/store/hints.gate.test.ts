@@ -161,7 +161,7 @@ describe('hints that do not come', () => {
       expect(sweeps()).toBe(1)
     }))
 
-  it('a thousand waits share one stream of hints, and leave none open', { tags: 'slow' }, () =>
+  it('a thousand waits share one stream of hints, and leave none open', () =>
     onFakeClock(async () => {
       const hints = hinted(faultyBackend(memoryBackend()))
       const queue = queueOn(faultyBackend(hints.backend))
@@ -190,8 +190,7 @@ describe('hints that do not come', () => {
       stop.abort()
       await expect(waiting).rejects.toMatchObject({ name: 'AbortError' })
       expect(hints.live).toBe(0)
-    }),
-  )
+    }))
 
   it('an outcome that is read without waiting opens no stream of hints', () =>
     onFakeClock(async () => {

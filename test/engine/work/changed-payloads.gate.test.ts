@@ -37,7 +37,7 @@ describe('the search for a bad row', () => {
   it.each([
     ['a handler', (save) => [mergeMap(save, 1)]],
     ['a stage', (save) => [mapBatch(save, { concurrency: 1 }), mergeMap(() => {}, 1)]],
-  ])('gives %s the rows of a file as they were, also late in the file', { tags: 'slow' }, (_, stepsOf) =>
+  ])('gives %s the rows of a file as they were, also late in the file', (_, stepsOf) =>
     marbles(async (helpers) => {
       const { badRows, work, warnings } = await fileOf(helpers, 8_000)
       const saved: number[] = []
@@ -48,14 +48,13 @@ describe('the search for a bad row', () => {
     }),
   )
 
-  it('sets a row aside as it was, although it ends the first of very large batches', { tags: 'slow' }, () =>
+  it('sets a row aside as it was, although it ends the first of very large batches', () =>
     marbles(async (helpers) => {
       const { badRows, work } = await fileOf(helpers, 2_500)
       const split = flatMapPayload(pricesOf, { setAside: { to: badRows, when: () => true } })
       await work([split, batch({ size: 2_500, withinMs: 5 }), mergeMap(saveCents([], 2_499), 1)])
       expect(await listed(badRows.peek())).toMatchObject([{ payload: { price: 2_499 } }])
-    }),
-  )
+    }))
 
   it('copies each level of a whole message, and keeps the change of an earlier step', () =>
     marbles(async ({ testQueue }) => {
@@ -178,18 +177,17 @@ describe('in an outage', () => {
     }, 1)
   }
 
-  it('the only row that a step changes is copied, after thousands of others', { tags: 'slow' }, () =>
+  it('the only row that a step changes is copied, after thousands of others', () =>
     marbles(async (helpers) => {
       const [{ work }, saved] = [await fileOf(helpers, 2_050), []]
       await work([outlastOutages(), flatMapPayload(pricesOf), convert(saved, (row) => row.price > 2_048 && row)])
       expect(saved).toEqual([204_900])
-    }),
-  )
+    }))
 
   it.each([
     ['a message goes back each time', (read) => mapPayload(read, { concurrency: 1 }), 4],
     ['a part goes back once, and then gets a record', (read) => flatMapPayload((count) => [read(count)]), 2],
-  ])('a huge payload has no record, so %s', { tags: 'slow' }, (_, stepOf, expectedReads) =>
+  ])('a huge payload has no record, so %s', (_, stepOf, expectedReads) =>
     marbles(async (helpers) => {
       const [{ work }, saved] = [await fileOf(helpers, 25_000), []]
       let reads = 0
@@ -252,15 +250,14 @@ it('a payload keeps its state across retryInPlace, and the process warns', () =>
     expect([await state(), warnings]).toEqual(['done', inPlace])
   }))
 
-it('a message dies under retryInPlace, although each call empties its huge array', { tags: 'slow' }, () =>
+it('a message dies under retryInPlace, although each call empties its huge array', () =>
   marbles(async (helpers) => {
     const { work, state } = await fileOf(helpers, 25_000, { maxDeliveries: 1 })
     const lengths: number[] = []
     const drain = mergeMap(({ payload }) => lengths.push(payload.splice(0).length) < 9 && Promise.reject('bad'), 1)
     await work([retryInPlace({ times: 2 }), mapPayload(pricesOf, { concurrency: 1 }), drain])
     expect([await state(), ...new Set(lengths)]).toEqual(['dead', 25_000])
-  }),
-)
+  }))
 
 describe.each([1, 4])('with %i lanes, a split that fills one object again loses no row', (lanes) => {
   const kinds = {

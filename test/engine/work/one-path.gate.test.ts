@@ -88,24 +88,21 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
   const patient = () => (sinkName === 'run' ? [outlastOutages()] : [])
 
   describe.each(Object.entries(STEPS))('%s', (name, stepsOf) => {
-    it.each(Object.entries(ROWS))(
-      'gets %s as it was after an outage, and loses no attempt',
-      { tags: 'slow' },
-      (_, [rowOf, lineOf]) =>
-        play(
-          4,
-          async ({ work, now }) => {
-            const saved: number[] = []
-            async function save({ payload }) {
-              lineOf(payload).price *= 100
-              if (now() < 3_000) throw refused()
-              saved.push(lineOf(payload).price)
-            }
-            await work([...patient(), stage(rowOf), ...stepsOf(save)], 60_000)
-            expect(saved).toEqual([500, 500, 500, 500])
-          },
-          { maxDeliveries: 1 },
-        ),
+    it.each(Object.entries(ROWS))('gets %s as it was after an outage, and loses no attempt', (_, [rowOf, lineOf]) =>
+      play(
+        4,
+        async ({ work, now }) => {
+          const saved: number[] = []
+          async function save({ payload }) {
+            lineOf(payload).price *= 100
+            if (now() < 3_000) throw refused()
+            saved.push(lineOf(payload).price)
+          }
+          await work([...patient(), stage(rowOf), ...stepsOf(save)], 60_000)
+          expect(saved).toEqual([500, 500, 500, 500])
+        },
+        { maxDeliveries: 1 },
+      ),
     )
 
     it.each([
@@ -138,33 +135,28 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         expect(prices).toEqual([500, 500, 500, name.includes('batch') ? 500 : 50_000])
       }))
 
-    it(
-      'ends a file of changed instances, although each pass through the file would meet an outage',
-      { tags: 'slow' },
-      () =>
-        play(1, async ({ work }) => {
-          const prices: number[] = []
-          async function save({ payload }) {
-            payload.price *= 100
-            if (prices.push(payload.price) % 10 === 0) throw refused()
-          }
-          const split = flatMapPayload(() => upTo(30).map(() => new Entity()))
-          const { acked } = await work([...patient(), split, ...stepsOf(save)], 60_000)
-          expect([acked, ...new Set(prices)]).toEqual([1, 500])
-        }),
-    )
+    it('ends a file of changed instances, although each pass through the file would meet an outage', () =>
+      play(1, async ({ work }) => {
+        const prices: number[] = []
+        async function save({ payload }) {
+          payload.price *= 100
+          if (prices.push(payload.price) % 10 === 0) throw refused()
+        }
+        const split = flatMapPayload(() => upTo(30).map(() => new Entity()))
+        const { acked } = await work([...patient(), split, ...stepsOf(save)], 60_000)
+        expect([acked, ...new Set(prices)]).toEqual([1, 500])
+      }))
 
-    it('does not roll back the state of the application that a stage has put into the payload', { tags: 'slow' }, () =>
+    it('does not roll back the state of the application that a stage has put into the payload', () =>
       play(1, async ({ work, now }) => {
         const [session, cache] = [{ token: 'old' }, new Map()]
         void wait(50).then(() => cache.set('user', Object.assign(session, { token: 'new' })))
         const call = () => wait(100).then(() => now() < 150 && Promise.reject(refused()))
         const { acked } = await work([...patient(), stage(() => ({ session, cache })), ...stepsOf(call)], 60_000)
         expect([acked, session.token, cache.size]).toEqual([1, 'new', 1])
-      }),
-    )
+      }))
 
-    it('gets a new stream after an outage', { tags: 'slow' }, () =>
+    it('gets a new stream after an outage', () =>
       play(1, async ({ work, now }) => {
         const saved: number[] = []
         async function upload({ payload }) {
@@ -174,17 +166,15 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         }
         await work([...patient(), stage(() => ({ body: [1, 2].values() })), ...stepsOf(upload)], 9_000)
         expect(saved).toEqual([1, 2])
-      }),
-    )
+      }))
 
-    it('starts no call inside a Retry-After, also after a wait for a rateLimit', { tags: 'slow' }, () =>
+    it('starts no call inside a Retry-After, also after a wait for a rateLimit', () =>
       play(1, async ({ work, now }) => {
         const { call, early } = busyService(now)
         const limit = rateLimit({ limit: 10, perMs: 1_000 })
         const { acked } = await work([flatMapPayload(() => upTo(20)), limit, ...stepsOf(call)], 60_000)
         expect([acked, early]).toEqual([1, []])
-      }),
-    )
+      }))
 
     it('pays a rateLimit for each repeat', () =>
       play(1, async ({ work, now }) => {
@@ -206,7 +196,7 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         expect(pages).toEqual(name.includes('batch') ? [0, 0, 0] : [0, 1, 2])
       }))
 
-    it('wastes no call of a tight quota downstream of an ordered stage', { tags: 'slow' }, () =>
+    it('wastes no call of a tight quota downstream of an ordered stage', () =>
       play(40, async ({ work, now }) => {
         const used = new Map<number, number>()
         let successes = 0
@@ -221,10 +211,9 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         }
         const { acked } = await work([stage((each) => each, { ordered: true }), ...stepsOf(call)], 200_000)
         expect([acked, successes]).toEqual([40, 40])
-      }),
-    )
+      }))
 
-    it('polls in all its lanes', { tags: 'slow' }, () =>
+    it('polls in all its lanes', () =>
       play(32, async ({ work, now }) => {
         let calls = 0
         async function poll({ requeue }) {
@@ -234,10 +223,9 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         }
         await work(stepsOf(poll), 5_999)
         expect(calls).toBeGreaterThanOrEqual(6 * (concurrency - 2) * (name.includes('batch') ? 2 : 1))
-      }),
-    )
+      }))
 
-    it('opens a circuit if it fails its messages by hand', { tags: 'slow' }, () =>
+    it('opens a circuit if it fails its messages by hand', () =>
       play(60, async ({ work }) => {
         let calls = 0
         async function call({ fail }) {
@@ -249,15 +237,14 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
           9_000,
         )
         expect(calls).toBeLessThan(24)
-      }),
-    )
+      }))
   })
 
   describe.each(Object.entries(WITH_OPTIONS))('%s with timeoutMs', (_, stepsOf) => {
     it.each([
       ['throws', (_, error) => Promise.reject(error)],
       ['passes to fail', ({ fail }, error) => fail(error)],
-    ])('does not block its queue for a hanging message that %s a RetryAfter', { tags: 'slow' }, (_, answer) =>
+    ])('does not block its queue for a hanging message that %s a RetryAfter', (_, answer) =>
       play(100, async ({ work }) => {
         const call = (each) =>
           each.payload === 5 ? untilAborted(each).catch(() => answer(each, new RetryAfter(60_000))) : wait(900)
@@ -281,24 +268,20 @@ describe.each(Object.entries(SINKS))('under %s', (sinkName, sink) => {
         expect(saved).toEqual([500, 500])
       }))
 
-    it(
-      'ends a file although calls outlast their grace, and change their rows before and after that',
-      { tags: 'slow' },
-      () =>
-        play(1, async ({ work }) => {
-          const saved = new Set<string>()
-          let calls = 0
-          async function save(part) {
-            part.payload.price *= 100
-            await wait(++calls % 10 === 0 ? 100_000 : 1)
-            part.payload.taxes[0].rate += 1
-            saved.add(`${part.payload.price} ${part.payload.taxes[0].rate} ${part.payload.due.getTime()}`)
-          }
-          const split = flatMapPayload(() => upTo(30).map(() => ({ price: 5, taxes: [{ rate: 0 }], due: new Date(7) })))
-          const { acked } = await work([...patient(), split, ...stepsOf(save, { timeoutMs: 100 })], 400_000)
-          expect([acked, ...saved]).toEqual([1, '500 1 7'])
-        }),
-    )
+    it('ends a file although calls outlast their grace, and change their rows before and after that', () =>
+      play(1, async ({ work }) => {
+        const saved = new Set<string>()
+        let calls = 0
+        async function save(part) {
+          part.payload.price *= 100
+          await wait(++calls % 10 === 0 ? 100_000 : 1)
+          part.payload.taxes[0].rate += 1
+          saved.add(`${part.payload.price} ${part.payload.taxes[0].rate} ${part.payload.due.getTime()}`)
+        }
+        const split = flatMapPayload(() => upTo(30).map(() => ({ price: 5, taxes: [{ rate: 0 }], due: new Date(7) })))
+        const { acked } = await work([...patient(), split, ...stepsOf(save, { timeoutMs: 100 })], 400_000)
+        expect([acked, ...saved]).toEqual([1, '500 1 7'])
+      }))
 
     it('counts a failure by hand in its report, and no polling', () =>
       play(

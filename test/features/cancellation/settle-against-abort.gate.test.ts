@@ -65,14 +65,14 @@ describe.each([
   ['at once', 'r'],
   ['late', '-s-r'],
 ])('with a store that answers %s', (_name, settle) => {
-  it('the first call decides, whatever follows in its frame', { tags: 'slow' }, async () => {
+  it('the first call decides, whatever follows in its frame', async () => {
     for (const order of ORDERS) {
       const expected = order[0] === 'ack' ? ACKED : order[0] === 'requeue' ? REQUEUED : CANCELLED
       expect(await play(order, settle, tick), order.join(', ')).toEqual(expected)
     }
   })
 
-  it('one call decides when all happen at once', { tags: 'slow' }, async () => {
+  it('one call decides when all happen at once', async () => {
     for (const order of ORDERS) {
       expect([ACKED, REQUEUED, CANCELLED], order.join(', ')).toContainEqual(await play(order, settle, () => undefined))
     }

@@ -27,9 +27,7 @@ it('a client stores a cursor with extend, release and fail, and gets it with the
   expect(await queue.explain('a')).toMatchObject({ attempt: 2, cursor: 4 })
 })
 
-it('the job of a client outlasts its failures as a step, and a retry of the run keeps its cursor', {
-  tags: 'slow',
-}, async () => {
+it('the job of a client outlasts its failures as a step, and a retry of the run keeps its cursor', async () => {
   const backend = storeOf('memory')
   const queue = queueOn(backend, { maxDeliveries: 2, advanceResetsAttempts: true }, 'q')
   const order = workOn(new Workflow('order', { backend }), (run) => run.step('import', queue, 'file'))
@@ -78,7 +76,7 @@ it('the command prints the cursor of a message', async () => {
   expect((await millrace('peek', url, 'q')).out).toContain('cursor {"row":7}')
 })
 
-it('the command says how far a file is across its deliveries, in each state', { tags: 'slow' }, async () => {
+it('the command says how far a file is across its deliveries, in each state', async () => {
   const { url, backend } = await openStore()
   await importHalf(backend)
   const calls = STATES.flatMap((state) => [
@@ -93,9 +91,7 @@ it('the command says how far a file is across its deliveries, in each state', { 
   expect((await millrace('why', url, 'files', 'claimed')).out).toContain('waits out a RetryAfter in a lane')
 })
 
-it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', {
-  tags: 'slow',
-}, async () => {
+it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', async () => {
   const { backend, ask } = await setUp()
   await importHalf(backend)
   const hiding = operatorOf(backend, { hidePayloads: true })

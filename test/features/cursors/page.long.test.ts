@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { fillQueue, onSqlite } from '../../support/page/stores.js'
-import { serve, useBrowser } from '../../support/page/tab.system.js'
+import { serve, useBrowser } from '../../support/page/tab.real-time.js'
 import { HOW_FAR, importHalf, STATES } from './half-done.js'
 
 const { open } = useBrowser()

@@ -2,7 +2,7 @@
  * A job costs no more with 12 workers than with 2, whichever feature it uses.
  *
  *   features.ts       the features, which cover each stored setting
- *   rounds.system.ts  plays a fleet under a busy or a calm load, and counts on the wire
+ *   rounds.real-time.ts  plays a fleet under a busy or a calm load, and counts on the wire
  *   exceptions.ts     what does grow
  *
  * A cost that grows with the fleet shows in each round. A slow machine makes only some rounds dearer. So the large
@@ -15,7 +15,7 @@ import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { STORES } from '../../support/store-outages/stores.js'
 import { EXCEPTIONS } from './exceptions.js'
 import { FEATURES, type Feature, type Load } from './features.js'
-import { type Cost, Rounds, type Site } from './rounds.system.js'
+import { type Cost, Rounds, type Site } from './rounds.real-time.js'
 
 ignorePostgresStalls()
 

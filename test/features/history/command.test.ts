@@ -2,9 +2,7 @@ import { expect, it } from 'vitest'
 import { messagesOf, millrace, openStore } from '../../support/cli/in-process.js'
 import { sendMails } from '../../support/history/mails.js'
 
-it('the command turns the history on, lists and searches it, runs a message again, and turns it off', {
-  tags: 'slow',
-}, async () => {
+it('the command turns the history on, lists and searches it, runs a message again, and turns it off', async () => {
   const { url, queue } = await openStore()
   const run = (verb: string, ...words: string[]) => millrace(verb, url, 'q', ...words)
   const refusal = (text: string) => ({ code: 1, err: expect.stringContaining(text) })

@@ -51,7 +51,6 @@ it.each([
 
 it.each([{ maxLength: 13_000 }, { maxBytes: 14_000_000 }])(
   'toQueue stores many parts with each call while %o leaves much room',
-  { tags: 'slow' },
   (limits) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
@@ -76,31 +75,28 @@ it.each([{ maxLength: 13_000 }, { maxBytes: 14_000_000 }])(
 it.each([
   ['downstream of a merge', {}, 1_000, true],
   ['with perKey and waits of 10 s', { perKey: {} }, 10_000, false],
-])(
-  'a stage upstream of oneAtATime spends its quota on new messages, %s',
-  { tags: 'slow' },
-  (_, settings, perMs, isMerged) =>
-    marbles(
-      async (helpers) => {
-        const [{ queue }, { queue: other }] = [await numbers(helpers, 0, settings), await numbers(helpers, 0)]
-        for (const payload of upTo(300)) await (isMerged && payload % 2 ? other : queue).enqueue(payload, { key: 'a' })
-        const [api, save] = [limitedApi(5, perMs), worker<number>(1)]
-        const jitter = new Random(1)
-        const call = (n: number) => wait(jitter.below(20)).then(() => api.call(n))
-        const accountOf = (n: number) => n % 50
-        const flow = pipe(
-          isMerged ? merge([queue.source(), other.source()]) : queue.source(),
-          mapPayload(call, { concurrency: 16 }),
-          oneAtATime({ by: ({ payload }) => accountOf(payload) }),
-          mergeMap(save, 16),
-        )
-        await run(flow, { signal: stopAt(80 * perMs) })
-        expect(api.paid.length).toBeLessThan(345)
-        const byAccount = (all: number[]) => all.toSorted((one, next) => accountOf(one) - accountOf(next))
-        expect(byAccount(save.done)).toEqual(byAccount(upTo(300)))
-      },
-      { maxFrames: 900_000 },
-    ),
+])('a stage upstream of oneAtATime spends its quota on new messages, %s', (_, settings, perMs, isMerged) =>
+  marbles(
+    async (helpers) => {
+      const [{ queue }, { queue: other }] = [await numbers(helpers, 0, settings), await numbers(helpers, 0)]
+      for (const payload of upTo(300)) await (isMerged && payload % 2 ? other : queue).enqueue(payload, { key: 'a' })
+      const [api, save] = [limitedApi(5, perMs), worker<number>(1)]
+      const jitter = new Random(1)
+      const call = (n: number) => wait(jitter.below(20)).then(() => api.call(n))
+      const accountOf = (n: number) => n % 50
+      const flow = pipe(
+        isMerged ? merge([queue.source(), other.source()]) : queue.source(),
+        mapPayload(call, { concurrency: 16 }),
+        oneAtATime({ by: ({ payload }) => accountOf(payload) }),
+        mergeMap(save, 16),
+      )
+      await run(flow, { signal: stopAt(80 * perMs) })
+      expect(api.paid.length).toBeLessThan(345)
+      const byAccount = (all: number[]) => all.toSorted((one, next) => accountOf(one) - accountOf(next))
+      expect(byAccount(save.done)).toEqual(byAccount(upTo(300)))
+    },
+    { maxFrames: 900_000 },
+  ),
 )
 
 it.each([
@@ -143,35 +139,32 @@ it.each([
   ['one lane', 1, { perKey: {} }],
   ['four lanes', 4, { perKey: {} }],
   ['a merge', 4, {}],
-])(
-  'an endpoint that mixes 502s and 429s under retryInPlace delays no other tenant, with %s',
-  { tags: 'slow' },
-  (_, lanes, settings) =>
-    marbles(
-      async (helpers) => {
-        const { queue } = await numbers(helpers, 0, { ...settings, maxDeliveries: 2 })
-        const { queue: second } = await numbers(helpers, 0)
-        await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'broken' })))
-        const sent = worker(50)
-        const calls = [0, 0, 0, 0]
-        const send = async (delivery: Delivery<number>) => {
-          if (delivery.key !== 'broken') return sent(delivery)
-          await wait(10)
-          throw ++calls[delivery.payload] % 2 ? new Error('502') : new RetryAfter(5_000)
-        }
-        const sources = merge([queue.source(), second.source()])
-        const flow = pipe(sources, retryInPlace({ times: 3, baseMs: 10 }), mergeMap(send, lanes))
-        const running = run(flow, { signal: stopAt(610_000), ...quiet })
-        for (const n of upTo(200)) {
-          await ('perKey' in settings ? queue : second).enqueue(n, { key: 'healthy' })
-          await wait(300)
-          expect(sent.done.at(-1)).toBe(n)
-          await wait(2_700)
-        }
-        await running
-        // The messages of that endpoint use up their attempts.
-        expect(await queue.stats()).toMatchObject({ dead: 4 })
-      },
-      { maxFrames: 700_000 },
-    ),
+])('an endpoint that mixes 502s and 429s under retryInPlace delays no other tenant, with %s', (_, lanes, settings) =>
+  marbles(
+    async (helpers) => {
+      const { queue } = await numbers(helpers, 0, { ...settings, maxDeliveries: 2 })
+      const { queue: second } = await numbers(helpers, 0)
+      await queue.enqueueAll(upTo(4).map((payload) => ({ payload, key: 'broken' })))
+      const sent = worker(50)
+      const calls = [0, 0, 0, 0]
+      const send = async (delivery: Delivery<number>) => {
+        if (delivery.key !== 'broken') return sent(delivery)
+        await wait(10)
+        throw ++calls[delivery.payload] % 2 ? new Error('502') : new RetryAfter(5_000)
+      }
+      const sources = merge([queue.source(), second.source()])
+      const flow = pipe(sources, retryInPlace({ times: 3, baseMs: 10 }), mergeMap(send, lanes))
+      const running = run(flow, { signal: stopAt(610_000), ...quiet })
+      for (const n of upTo(200)) {
+        await ('perKey' in settings ? queue : second).enqueue(n, { key: 'healthy' })
+        await wait(300)
+        expect(sent.done.at(-1)).toBe(n)
+        await wait(2_700)
+      }
+      await running
+      // The messages of that endpoint use up their attempts.
+      expect(await queue.stats()).toMatchObject({ dead: 4 })
+    },
+    { maxFrames: 700_000 },
+  ),
 )

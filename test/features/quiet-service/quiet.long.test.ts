@@ -1,10 +1,10 @@
 /**
  * A worker that waits costs almost nothing.
  *
- *   ways.system.ts    each way to consume a queue, crossed with each reason to wait of `reasons.ts`
- *   others.system.ts  workflows, schedules, limits in a pipeline, and outcomes
+ *   ways.real-time.ts    each way to consume a queue, crossed with each reason to wait of `reasons.ts`
+ *   others.real-time.ts  workflows, schedules, limits in a pipeline, and outcomes
  *   scene.ts          the producer and the two workers of one case
- *   site.system.ts    runs the cases of one group, and keeps their bill
+ *   site.real-time.ts    runs the cases of one group, and keeps their bill
  *   meters.ts         counts requests and connections on the wire
  *
  * All cases of a round wait side by side. The bounds grow with the time that has really passed, so a slow host cannot
@@ -19,9 +19,9 @@ import { ETCD } from '../../support/sources/etcd/outage-store.js'
 import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
 import { REDIS } from '../../support/sources/redis/outage-store.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { OTHER_GROUPS } from './others.system.js'
-import { Site } from './site.system.js'
-import { QUEUE_GROUPS } from './ways.system.js'
+import { OTHER_GROUPS } from './others.real-time.js'
+import { Site } from './site.real-time.js'
+import { QUEUE_GROUPS } from './ways.real-time.js'
 
 ignoreStalls()
 

@@ -41,18 +41,17 @@ describe('the waits of a failing message', () => {
       doubling(24, 5 * MINUTE),
     ],
     ['are short under a maxLength', { maxDeliveries: 25, limits: { maxLength: 9 } }, {}, doubling(24, 5 * MINUTE)],
-  ] as const)('%s', { tags: 'slow' }, async (_, options, worker, expected) => {
+  ] as const)('%s', async (_, options, worker, expected) => {
     expect(await waitsOf(options, worker)).toEqual(expected)
   })
 
-  it('are short on a broker', { tags: 'slow' }, () =>
+  it('are short on a broker', () =>
     marbles(async ({ testQueue }) => {
       const waits: number[] = []
       const queue = testQueue('a', undefined, { broker: { maxDeliveries: 15 }, onWarning() {} })
       await consume(queue.source(), decline, { onFailure: ({ delayMs }) => waits.push(delayMs), signal: stopAt(HOUR) })
       expect(Math.max(...waits)).toBe(0.9 * 5 * MINUTE)
-    }, DAYS),
-  )
+    }, DAYS))
 })
 
 it('in a script, requeue() makes a dead letter of the fifth attempt too', () =>

@@ -36,7 +36,7 @@ describe('without a header', () => {
     ['a handler throws it', undefined],
     ['a handler passes it to fail', (call) => [mergeMap((each) => call(each).catch(each.fail), 8)]],
     ['a mapPayload without options throws it', (call) => [mapPayload((_, each) => call(each)), mergeMap(() => {}, 8)]],
-  ])('the wait grows to a minute, and the worker warns, if %s', { tags: 'slow' }, (_, stepsOf) =>
+  ])('the wait grows to a minute, and the worker warns, if %s', (_, stepsOf) =>
     play(['a'], async ({ work, warnings }) => {
       const { refused, passed } = await work(
         21 * MINUTE + 999,
@@ -67,22 +67,20 @@ describe('a quota without a header stays in full use', () => {
     }
   }
 
-  it('by a handler that only polls', { tags: 'slow' }, () =>
+  it('by a handler that only polls', () =>
     play(Array(20).fill('a'), async ({ work }) => {
       const poll = (call) => [
         mergeMap((each) => call(each).then(() => each.requeue({ delayMs: 1_000, countAttempt: false })), 2),
       ]
       expect((await work(2 * MINUTE, quota(), poll)).passed.length).toBeGreaterThan(170)
-    }),
-  )
+    }))
 
-  it('if some workers always lose the race for that quota', { tags: 'slow' }, () =>
+  it('if some workers always lose the race for that quota', () =>
     play(Array(200).fill(undefined), async ({ work }) => {
       const refusalOf = quota()
       const workers = await Promise.all(upTo(8).map(() => work(2 * MINUTE, refusalOf, (call) => [mergeMap(call, 2)])))
       expect(workers.flatMap(({ passed }) => passed).length).toBeGreaterThan(170)
-    }),
-  )
+    }))
 })
 
 it('a wait that the service names does not grow', () =>
@@ -96,37 +94,33 @@ describe('a shared limit', () => {
     mergeMap(call, 8),
   ]
 
-  it('closes if all keys are refused, and opens again', { tags: 'slow' }, () =>
+  it('closes if all keys are refused, and opens again', () =>
     play(upTo(200).map(String), async ({ work, queue }) => {
       const refusalOf = (now) => now < 2 * MINUTE && new RetryAfter(30_000)
       const { refused, passed } = await work(3 * MINUTE, refusalOf, limitedOn(queue.backend))
       // An open limit lets 800 calls through.
       expect(refused.length).toBeLessThan(160)
       expect(passed).toHaveLength(200)
-    }),
-  )
+    }))
 
-  it('delays a healthy key behind 30 refused ones only by seconds', { tags: 'slow' }, () =>
+  it('delays a healthy key behind 30 refused ones only by seconds', () =>
     play([...upTo(30).map(String), 'healthy'], async ({ work, queue }) => {
       const refusalOf = (_, key) => key !== 'healthy' && new RetryAfter(2 * MINUTE)
       expect((await work(10_000, refusalOf, limitedOn(queue.backend))).passed).toHaveLength(1)
-    }),
-  )
+    }))
 
-  it('closes for half a minute at most, even after hundreds of refused keys', { tags: 'slow' }, () =>
+  it('closes for half a minute at most, even after hundreds of refused keys', () =>
     play(upTo(400).map(String), async ({ work, queue }) => {
       const { refused } = await work(30 * MINUTE, () => new RetryAfter(60 * MINUTE), limitedOn(queue.backend))
       expect(refused).toHaveLength(400)
       expect(Math.max(...refused.slice(1).map((at, index) => at - refused[index]))).toBeLessThan(32_000)
-    }),
-  )
+    }))
 
-  it('stays open for keys that are always refused', { tags: 'slow' }, () =>
+  it('stays open for keys that are always refused', () =>
     play(upTo(20).map(String), async ({ work, queue }) => {
       await queue.enqueue(0, { key: 'healthy', delayMs: 5 * MINUTE })
       const refusalOf = (_, key) => key !== 'healthy' && new RetryAfter(50_000)
       const { passed } = await work(6 * MINUTE, refusalOf, limitedOn(queue.backend))
       expect(passed[0] - 5 * MINUTE).toBeLessThan(500)
-    }),
-  )
+    }))
 })

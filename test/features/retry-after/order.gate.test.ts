@@ -79,7 +79,7 @@ describe.each([
       'in a handler downstream of a stage and oneAtATime',
       (limit, save) => [mapPayload(uneven, { concurrency: 4 }), oneKey(), mergeMap((d) => save(limit(d)), 4)],
     ],
-  ])('%s', { tags: 'slow' }, async (_, operatorsOf) => {
+  ])('%s', async (_, operatorsOf) => {
     // The shorter waits end while other calls are still in flight.
     for (const ms of [0, 8, 200])
       await marbles(async (helpers) => {

@@ -59,7 +59,7 @@ describe('a part that meets a limit waits, and no part is paid twice', () => {
           mergeMap(worker(1), 1),
         ),
     ],
-  ])('%s', { tags: 'slow' }, (_, stepOf) =>
+  ])('%s', (_, stepOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 2)
       const api = limitedApi(10)
@@ -277,7 +277,7 @@ describe('the process warns when finished work goes back uncounted', () => {
       'a handler that finds the limit used up by an earlier step',
       () => [mapPayload(() => wait(1)), mergeMap(() => Promise.reject(new RetryAfter(50)), 1)],
     ],
-  ])('after %s', { tags: 'slow' }, (_, operatorsOf) =>
+  ])('after %s', (_, operatorsOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 1)
       await run(queue.source({ leaseMs: 500, maxLeaseMs: 1_000 }).pipe(...operatorsOf()), {

@@ -74,20 +74,17 @@ describe.each([
         ...inBatches(),
       ],
     ],
-  ])(
-    'it holds no claim after a limit in %s, and repeats no call that the limit has allowed',
-    { tags: 'slow' },
-    (_, operatorsOf) =>
-      marbles(async (helpers) => {
-        const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
-        const { queue, seen } = await numbers(helpers, 0, { ...settings, latencies })
-        await queue.enqueue(0, { id: 'file', key: 'a' })
-        const api = limitedApi(10, LONG_MS)
-        const working = run(queue.source(IDLE).pipe(...operatorsOf(api.call)), { signal: stopAt(4 * LONG_MS) })
-        await wait(1_000)
-        expect(await queue.explain('file')).toMatchObject({ state: 'limited', limit: 'retryAfter', attempt: 1 })
-        expect([(await working).acked, api.paid.length, new Set(api.paid).size, seen.warnings]).toEqual([1, 25, 25, []])
-      }),
+  ])('it holds no claim after a limit in %s, and repeats no call that the limit has allowed', (_, operatorsOf) =>
+    marbles(async (helpers) => {
+      const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
+      const { queue, seen } = await numbers(helpers, 0, { ...settings, latencies })
+      await queue.enqueue(0, { id: 'file', key: 'a' })
+      const api = limitedApi(10, LONG_MS)
+      const working = run(queue.source(IDLE).pipe(...operatorsOf(api.call)), { signal: stopAt(4 * LONG_MS) })
+      await wait(1_000)
+      expect(await queue.explain('file')).toMatchObject({ state: 'limited', limit: 'retryAfter', attempt: 1 })
+      expect([(await working).acked, api.paid.length, new Set(api.paid).size, seen.warnings]).toEqual([1, 25, 25, []])
+    }),
   )
 })
 
@@ -149,7 +146,7 @@ it('the parts leave an ordered stage in their order', () =>
     expect(save.done.join()).toBe([0, 1].flatMap(rowsOf).join())
   }))
 
-it('a file ends although its first stage uses up the quota of its handler in each delivery', { tags: 'slow' }, () =>
+it('a file ends although its first stage uses up the quota of its handler in each delivery', () =>
   marbles(
     async (helpers) => {
       const { queue } = await numbers(helpers, 1)
@@ -163,8 +160,7 @@ it('a file ends although its first stage uses up the quota of its handler in eac
       expect(await run(flow, { signal: stopAt(40 * LONG_MS) })).toMatchObject({ acked: 1 })
     },
     { maxFrames: 50 * LONG_MS },
-  ),
-)
+  ))
 
 it('a file of a key ends although its download uses up the quota of its handler in each delivery', () =>
   marbles(async (helpers) => {
@@ -254,7 +250,7 @@ it.each([
     [10, 10, 10, 10, 11],
   ],
   ['is always released if that repeats no call', [oneRow()], [10, 11, 12, 13, 14]],
-])('a message without a finished part %s', { tags: 'slow' }, (_, steps, expected) =>
+])('a message without a finished part %s', (_, steps, expected) =>
   marbles(async (helpers) => {
     const [{ queue }, deliveries] = [await numbers(helpers, 1), []]
     const call = ({ deliveryCount }) => deliveries.push(deliveryCount) < 14 && Promise.reject(new RetryAfter(5_001))

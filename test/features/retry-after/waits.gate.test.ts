@@ -37,7 +37,7 @@ describe('a poison message whose retry in place always meets the limit', () => {
     return [deadLettered, seen.warnings]
   }
 
-  it.each(steps)('in %s becomes a dead letter', { tags: 'slow' }, (_, operatorsOf) =>
+  it.each(steps)('in %s becomes a dead letter', (_, operatorsOf) =>
     marbles(async (helpers) => expect(await play(helpers, operatorsOf)).toEqual([1, []])),
   )
 
@@ -95,7 +95,7 @@ describe('a service that keeps answering Retry-After: 0 gets about one call a se
     ['for whole messages', [], 0, {}],
     ['for the messages of a broker', [], 0, { broker: true }],
     ['for the messages of a broker with keys', [], 0, { broker: { key: () => 'a' } }],
-  ])('%s', { tags: 'slow' }, (_, split, allowed, options) =>
+  ])('%s', (_, split, allowed, options) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 4, options)
       let calls = 0
@@ -169,7 +169,6 @@ it.each([true, false])('a short wait does not cut a longer one, with inPlace: %s
 
 it.each([true, false])(
   'the work for the waits of many keys grows with their number, with inPlace: %s',
-  { tags: 'slow' },
   async (inPlace) => {
     /** Counts how often the engine looks at the key of a claim. */
     async function countLooks(keys: number) {

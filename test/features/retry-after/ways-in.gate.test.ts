@@ -88,7 +88,7 @@ describe.each(LIMITS)('with %s', (_, options, limitOf, blocksOthers, isShared) =
     it.each([
       ['a message that has passed a stage', () => [paid()]],
       ['a part', asPart],
-    ])('a stop does not drain the wait of %s', { tags: 'slow' }, (_, upstream) =>
+    ])('a stop does not drain the wait of %s', (_, upstream) =>
       marbles(async (helpers) => {
         const { queue } = await hostQueue(helpers, options)
         const flow = queue.source().pipe(...upstream(), ...limitOf(queue.backend), ...stepsOf(hosts(helpers).call))
@@ -97,7 +97,7 @@ describe.each(LIMITS)('with %s', (_, options, limitOf, blocksOthers, isShared) =
       }),
     )
 
-    it(`a part ${canRepeat ? 'keeps' : 'repeats'} its upstream stages`, { tags: 'slow' }, () =>
+    it(`a part ${canRepeat ? 'keeps' : 'repeats'} its upstream stages`, () =>
       marbles(
         async (helpers) => {
           const { queue } = await hostQueue(helpers, options)
@@ -106,8 +106,7 @@ describe.each(LIMITS)('with %s', (_, options, limitOf, blocksOthers, isShared) =
           expect(released).toBe(canRepeat ? 0 : 1)
         },
         { maxFrames: 2 * WAIT_MS },
-      ),
-    )
+      ))
 
     if (isShared)
       it('one command ends the wait', () =>

@@ -56,7 +56,7 @@ describe.each(LIKE_AN_OUTAGE)('messages for which the service %s', (_, how) => {
       ['a handler', (call) => [mergeMap(call, 2, limit)]],
       ['a handler downstream of a stage', (call) => [paidStage(), mergeMap(call, 2, limit)]],
       ['a batch', (call) => [batch({ size: 4, withinMs: 9 }), mergeMap(call, 2, limit)]],
-    ])('die in %s, and the others go on meanwhile', { tags: 'slow' }, (_, stepsOf) =>
+    ])('die in %s, and the others go on meanwhile', (_, stepsOf) =>
       inHours(async (helpers) => {
         const { queue, send } = await orders(helpers, 8, options, keyOf)
         const call = service(({ payload }) => payload < 8, how)
@@ -101,17 +101,16 @@ describe.each(LIKE_AN_OUTAGE)('messages for which the service %s', (_, how) => {
     }))
 })
 
-it('a message with a dead host keeps no lane from the others, although it has passed a stage', { tags: 'slow' }, () =>
+it('a message with a dead host keeps no lane from the others, although it has passed a stage', () =>
   inHours(async (helpers) => {
     const [{ queue, send }, call] = [await orders(helpers, 1), service(({ payload }) => payload === 0)]
     void trickle(send, 1, 100)
     const summary = await runFor(101 * SECOND, queue.source().pipe(outlastOutages(), paidStage(), mergeMap(call, 1)))
     expect(summary).toMatchObject({ acked: 100, deadLettered: 0 })
     expect(call.doneAt.get(1)).toBeLessThan(10 * SECOND)
-  }),
-)
+  }))
 
-it('the warnings name each bad message that waits', { tags: 'slow' }, () =>
+it('the warnings name each bad message that waits', () =>
   inHours(async ({ testQueue }) => {
     const named = new Set()
     const onWarning = ({ message }) => named.add(/message "(.)"/.exec(message)?.[1])
@@ -120,20 +119,18 @@ it('the warnings name each bad message that waits', { tags: 'slow' }, () =>
       .pipe(outlastOutages(), mergeMap(FAILURES['answers 500'], 1))
     await runFor(5 * MINUTE, flow)
     expect([...named].sort()).toEqual(['a', 'b', 'c'])
-  }),
-)
+  }))
 
-it('restarts do not let a bad message outlive maxMs for long', { tags: 'slow' }, () =>
+it('restarts do not let a bad message outlive maxMs for long', () =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 1), service(() => true, FAILURES['answers 500'])]
     const deaths = deathsOf(queue)
     for (const _ of upTo(9))
       await runFor(10 * MINUTE, queue.source().pipe(outlastOutages({ ...UNCLEAR, maxMs: HOUR }), mergeMap(call, 1)))
     expect(deaths.map((ms) => ms >= HOUR && ms < HOUR + 2 * MINUTE)).toEqual([true])
-  }),
-)
+  }))
 
-it('a good message survives a service that fails half of all calls', { tags: 'slow' }, () =>
+it('a good message survives a service that fails half of all calls', () =>
   inHours(async (helpers) => {
     const { queue, send } = await orders(helpers, 300, { maxDeliveries: 2 })
     let state = 1
@@ -144,8 +141,7 @@ it('a good message survives a service that fails half of all calls', { tags: 'sl
     void trickle(send, 300, 300)
     const flow = queue.source().pipe(outlastOutages(), mergeMap(service(isUnlucky, FAILURES['answers 500']), 4))
     expect(await runFor(10 * MINUTE, flow)).toMatchObject({ acked: 600, deadLettered: 0 })
-  }),
-)
+  }))
 
 it.each([
   'getaddrinfo ENOTFOUND gone.example',

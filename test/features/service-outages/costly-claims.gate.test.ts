@@ -26,7 +26,7 @@ const work = (ms: number, source, call, ...limits) =>
     ...quiet,
   })
 
-describe.each(['refuses connections', 'answers 500'])('while the service %s', { tags: 'slow' }, (how) => {
+describe.each(['refuses connections', 'answers 500'])('while the service %s', (how) => {
   it.each([
     ['rate', { rate: DAILY }, undefined, () => []],
     ['rate of eight tenants', { rate: DAILY, perKey: {} }, (n) => `tenant ${n % 8}`, () => []],
@@ -74,14 +74,13 @@ describe.each(['refuses connections', 'answers 500'])('while the service %s', { 
     }))
 })
 
-it('a backfill under a daily rate finishes after refused connections', { tags: 'slow' }, () =>
+it('a backfill under a daily rate finishes after refused connections', () =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, 200, { rate: DAILY })
     expect(await work(MINUTE, queue.source({ until: 'empty' }), downUntil(30 * SECOND))).toMatchObject({ acked: 200 })
-  }),
-)
+  }))
 
-describe('bad messages that get a 500 hold up no healthy job', { tags: 'slow' }, () => {
+describe('bad messages that get a 500 hold up no healthy job', () => {
   const AMPLE = { limit: 10_000, perMs: HOUR }
   const DROPPING = { maxLength: 100, whenFull: 'dropOldest' }
 
@@ -105,18 +104,17 @@ describe('bad messages that get a 500 hold up no healthy job', { tags: 'slow' },
   )
 })
 
-it('a few messages that get a 500 again and again do not spend a daily rate', { tags: 'slow' }, () =>
+it('a few messages that get a 500 again and again do not spend a daily rate', () =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, 35, { rate: DAILY })
     const call = downUntil(3 * MINUTE, FAILURES['answers 500'])
     expect(await work(5 * MINUTE, queue.source(), call)).toMatchObject({ acked: 35 })
-  }),
-)
+  }))
 
 const unavailable = () => Promise.reject(Object.assign(new Error('Service Unavailable'), { status: 503 }))
 const dropping = (limits) => ({ limits: { ...limits, whenFull: 'dropOldest' } })
 
-describe('behind 503s', { tags: 'slow' }, () => {
+describe('behind 503s', () => {
   it.each([
     ['dropOldest at a million', dropping({ maxLength: 1_000_000 }), []],
     ['dropOldest at a gigabyte', dropping({ maxBytes: 2 ** 30 }), []],

@@ -2,7 +2,7 @@
 import { mapPayload, mergeMap, Outage, outlastOutages, pipe, Queue, run } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { onSqlite } from '../../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../../support/page/tab.system.js'
+import { NARROW, serve, useBrowser, WIDE } from '../../support/page/tab.real-time.js'
 
 const { open } = useBrowser()
 const MARKUP = '<img src=x onerror=alert(1)>'

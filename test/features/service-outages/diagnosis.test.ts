@@ -4,14 +4,13 @@ import { duringOutage, MINUTE, PLACES } from '../../support/diagnosis/outage-sce
 import { pass } from '../../support/fake-clock.js'
 import { untilAborted } from '../../support/stages/calls.js'
 
-it('a file that goes on after an outage has no finding', { tags: 'slow' }, () =>
+it('a file that goes on after an outage has no finding', () =>
   duringOutage(PLACES['lane, as parts'], async ({ queue, service }) => {
     await pass(MINUTE)
     service.call = () => pass(500)
     await pass(2 * MINUTE)
     expect(await queue.diagnose()).toEqual([])
-  }),
-)
+  }))
 
 it('a file that waits in its lanes again after a retry still shows the outage', () =>
   duringOutage(PLACES['lane, as parts'], async ({ queue }) => {

@@ -20,24 +20,21 @@ const idIn = ({ sentence }) => /Message "(\w+)"/.exec(sentence)?.[1]
 const byTurns = (n: number) => (n % 2 ? 'ben' : 'anna')
 
 describe.each(Object.entries(PLACES))('in a %s', (place, setting) => {
-  it.each([false, true])(
-    'one finding and `why` say who waits, with publishReports: %s',
-    { tags: 'slow' },
-    (publishReports) =>
-      duringOutage({ ...setting, sink: { publishReports } }, async ({ queue, why }) => {
-        await pass(2.1 * MINUTE)
-        const findings = await queue.diagnose()
-        const id = idIn(findings[0])
-        const sentence = `${HEAD} Message "${id}" ${WORDS[place]} Cause: ${REFUSED}`
-        expect(findings).toMatchObject([{ code: 'failing', severity: 'warning', sentence }])
-        const { reason, notes, remedy } = await why(id)
-        expect(reason).toContain(WORDS[place])
-        expect(notes.slice(0, 2)).toEqual([HEAD, `Cause: ${REFUSED}`])
-        expect(remedy).toEqual(findings[0].remedy)
-      }),
+  it.each([false, true])('one finding and `why` say who waits, with publishReports: %s', (publishReports) =>
+    duringOutage({ ...setting, sink: { publishReports } }, async ({ queue, why }) => {
+      await pass(2.1 * MINUTE)
+      const findings = await queue.diagnose()
+      const id = idIn(findings[0])
+      const sentence = `${HEAD} Message "${id}" ${WORDS[place]} Cause: ${REFUSED}`
+      expect(findings).toMatchObject([{ code: 'failing', severity: 'warning', sentence }])
+      const { reason, notes, remedy } = await why(id)
+      expect(reason).toContain(WORDS[place])
+      expect(notes.slice(0, 2)).toEqual([HEAD, `Cause: ${REFUSED}`])
+      expect(remedy).toEqual(findings[0].remedy)
+    }),
   )
 
-  it('the work goes on when the service is back, and at once after an action', { tags: 'slow' }, () =>
+  it('the work goes on when the service is back, and at once after an action', () =>
     duringOutage(setting, async ({ queue, service, apply }) => {
       await pass(2.1 * MINUTE)
       const [{ remedy }] = await queue.diagnose()
@@ -49,10 +46,9 @@ describe.each(Object.entries(PLACES))('in a %s', (place, setting) => {
       await pass(3 * MINUTE)
       expect(await queue.stats()).toMatchObject({ ackedTotal: setting.messages, dead: 0 })
       expect(await queue.diagnose()).toEqual([])
-    }),
-  )
+    }))
 
-  it('the finding advises no cancel, and a cancel gives up only its message', { tags: 'slow' }, () =>
+  it('the finding advises no cancel, and a cancel gives up only its message', () =>
     duringOutage(setting, async ({ queue, service, why }) => {
       await pass(2.1 * MINUTE)
       const [finding] = await queue.diagnose()
@@ -63,8 +59,7 @@ describe.each(Object.entries(PLACES))('in a %s', (place, setting) => {
       service.call = () => {}
       await pass(MINUTE)
       expect(await queue.stats()).toMatchObject({ ackedTotal: setting.messages - 1, cancelledTotal: 1 })
-    }),
-  )
+    }))
 })
 
 it.each([
@@ -78,43 +73,34 @@ it.each([
     /^is ready, but an outage holds up/,
     'retry',
   ],
-])(
-  'a message behind %s is explained by the outage, which is an alarm after 5 min',
-  { tags: 'slow' },
-  (_, setting, id, reason, verb) =>
-    duringOutage(setting, async ({ queue, why }) => {
-      await pass(6 * MINUTE)
-      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm' }])
-      const advice = await why(id)
-      expect([advice.reason, advice.remedy.action?.verb]).toEqual([expect.stringMatching(reason), verb])
-      expect(advice.notes).toContain(`Cause: ${REFUSED}`)
-      expect(JSON.stringify(advice)).not.toMatch(/RetryAfter|hangs|consumers/)
-    }),
+])('a message behind %s is explained by the outage, which is an alarm after 5 min', (_, setting, id, reason, verb) =>
+  duringOutage(setting, async ({ queue, why }) => {
+    await pass(6 * MINUTE)
+    expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm' }])
+    const advice = await why(id)
+    expect([advice.reason, advice.remedy.action?.verb]).toEqual([expect.stringMatching(reason), verb])
+    expect(advice.notes).toContain(`Cause: ${REFUSED}`)
+    expect(JSON.stringify(advice)).not.toMatch(/RetryAfter|hangs|consumers/)
+  }),
 )
 
-it(
-  'a message in a lane gets the resume as its remedy while its queue cools down, because a retry would wait too',
-  { tags: 'slow' },
-  () =>
-    duringOutage(PLACES.lane, async ({ queue, service, why, apply }) => {
-      await pass(MINUTE)
-      const id = idIn((await queue.diagnose())[0])
-      // Leaves the store as a worker does that has held a fresh message back.
-      const fresh = await queue.receive()
-      fresh.log(outageLine({ step: 'charge', ms: MINUTE, error: REFUSED }))
-      await fresh.fail(new RetryAfter(MINUTE))
-      const { reason, remedy } = await why(id)
-      expect([reason, remedy.action.verb]).toEqual([WORDS.lane, 'resume'])
-      service.call = () => {}
-      await apply(remedy)
-      await pass(MINUTE / 2)
-      expect((await queue.stats()).ackedTotal).toBe(PLACES.lane.messages)
-    }),
-)
+it('a message in a lane gets the resume as its remedy while its queue cools down, because a retry would wait too', () =>
+  duringOutage(PLACES.lane, async ({ queue, service, why, apply }) => {
+    await pass(MINUTE)
+    const id = idIn((await queue.diagnose())[0])
+    // Leaves the store as a worker does that has held a fresh message back.
+    const fresh = await queue.receive()
+    fresh.log(outageLine({ step: 'charge', ms: MINUTE, error: REFUSED }))
+    await fresh.fail(new RetryAfter(MINUTE))
+    const { reason, remedy } = await why(id)
+    expect([reason, remedy.action.verb]).toEqual([WORDS.lane, 'resume'])
+    service.call = () => {}
+    await apply(remedy)
+    await pass(MINUTE / 2)
+    expect((await queue.stats()).ackedTotal).toBe(PLACES.lane.messages)
+  }))
 
-it('the remedy for one key resumes only that key, and a full queue is not advised more workers', {
-  tags: 'slow',
-}, () => {
+it('the remedy for one key resumes only that key, and a full queue is not advised more workers', () => {
   const call = ({ key }) => key === 'anna' && refuse()
   const options = { perKey: {}, limits: { maxLength: 900 } }
   return duringOutage(
@@ -159,20 +145,19 @@ describe('an outage hides no other trouble:', () => {
     })
   })
 
-  it('workers that have gone', { tags: 'slow' }, () =>
+  it('workers that have gone', () =>
     duringOutage(PLACES.backlog, async ({ queue, stop }) => {
       await pass(MINUTE)
       await stop()
       await pass(MINUTE)
       expect(await queue.diagnose()).toMatchObject([{ code: 'no-consumer' }])
-    }),
-  )
+    }))
 })
 
 it.each([
   ['with perKey', { perKey: {} }],
   ['without perKey', {}],
-])('a failing key does not hide that the workers have gone, %s', { tags: 'slow' }, (_, options) => {
+])('a failing key does not hide that the workers have gone, %s', (_, options) => {
   const call = () => Promise.reject(new Error('HTTP 500'))
   return duringOutage({ messages: 5, keyOf: () => 'gone', call, options }, async ({ queue, stop }) => {
     await pass(180 * MINUTE)
@@ -186,7 +171,7 @@ it.each([
   })
 })
 
-it('the slow calls after an outage are no outage, although their logs tell of one', { tags: 'slow' }, () =>
+it('the slow calls after an outage are no outage, although their logs tell of one', () =>
   duringOutage({ messages: 12 }, async ({ queue, service, why }) => {
     await pass(MINUTE)
     service.call = () => pass(40_000)
@@ -194,10 +179,9 @@ it('the slow calls after an outage are no outage, although their logs tell of on
     expect(await queue.diagnose()).toEqual([])
     const { value } = await queue.peek({ state: 'claimed' }).next()
     expect((await why(value.id)).reason).toMatch(/^calls the service again in "w0"/)
-  }),
-)
+  }))
 
-it('the report keeps an outage while its probes hang', { tags: 'slow' }, () =>
+it('the report keeps an outage while its probes hang', () =>
   duringOutage(
     { messages: 40, call: untilAborted, step: { timeoutMs: 2 * MINUTE }, sink: { publishReports: true } },
     async ({ backend, queue }) => {
@@ -206,8 +190,7 @@ it('the report keeps an outage while its probes hang', { tags: 'slow' }, () =>
       expect(bottleneck.sentence).toMatch(/^Messages wait out an outage in "charge"/)
       expect(await queue.diagnose()).toMatchObject([{ sentence: expect.stringMatching(/^Step "charge".*ran longer/) }])
     },
-  ),
-)
+  ))
 
 describe('the warning and the finding of a dead letter', () => {
   const http500 = () => Promise.reject(new Error('HTTP 500'))

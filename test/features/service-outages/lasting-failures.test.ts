@@ -23,7 +23,7 @@ async function lastWaitsOf({ scheduler }, queue, source, failMs: number) {
   return waits.slice(-5)
 }
 
-it.each([{}, { perKey: {} }])('dead tenants do not open a circuit again and again: %j', { tags: 'slow' }, (options) =>
+it.each([{}, { perKey: {} }])('dead tenants do not open a circuit again and again: %j', (options) =>
   marbles(async (helpers) => {
     const queue = helpers.testQueue('', undefined, { onWarning, ...options })
     await queue.enqueueAll(DEAD)
@@ -43,16 +43,15 @@ it('a circuit stays open for the whole outage of its service', () =>
     expect(calls).toBe(3 + 3)
   }, LONG))
 
-it('under ageing, the old failures of a bulk queue do not starve an urgent one', { tags: 'slow' }, () =>
+it('under ageing, the old failures of a bulk queue do not starve an urgent one', () =>
   marbles(async (helpers) => {
     const [urgent, bulk] = upTo(2).map(() => helpers.testQueue('', undefined, { onWarning }))
     await bulk.enqueueAll(DEAD)
     const both = merge([[urgent.source()], [bulk.source(), { priority: 1 }]], { ageing: { stepMs: MINUTE } })
     expect(Math.max(...(await lastWaitsOf(helpers, urgent, both, 10_000)))).toBeLessThanOrEqual(10_000)
-  }, LONG),
-)
+  }, LONG))
 
-it('one RetryAfter at the end of an outage causes no warning of endless repeats', { tags: 'slow' }, () =>
+it('one RetryAfter at the end of an outage causes no warning of endless repeats', () =>
   marbles(async ({ testQueue, scheduler }) => {
     const codes = new Set<string>()
     const queue = testQueue('a', undefined, { onWarning: ({ code }) => codes.add(code) })
@@ -64,5 +63,4 @@ it('one RetryAfter at the end of an outage causes no warning of endless repeats'
       quiet,
     )
     expect([acked, [...codes]]).toEqual([1, ['MILLRACE_OUTAGE']])
-  }, LONG),
-)
+  }, LONG))

@@ -28,7 +28,7 @@ describe.each([
   ['of one tenant', { perKey: {} }, () => 'anna'],
   ['of ten tenants', { perKey: {} }, (n) => `tenant ${n % 10}`],
   ['of one tenant, without perKey', {}, () => 'anna'],
-])('among the jobs %s', { tags: 'slow' }, (_, options, keyOf) => {
+])('among the jobs %s', (_, options, keyOf) => {
   describe.each(['refuses connections', 'answers 500'])('while the mail server %s', (how) => {
     it.each([0, 15 * SECOND])('a PDF that comes %i ms after 200 mails starts within 5 s', (ms) =>
       inHours(async (helpers) => {
@@ -79,11 +79,10 @@ it('each job gets its first call, although another call has failed during its cl
     expect([...called]).toEqual(upTo(30))
   }))
 
-it('a resume ends the waits of a key that is still open', { tags: 'slow' }, () =>
+it('a resume ends the waits of a key that is still open', () =>
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 10, { perKey: {} }, () => 'anna'), downUntil(2 * MINUTE)]
     void wait(2 * MINUTE).then(() => queue.resume({ key: 'anna' }))
     expect(await work(3 * MINUTE, queue, call)).toMatchObject({ acked: 10 })
     expect(lastOf(call)).toBeLessThan(2 * MINUTE + SECOND)
-  }),
-)
+  }))

@@ -34,7 +34,7 @@ describe.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s
     expect(hours).toEqual([1, 2, 3, 4, 5, 6, 7])
   })
 
-  it('a job that has worked for all of its ttlMs outlasts an outage', { tags: 'slow' }, async () => {
+  it('a job that has worked for all of its ttlMs outlasts an outage', async () => {
     const queue = queueOn<string>(newBackend(), { ttlMs: 3_000, onWarning() {} })
     await queue.enqueue('import')
     async function work({ deliveryCount }) {

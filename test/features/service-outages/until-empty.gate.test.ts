@@ -23,7 +23,7 @@ async function runOnce(queue, call) {
 }
 
 describe.each(['refuses connections', 'answers 500'])('a cron job whose tenant %s', (how) => {
-  it.each([0, 30])('waits only in its first run, beside %i healthy messages', { tags: 'slow' }, (healthy) =>
+  it.each([0, 30])('waits only in its first run, beside %i healthy messages', (healthy) =>
     inHours(async (helpers) => {
       const { queue } = await orders(helpers, 40 + healthy, { perKey: {} }, (n) => (n < 40 ? 'gone' : 'well'))
       const call = service(({ key }) => key === 'gone', FAILURES[how])
@@ -42,7 +42,7 @@ it.each([
   ['without perKey', 600, 30, {}, () => 'gone'],
   ['with a key for each message', 250, 30, { perKey: {} }, String],
   ['with a key for each message', 600, 90, { perKey: {} }, String],
-])('a cron job %s leaves %i messages within %i s', { tags: 'slow' }, (_, count, seconds, options, keyOf) =>
+])('a cron job %s leaves %i messages within %i s', (_, count, seconds, options, keyOf) =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, count, options, keyOf)
     expect((await runOnce(queue, downUntil(HOUR))).ms).toBeLessThan(seconds * SECOND)
@@ -56,7 +56,6 @@ it.each([
   { count: 600, keys: 4, minutes: 7 },
 ])(
   'a backfill of $count messages with $keys keys finishes after an outage of $minutes minutes',
-  { tags: 'slow' },
   ({ count, keys, minutes }) =>
     inHours(async (helpers) => {
       const { queue } = await orders(helpers, count, { perKey: {} }, keys > 0 ? (n) => `k${n % keys}` : undefined)

@@ -32,7 +32,7 @@ it.each([
   ['a message in a lane', () => [paidStage()]],
   ['a retry in place', () => [retryInPlace({ times: 1 })]],
   ['a batch of several keys', () => [batches()]],
-])('only the outage warns of %s, and onFailure gets the failures', { tags: 'slow' }, (_, upstream) =>
+])('only the outage warns of %s, and onFailure gets the failures', (_, upstream) =>
   inHours(async (helpers) => {
     const [steps, failures] = [() => [...upstream(), mergeMap(downUntil(MINUTE), 8)], []]
     expect((await play(helpers, 10 * SECOND, steps())).kinds).toEqual(['MILLRACE_OUTAGE:outage'])
@@ -47,7 +47,7 @@ it('a batch that fails although its members succeed alone still warns', () =>
     expect((await play(helpers, 4 * SECOND, [batches(), mergeMap(save, 2)])).kinds).toEqual(['MILLRACE_FAILED:batch'])
   }))
 
-it('a file that returns often in an outage does not count as stalled', { tags: 'slow' }, () =>
+it('a file that returns often in an outage does not count as stalled', () =>
   inHours(async (helpers) => {
     const { kinds } = await play(helpers, MINUTE, [
       flatMapPayload(() => upTo(5), { resumable: true }),
@@ -56,25 +56,21 @@ it('a file that returns often in an outage does not count as stalled', { tags: '
       mergeMap(downUntil(2 * MINUTE), 2),
     ])
     expect(kinds).toEqual(['MILLRACE_OUTAGE:outage'])
+  }))
+
+it.each(Object.entries(FAILURES))('a key whose service %s does not hide an outage of all keys', (_, how) =>
+  inHours(async (helpers) => {
+    const [ofOne, ofOthers] = [downUntil(MINUTE, how), service(() => now() >= 15 * SECOND)]
+    const call = (delivery) => (delivery.key === 'a' ? ofOne : ofOthers)(delivery)
+    const { warnings } = await play(helpers, 25 * SECOND, [mergeMap(call, 8, { timeoutMs: 2 * SECOND })])
+    expect(warnings.map(({ message }) => message)).toEqual([
+      expect.stringContaining('of key "a"'),
+      expect.stringMatching(/of key "[bc]".*No call of this step has succeeded since/),
+    ])
   }),
 )
 
-it.each(Object.entries(FAILURES))(
-  'a key whose service %s does not hide an outage of all keys',
-  { tags: 'slow' },
-  (_, how) =>
-    inHours(async (helpers) => {
-      const [ofOne, ofOthers] = [downUntil(MINUTE, how), service(() => now() >= 15 * SECOND)]
-      const call = (delivery) => (delivery.key === 'a' ? ofOne : ofOthers)(delivery)
-      const { warnings } = await play(helpers, 25 * SECOND, [mergeMap(call, 8, { timeoutMs: 2 * SECOND })])
-      expect(warnings.map(({ message }) => message)).toEqual([
-        expect.stringContaining('of key "a"'),
-        expect.stringMatching(/of key "[bc]".*No call of this step has succeeded since/),
-      ])
-    }),
-)
-
-it('a key that fails often does not hide a key that hangs', { tags: 'slow' }, () =>
+it('a key that fails often does not hide a key that hangs', () =>
   inHours(async (helpers) => {
     const calls = { a: downUntil(9 * MINUTE), b: downUntil(9 * MINUTE, FAILURES.hangs), c: () => {} }
     const step = mergeMap((delivery) => calls[delivery.key](delivery), 8, { timeoutMs: 30 * SECOND })
@@ -83,10 +79,9 @@ it('a key that fails often does not hide a key that hangs', { tags: 'slow' }, ()
       expect.stringMatching(/of key "a".*seems to be down for this key/),
       expect.stringContaining('of key "b"'),
     ])
-  }),
-)
+  }))
 
-it('a key that was named gets another warning for another error', { tags: 'slow' }, () =>
+it('a key that was named gets another warning for another error', () =>
   inHours(async (helpers) => {
     const how = () => FAILURES[now() < 30 * SECOND ? 'refuses connections' : 'answers 500']()
     const call = service(({ key }) => key === 'a', how)
@@ -95,37 +90,34 @@ it('a key that was named gets another warning for another error', { tags: 'slow'
       expect.stringContaining('ECONNREFUSED'),
       expect.stringContaining('status 500'),
     ])
-  }),
-)
+  }))
 
 describe('failures that cost attempts', () => {
   const reject = () => Promise.reject(new Error('wrong password'))
   const failedOf = ({ warnings }) => warnings.flatMap(({ kind, message }) => (kind.includes('FAILED') ? message : []))
 
-  it('get a warning of their own if they hit all messages', { tags: 'slow' }, () =>
+  it('get a warning of their own if they hit all messages', () =>
     inHours(async (helpers) => {
       expect(failedOf(await play(helpers, 16 * SECOND, [mergeMap(reject, 8)]))).toEqual([
         expect.stringContaining('of key "a" failed on attempt 1'),
         expect.stringMatching(/new messages have all failed in "handler".*a deploy may have a bug.*wrong password/),
       ])
-    }),
-  )
+    }))
 
-  it('get that warning only once if no further message fails', { tags: 'slow' }, () =>
+  it('get that warning only once if no further message fails', () =>
     inHours(async ({ testQueue }) => {
       const kinds: string[] = []
       const queue = testQueue('', undefined, { onWarning: ({ kind }) => kinds.push(kind) })
       await queue.enqueueAll(upTo(20).map((payload) => ({ payload })))
       await queue.runWorker(reject, { signal: stopAt(5 * MINUTE), handleSignals: false })
       expect(kinds.filter((kind) => kind.endsWith(':all-calls'))).toHaveLength(1)
-    }),
-  )
+    }))
 
   it.each([
     ['other keys succeed', ({ key }) => key === 'c' || reject(), {}],
     ['onFailure gets them', reject, { onFailure() {} }],
     ['they are an outage', FAILURES['answers 500'], {}],
-  ])('get none if %s', { tags: 'slow' }, (_, call, options) =>
+  ])('get none if %s', (_, call, options) =>
     inHours(async (helpers) => {
       const { kinds } = await play(helpers, 30 * SECOND, [mergeMap(call, 8)], options)
       expect(kinds).not.toContain('MILLRACE_FAILED:all-calls')

@@ -78,7 +78,7 @@ it.each(PLACES)('cancel() gives up a message that waits in %s', (_, upstream) =>
   }),
 )
 
-it.each(PLACES)('resume({ key }) ends the waits of a key whose messages wait in %s', { tags: 'slow' }, (_, upstream) =>
+it.each(PLACES)('resume({ key }) ends the waits of a key whose messages wait in %s', (_, upstream) =>
   inHours(async (helpers) => {
     let acked = 0
     const resume = async (queue) => {

@@ -65,15 +65,14 @@ it('explain gives the counts of a file that is claimed, ready, delayed or dead',
     ])
   }))
 
-it('the store keeps the ids of 1,000 bad rows, and counts all', { tags: 'slow' }, () =>
+it('the store keeps the ids of 1,000 bad rows, and counts all', () =>
   marbles(async (helpers) => {
     const { files, badRows, work } = await fileOf(helpers, 1_005)
     const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, max: 1_002 } })
     await work([split, saveExcept((row) => row > 0)])
     const { parts } = await files.explain('file')
     expect([parts.done, parts.setAside, parts.setAsideIds.length]).toEqual([1, 1_002, 1_000])
-  }),
-)
+  }))
 
 it('a part has its index in each split, also after a stop', () =>
   marbles(async (helpers) => {

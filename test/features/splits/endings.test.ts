@@ -149,7 +149,7 @@ describe('the warning of a stop', () => {
     ['comes for 1,000 inner parts', 1_000, inner, [expect.stringContaining('loses many finished inner parts')]],
     ['does not come for 999', 999, inner, []],
     ['does not come for parts that the cursor keeps', 1_000, [resumableRows], []],
-  ])('%s', { tags: 'slow' }, (_, count, splits, expected) =>
+  ])('%s', (_, count, splits, expected) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, count)
       await work([...splits, hangAt(count - 2)], 5)
@@ -157,15 +157,14 @@ describe('the warning of a stop', () => {
     }),
   )
 
-  it('does not come for inner parts that the drain finishes', { tags: 'slow' }, () =>
+  it('does not come for inner parts that the drain finishes', () =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 1_000)
       const { acked } = await work([...inner, mergeMap(({ payload }) => payload === 0 && wait(9), 1)], 5, {
         drainMs: 99,
       })
       expect([acked, warnings]).toEqual([1, []])
-    }),
-  )
+    }))
 
   it.each([
     ['comes after 3 s of skipping', [0], 3_000, 1],

@@ -21,7 +21,7 @@ it.each([
   ['a row that holds a RegExp', (id) => ({ pattern: new RegExp(`${id}`) })],
   ['a row that holds URLSearchParams', (id) => ({ query: new URLSearchParams({ id }) })],
   ['the name of a field', (id) => ({ [id]: true })],
-])('the split skips an equal item, and repeats a changed one: %s', { tags: 'slow' }, (_, itemOf) =>
+])('the split skips an equal item, and repeats a changed one: %s', (_, itemOf) =>
   marbles(async (helpers) => {
     for (const [id, calls] of [
       [1, 1],

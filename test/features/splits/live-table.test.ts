@@ -33,26 +33,20 @@ it.each([
   ['with by', byId, 50],
   ['without by', true, 50],
   ['in one page', byId, 200],
-])(
-  'a backfill %s stores each bad row once, although its finished rows leave the query',
-  { tags: 'slow' },
-  (_, resumable, size) =>
-    marbles(async (helpers) => {
-      const { badRows, deploy } = await fileOf(helpers, 0)
-      const table = upTo(200).map((id) => ({ id, isFilled: false }))
-      const pages = paging((last) => table.slice(last + 1).filter(({ isFilled }) => !isFilled), size)
-      async function fill({ payload: { id }, deadLetter }) {
-        await (id % 10 === 3 ? deadLetter('bad') : wait(10))
-        table[id].isFilled = id % 10 !== 3
-      }
-      const tell = worker(1)
-      await deploy(
-        [mapParts(pages, mergeMap(fill, 1), { resumable, setAside: { to: badRows } }), mergeMap(tell, 1)],
-        575,
-      )
-      const stored = await listed(badRows.peek())
-      expect(stored).toHaveLength(20)
-      expect(stored.map(({ payload }) => payload)).toEqual(table.filter(({ isFilled }) => !isFilled))
-      expect(tell.done[0].counts).toMatchObject({ setAside: 20, setAsideIds: stored.map(({ id }) => id) })
-    }),
+])('a backfill %s stores each bad row once, although its finished rows leave the query', (_, resumable, size) =>
+  marbles(async (helpers) => {
+    const { badRows, deploy } = await fileOf(helpers, 0)
+    const table = upTo(200).map((id) => ({ id, isFilled: false }))
+    const pages = paging((last) => table.slice(last + 1).filter(({ isFilled }) => !isFilled), size)
+    async function fill({ payload: { id }, deadLetter }) {
+      await (id % 10 === 3 ? deadLetter('bad') : wait(10))
+      table[id].isFilled = id % 10 !== 3
+    }
+    const tell = worker(1)
+    await deploy([mapParts(pages, mergeMap(fill, 1), { resumable, setAside: { to: badRows } }), mergeMap(tell, 1)], 575)
+    const stored = await listed(badRows.peek())
+    expect(stored).toHaveLength(20)
+    expect(stored.map(({ payload }) => payload)).toEqual(table.filter(({ isFilled }) => !isFilled))
+    expect(tell.done[0].counts).toMatchObject({ setAside: 20, setAsideIds: stored.map(({ id }) => id) })
+  }),
 )

@@ -19,17 +19,16 @@ const resumable = true
 const rows = flatMapPayload(upTo, { resumable })
 
 describe('a stop', () => {
-  it('repeats no finished row, although the rows end out of order', { tags: 'slow' }, () =>
+  it('repeats no finished row, although the rows end out of order', () =>
     marbles(async (helpers) => {
       const { deploy, warnings } = await fileOf(helpers, 200)
       const save = worker(1)
       const lookUp = mapPayload((row) => wait(row % 7 === 0 ? 40 : 3).then(() => row), { concurrency: 8 })
       expect(await deploy([rows, lookUp, mergeMap(save, 2)], 50)).toBeGreaterThan(4)
       expect([sorted(save.done), warnings]).toEqual([upTo(200), []])
-    }),
-  )
+    }))
 
-  it('with drainMs starts no new row, and repeats no stage', { tags: 'slow' }, () =>
+  it('with drainMs starts no new row, and repeats no stage', () =>
     marbles(async (helpers) => {
       const { work, deploy } = await fileOf(helpers, 100)
       const [paid, save] = [[], worker(5)]
@@ -40,8 +39,7 @@ describe('a stop', () => {
       await work(steps, 25, { drainMs: 1_000 })
       await deploy(steps, 1_000, { drainMs: 1_000 })
       expect([paid, save.done]).toEqual([upTo(100), upTo(100)])
-    }),
-  )
+    }))
 
   it('does not wait for rows that a rateLimit has not let through', () =>
     marbles(async (helpers) => {
@@ -50,7 +48,7 @@ describe('a stop', () => {
       expect(await Promise.race([work(steps, 10, { drainMs: 9_000 }), wait(20)])).toMatchObject({ released: 1 })
     }))
 
-  it('leaves no claim and acks no unfinished file, at any instant', { tags: 'slow' }, () =>
+  it('leaves no claim and acks no unfinished file, at any instant', () =>
     cancelSweep({
       arrivals: 'a',
       frames: 6,
@@ -60,8 +58,7 @@ describe('a stop', () => {
         const split = flatMapPayload((_, { id }) => [id, id, id], { resumable })
         return pipe(source, split, mergeMap(save, 2))
       },
-    }),
-  )
+    }))
 
   it('keeps counting the progress', () =>
     marbles(async (helpers) => {
@@ -105,7 +102,7 @@ describe('a failure', () => {
       expect([await state(), sorted(save.done)]).toEqual(['done', upTo(200)])
     }))
 
-  it('of the reader saves the rows that wait in a batch', { tags: 'slow' }, () =>
+  it('of the reader saves the rows that wait in a batch', () =>
     marbles(async (helpers) => {
       const { work, state } = await fileOf(helpers, 1_000)
       const save = worker(1)
@@ -115,8 +112,7 @@ describe('a failure', () => {
       }
       await work([flatMapPayload(breaksOff, { resumable }), batch({ size: 500, withinMs: 100 }), mergeMap(save, 1)])
       expect([await state(), save.done]).toEqual(['done', upTo(1_000)])
-    }),
-  )
+    }))
 
   it.each([
     [true, upTo(20)],
@@ -283,7 +279,7 @@ describe('a checkpoint', () => {
       expect(fetched.length).toBeLessThan(20 + workers)
     }))
 
-  it('does not pass an unfinished row, however many checkpoints follow', { tags: 'slow' }, () =>
+  it('does not pass an unfinished row, however many checkpoints follow', () =>
     marbles(async (helpers) => {
       const { work } = await fileOf(helpers, 1_200)
       const [starts, saved] = [[], []]
@@ -296,8 +292,7 @@ describe('a checkpoint', () => {
         payload === 4 && starts.length === 1 ? new Promise(() => {}) : saved.push(payload)
       for (const _ of upTo(2)) await work([flatMapPayload(seek, { resumable }), mergeMap(hangAt4, 2)], 100)
       expect([starts, sorted(saved)]).toEqual([[0, 4], upTo(1_200)])
-    }),
-  )
+    }))
 
   it.each([{ name: 'another' }, { resumable: false }])('does not reach a split with %j', (options) =>
     marbles(async (helpers) => {
@@ -322,7 +317,7 @@ describe('the process warns at a stop', () => {
       12,
       'outer split',
     ],
-  ])('that loses %s', { tags: 'slow' }, (_, steps, ms, text) =>
+  ])('that loses %s', (_, steps, ms, text) =>
     marbles(async (helpers) => {
       const { work, warnings } = await fileOf(helpers, 2_000)
       await work(steps, 2)

@@ -97,7 +97,7 @@ describe.each([true, false])('with resumable: %s, and without `when`', (resumabl
     it.each([
       [3, [1]],
       [100, [0, 40, 41, 42, 98]],
-    ])('of %i rows, %j fail and are set aside', { tags: 'slow' }, (count, bad) =>
+    ])('of %i rows, %j fail and are set aside', (count, bad) =>
       marbles(async (helpers) => {
         const { badRows, work, setAside, state } = await fileOf(helpers, count)
         const save = worker(1)
@@ -113,7 +113,7 @@ describe.each([true, false])('with resumable: %s, and without `when`', (resumabl
     it.each([
       ['short', 45, 'done'],
       ['lasting', Number.POSITIVE_INFINITY, 'dead'],
-    ])('a %s outage in the last attempt sets no row aside', { tags: 'slow' }, (_, lastFailure, expected) =>
+    ])('a %s outage in the last attempt sets no row aside', (_, lastFailure, expected) =>
       marbles(async (helpers) => {
         const { badRows, work, setAside, state } = await fileOf(helpers, 500, { maxDeliveries: 1 })
         let calls = 0

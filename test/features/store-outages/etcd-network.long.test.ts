@@ -12,7 +12,7 @@ import { isTxn, Rig, unpolled, urlOf } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed, idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.system.js'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.real-time.js'
 
 ignoreStalls()
 

@@ -12,7 +12,7 @@ import { isWrite, Rig } from '../../support/sources/etcd/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, idsOf, nameOf } from '../../support/traffic.js'
 import { until, withoutTimers } from '../../support/wait.js'
-import { describeServerOutages } from './server.system.js'
+import { describeServerOutages } from './server.real-time.js'
 
 ignoreStalls()
 

@@ -10,7 +10,7 @@ import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
 import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
-import { consume } from '../../support/traffic.system.js'
+import { consume } from '../../support/traffic.real-time.js'
 import { gate, until } from '../../support/wait.js'
 
 const RESETS = 5

@@ -12,7 +12,7 @@ describe.each(['fail-request', 'drop-request'] as const)('a long outage (%s)', (
     ['enqueue', { waitForStoreMs: 15_000 }],
     ['request', {}],
     ['request', { waitForStoreMs: 600_000 }],
-  ])('lets go of the payload of each %s that has given up, with %j', { tags: 'slow' }, (method, options) =>
+  ])('lets go of the payload of each %s that has given up, with %j', (method, options) =>
     marbles(async ({ scheduler }) => {
       const backend = faultyBackend(memoryBackend({ scheduler }))
       const queue = new Queue('q', { backend, onWarning() {}, ...options })

@@ -13,7 +13,7 @@ import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.
 import { expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
-import { describeNetworkOutages } from './network.system.js'
+import { describeNetworkOutages } from './network.real-time.js'
 
 ignoreStalls()
 

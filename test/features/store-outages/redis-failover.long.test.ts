@@ -10,7 +10,7 @@ import { type RedisSentinel, startSentinel } from '../../support/servers/redis-s
 import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { consuming, producing, queuesOnAllNodes } from '../../support/sources/redis/at-work.system.js'
+import { consuming, producing, queuesOnAllNodes } from '../../support/sources/redis/at-work.real-time.js'
 import { backendOn, Client, endLeases } from '../../support/sources/redis/harness.js'
 import { Rig } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'

@@ -3,7 +3,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { REDIS } from '../../support/sources/redis/outage-store.js'
 import { Rig, startLiar } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.system.js'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.real-time.js'
 
 ignoreStalls()
 

@@ -10,7 +10,7 @@ import { Rig, urlOf } from '../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { describeServerOutages } from './server.system.js'
+import { describeServerOutages } from './server.real-time.js'
 
 ignoreStalls()
 

@@ -248,18 +248,14 @@ describe('leases while the backend cannot be reached', () => {
     }))
 })
 
-it(
-  'confirms an ack after an outage that ends shortly before its 5 s, however the pauses of its tries fall',
-  { tags: 'slow' },
-  () =>
-    onFakeClock(async () => {
-      const { queue, backend } = memoryQueue()
-      for (let round = 0; round < 20; round++) {
-        await queue.enqueue('a')
-        const delivery = await queue.receive()
-        const outage = backend.inject({ verb: 'settle', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
-        void pass(4_400).then(() => outage.remove())
-        expect(await delivery.ack()).toBe('settled')
-      }
-    }),
-)
+it('confirms an ack after an outage that ends shortly before its 5 s, however the pauses of its tries fall', () =>
+  onFakeClock(async () => {
+    const { queue, backend } = memoryQueue()
+    for (let round = 0; round < 20; round++) {
+      await queue.enqueue('a')
+      const delivery = await queue.receive()
+      const outage = backend.inject({ verb: 'settle', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
+      void pass(4_400).then(() => outage.remove())
+      expect(await delivery.ack()).toBe('settled')
+    }
+  }))

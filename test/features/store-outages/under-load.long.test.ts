@@ -10,7 +10,7 @@ import { Rig } from '../../support/sources/postgres/operating/rig.js'
 import { REDIS } from '../../support/sources/redis/outage-store.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
-import { expectAllOnce } from '../../support/traffic.system.js'
+import { expectAllOnce } from '../../support/traffic.real-time.js'
 
 ignoreStalls()
 

@@ -95,7 +95,7 @@ describe.each(['was used before', 'is new'])('in an outage, a queue that %s', (a
       expect([await queue.tryTake(), await queue.tryTake()]).toEqual([1, 2])
     }))
 
-  it('does not count requests among the 10,000 enqueues', { tags: 'slow' }, async () => {
+  it('does not count requests among the 10,000 enqueues', async () => {
     const backend = faultyBackend(memoryBackend())
     await using queue = new Queue<number>('q', { backend, ...PATIENT })
     if (age !== 'is new') await queue.size()
@@ -107,7 +107,7 @@ describe.each(['was used before', 'is new'])('in an outage, a queue that %s', (a
   })
 
   // In real time, because the virtual scheduler is slow with so many timers.
-  it('refuses one more than 10,000 enqueues at once, but no request or later burst', { tags: 'slow' }, async () => {
+  it('refuses one more than 10,000 enqueues at once, but no request or later burst', async () => {
     const backend = faultyBackend(memoryBackend())
     await using queue = new Queue<number>('q', { backend, ...PATIENT })
     if (age !== 'is new') await queue.size()

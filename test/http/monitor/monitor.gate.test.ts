@@ -165,9 +165,7 @@ describe('the load on the store', () => {
     expect(await work(1)).not.toContain('stuck')
   })
 
-  it('answers with the counts of all queues when their details take long, and goes on in the next polls', {
-    tags: 'slow',
-  }, async () => {
+  it('answers with the counts of all queues when their details take long, and goes on in the next polls', async () => {
     const { monitor, make, backend, pass, awaiting } = watchMemory()
     for (let index = 0; index < 170; index += 1) await (await make(`q${index}`)).driver.pause()
     const countAfterSlowPoll = async (read: () => Promise<unknown>) => {
@@ -311,9 +309,7 @@ describe('the history of a queue', () => {
     expect(await store.queues()).toEqual(['@workflow/w', 'new', 'old'])
   })
 
-  it('keeps one hour, with a point for every ten seconds and for each of the last samples', {
-    tags: 'slow',
-  }, async () => {
+  it('keeps one hour, with a point for every ten seconds and for each of the last samples', async () => {
     const { monitor, make, pass, scheduler } = watchMemory()
     const worker = await make('q')
     for (let ms = 0; ms < 1.2 * HOUR_MS; ms += 5_000) {

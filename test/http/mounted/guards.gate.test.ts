@@ -66,14 +66,14 @@ describe('authorize', () => {
     expect(seen).toMatchObject([names])
   })
 
-  it('of serve() gains no route', { tags: 'slow' }, async () => {
+  it('of serve() gains no route', async () => {
     const { server } = await served(new Queue('orders', { backend: memoryBackend() }))
     for (const { method, path } of ALL.filter(({ action }) => !(action in ACTIONS)))
       expect((await fetch(server.url + path, { method })).status).toBe(404)
   })
 })
 
-it('readOnly refuses the changes, and only those', { tags: 'slow' }, async () => {
+it('readOnly refuses the changes, and only those', async () => {
   const { call } = opened({ readOnly: true })
   for (const { action, method, path } of ALL)
     expect([action, (await call(path, undefined, { method })).status === 403]).toEqual([

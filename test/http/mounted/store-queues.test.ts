@@ -18,7 +18,7 @@ describe.each([
   ['memory', () => memoryBackend()],
   ['SQLite', () => sqliteBackend(join(mkdtempSync(join(tmpdir(), 'dashboard-')), 'store.db'))],
 ])('on %s', (_, backendOf) => {
-  it('reads, steps that steer and refused pushes create no queue', { tags: 'slow' }, async () => {
+  it('reads, steps that steer and refused pushes create no queue', async () => {
     const { call, backend } = opened({ backend: backendOf() })
     await new Topic('news', { backend }).group('other')
     const before = await backend.queues()

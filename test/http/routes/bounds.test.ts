@@ -13,7 +13,7 @@ function setUp() {
 }
 
 describe('requests for the same scan', () => {
-  it.each(['dead-groups', 'search?text=a', 'messages?state=dead'])('share it: %s', { tags: 'slow' }, async (path) => {
+  it.each(['dead-groups', 'search?text=a', 'messages?state=dead'])('share it: %s', async (path) => {
     const { backend, queue, ask, callsOf } = setUp()
     await bury(queue, ['a'])
     await ask('/queues/q/stats')
@@ -139,7 +139,6 @@ it('keeps a diagnosis for a second only, although it has watched for two', () =>
 
 it.each([['dead-groups'], ['search?text=b'], ['purge-dead', { all: true }]])(
   'reads no further page after an abort: %s',
-  { tags: 'slow' },
   async (path, body = undefined) => {
     const { backend, queue, send, callsOf } = setUp()
     await bury(

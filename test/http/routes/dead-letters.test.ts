@@ -38,9 +38,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     await expectStats(queue, { dead: 0 })
   })
 
-  it('counts without a change, and then changes the chosen letters in steps of the given size', {
-    tags: 'slow',
-  }, async () => {
+  it('counts without a change, and then changes the chosen letters in steps of the given size', async () => {
     const { queue, ask, steps } = await setUp(mixed(150))
     const error = 'Timeout after # ms'
     expect(await ask('/queues/q/count-dead', { error })).toEqual({
@@ -67,7 +65,6 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
 
   it.each([{ all: true as const }, { ids: times(10, (at) => `d${at}`) }])(
     'ends although the requeued letters die again between the steps: %j',
-    { tags: 'slow' },
     async (selection) => {
       const { queue, steps } = await setUp(mixed(10))
       const taken = await steps('/queues/q/requeue-dead', { ...selection, limit: 4 }, () => killAll(queue))

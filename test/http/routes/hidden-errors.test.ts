@@ -99,7 +99,7 @@ it.each([
   await expectHiddenLetter(backend)
 })
 
-it.each(Object.entries(HANDLERS))('hides the quote when %s', { tags: 'slow' }, async (_, handle) => {
+it.each(Object.entries(HANDLERS))('hides the quote when %s', async (_, handle) => {
   const backend = storeOf('memory')
   const queue = queueOn(backend, { maxDeliveries: 1 }, 'q')
   await queue.enqueue(SECRET, { id: 'a' })

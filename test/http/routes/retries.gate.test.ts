@@ -40,7 +40,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await ask('/queues/q/retry-groups')).toMatchObject({ count: 1 })
   })
 
-  it('lists more than a thousand in steps', { tags: 'slow' }, async () => {
+  it('lists more than a thousand in steps', async () => {
     const { ask } = await setUp(times(1_050, () => 'no'))
     const first = await ask('/queues/q/retries')
     const last = await ask(`/queues/q/retries?after=${first.after}`)

@@ -32,7 +32,7 @@ describe.each(LOCAL_STORES)('routed letters on %s', (kind) => {
     expect((await ask('/queues/refused/dead-groups')).routed).toMatchObject([{ count: 1 }])
   })
 
-  it('go back once in a series of steps, although they fail again', { tags: 'slow' }, async () => {
+  it('go back once in a series of steps, although they fail again', async () => {
     const { steps, failAll } = await setUp(
       {},
       times(130, () => 'late'),

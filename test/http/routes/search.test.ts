@@ -30,7 +30,7 @@ describe.each(LOCAL_STORES)('a search on %s', (kind) => {
       expect((await searchAll(text)).ids, text).toEqual(['tight', 'loose'])
   })
 
-  it('goes on after a full answer, and finds each message once', { tags: 'slow' }, async () => {
+  it('goes on after a full answer, and finds each message once', async () => {
     const { queue, searchAll, call } = setUp()
     await bury(queue, ['needle'])
     await queue.enqueueAll(times(450, (at) => ({ id: `m${at}`, payload: at % 2 ? 'hay' : 'needle' })))
@@ -41,7 +41,7 @@ describe.each(LOCAL_STORES)('a search on %s', (kind) => {
     expect(await call(`/queues/q/search?text=hay&after=${steps[0].next}`)).toMatchObject(refusal(400, 'INVALID_OPTION'))
   })
 
-  it('goes on where its scan was spent, and reads the newest dead letters first', { tags: 'slow' }, async () => {
+  it('goes on where its scan was spent, and reads the newest dead letters first', async () => {
     const { queue, searchAll } = setUp()
     await bury(
       queue,

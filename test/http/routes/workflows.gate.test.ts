@@ -39,9 +39,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect((await ask('/workflows/order/run?id=done')).status.end).toEqual({ state: 'done', result: 'done' })
   })
 
-  it('lists a queued run, says why it waits, sends it a value, and cancels the run before it', {
-    tags: 'slow',
-  }, async () => {
+  it('lists a queued run, says why it waits, sends it a value, and cancels the run before it', async () => {
     const { order, ask } = setUp()
     await order.configure({ perKey: { concurrency: 1 } })
     for (const id of ['first', 'r']) await order.start('wait', { id, key: 'acme' })
@@ -107,7 +105,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await schedules.list({ limit: 1 })).toHaveLength(1)
   })
 
-  it('finds an open run without reading the ended ones', { tags: 'slow' }, async () => {
+  it('finds an open run without reading the ended ones', async () => {
     const { order, stop, ask } = setUp()
     for (const { id } of await Promise.all(times(60, () => order.start('done')))) await order.outcome(id)
     await order.start('wait', { id: 'open' })

@@ -72,7 +72,7 @@ describe.each([
     ['a stage', stage, {}],
     ['a slow store', rx.identity, { latencies: { claim: '--s--r' } }],
     ['a queue with maxClaimed', rx.identity, { limits: { maxClaimed: 1_000 } }],
-  ])('rows of distinct keys still gather downstream of %s', { tags: 'slow' }, (_, upstream, options) =>
+  ])('rows of distinct keys still gather downstream of %s', (_, upstream, options) =>
     marbles(async (helpers) => {
       const { working, sizes } = await play(helpers, upstream, options)
       expect((await working).acked).toBe(100)

@@ -66,7 +66,7 @@ describe.each([
       (rows, save) => [split(rows), wall(), flatMapPayload((n) => [n, n], { concurrency: 4 }), guarded(save)],
     ],
     ['inside mapParts', (rows, save) => [mapParts(rows, guarded(save), { concurrency: 2 }), mergeMap(worker(1), 1)]],
-  ])('%s', { tags: 'slow' }, (_, stepsOf) =>
+  ])('%s', (_, stepsOf) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 0, { perKey: {} })
       await queue.enqueue(50_000, { key: 'huge' })
@@ -81,7 +81,7 @@ describe.each([
   )
 })
 
-it('finds another key while the backlogs of two keys keep all lanes busy', { tags: 'slow' }, () =>
+it('finds another key while the backlogs of two keys keep all lanes busy', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 101, { broker: {} })
     const save = worker(10)
@@ -93,8 +93,7 @@ it('finds another key while the backlogs of two keys keep all lanes busy', { tag
       ),
     )
     expect(save.done.indexOf(100)).toBe(4)
-  }),
-)
+  }))
 
 describe('splits', () => {
   it('a paused split goes on, and keeps the lanes of its key busy', () =>
@@ -171,7 +170,7 @@ describe('claims', () => {
     ['as many and the lane of a split', [flatMapPayload((n) => [n]), modulo(1, { lookAhead: 10 })], {}, 15],
     ['fewer if their payloads are large', [large, ofOneKey({ lookAheadBytes: 4_000 })], {}, 9],
     ['its lanes, if a crash would cost the only attempt', [modulo(1)], { maxDeliveries: 1 }, 4],
-  ])('it holds %s', { tags: 'slow' }, (_, steps, options, most) =>
+  ])('it holds %s', (_, steps, options, most) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 30, options)
       const draining = drain(queue.source().pipe(...steps, mergeMap(worker(10), 4)))
@@ -180,7 +179,7 @@ describe('claims', () => {
     }),
   )
 
-  it('the last attempts of a failing key block no other key', { tags: 'slow' }, () =>
+  it('the last attempts of a failing key block no other key', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 20, { maxDeliveries: 3 })
       void wait(100).then(() => queue.enqueue(-1, { id: 'other' }))
@@ -192,8 +191,7 @@ describe('claims', () => {
       ]
       await run(queue.source().pipe(...steps), { signal: stopAt(110), ...quiet })
       expect(seen.acks).toEqual(['other'])
-    }),
-  )
+    }))
 
   it('a stop releases the waiting messages at once, also with drainMs', () =>
     marbles(async (helpers) => {

@@ -94,7 +94,7 @@ describe('flatMapPayload', () => {
       expect([seen.acks, summary.requeued]).toEqual([['0', '2'], 1])
     }))
 
-  it('does not search a failed batch further for parts whose message has failed', { tags: 'slow' }, () =>
+  it('does not search a failed batch further for parts whose message has failed', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
       let calls = 0
@@ -107,8 +107,7 @@ describe('flatMapPayload', () => {
       )
       expect(await drain(flow, quiet)).toMatchObject({ requeued: 1 })
       expect(calls).toBe(2)
-    }),
-  )
+    }))
 
   it('lets the handlers begin in its order, also while a lane waits for an ack', () =>
     marbles(async (helpers) => {

@@ -182,7 +182,7 @@ describe('cleanUp', () => {
     }),
   )
 
-  it('runs once for each split, wherever a stop comes', { tags: 'slow' }, () =>
+  it('runs once for each split, wherever a stop comes', () =>
     cancelSweep({
       arrivals: 'ab',
       frames: 8,
@@ -193,8 +193,7 @@ describe('cleanUp', () => {
         const cleanUp = (_, { id }) => expect(folders.delete(id)).toBe(true)
         return pipe(source, flatMapPayload(unpack, { cleanUp }), mergeMap(worker(2), 1))
       },
-    }),
-  )
+    }))
 
   it('runs when the lease is lost', () =>
     marbles(async (helpers) => {

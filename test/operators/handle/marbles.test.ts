@@ -114,7 +114,7 @@ describe('handle', () => {
       expectObservable(flow).toBe('-----(aA)-(bB|)')
     }))
 
-  it('holds 1,000 messages in a mergeMap without a limit, and warns', { tags: 'slow' }, () =>
+  it('holds 1,000 messages in a mergeMap without a limit, and warns', () =>
     marbles(async ({ testQueue }) => {
       const warnings = recordWarnings()
       const queue = testQueue('')
@@ -124,8 +124,7 @@ describe('handle', () => {
       expect(queue.inspect().stats.claimed).toBe(1_000)
       expect(warnings()).toEqual([expect.stringMatching(/^MILLRACE_CREDIT: .* 1000 /)])
       working.unsubscribe()
-    }),
-  )
+    }))
 
   it('goes on one at a time, and warns, when switchMap has cancelled a handler', () =>
     marbles(({ testQueue, expectObservable }) => {

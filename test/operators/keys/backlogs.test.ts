@@ -35,7 +35,7 @@ it.each([
   ['rateLimit', () => [paced(2)], ISOLATED],
   ['rateLimit with a burst', () => [paced(2, 2)], ISOLATED],
   ['a bulkhead of parts', () => [flatMapPayload((n: number) => [n, n]), bulkhead({ concurrency: 2 })]],
-])('a later worker gets its share of a backlog, with %s', { tags: 'slow' }, (_, stepsOf, options = {}) =>
+])('a later worker gets its share of a backlog, with %s', (_, stepsOf, options = {}) =>
   marbles(async (helpers) => {
     const { queue } = await backlog(helpers, 40)
     const start = () => drain(pipe(queue.source(), ...stepsOf(), mergeMap(worker(1_000), 4)), options)
@@ -63,7 +63,7 @@ it.each([
     { limits: { maxClaimed: 500 } },
     () => [paced(50), batch({ size: 20, withinMs: 900 })],
   ],
-])('with %s, each call comes as early as without skipping', { tags: 'slow' }, async (name, options, stepsOf) => {
+])('with %s, each call comes as early as without skipping', async (name, options, stepsOf) => {
   async function play(perKey: object | undefined): Promise<unknown[]> {
     const calls: unknown[] = []
     await marbles(async (helpers) => {

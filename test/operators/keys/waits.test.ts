@@ -42,7 +42,7 @@ describe.each(KEY_QUEUES)('%s', (_, operator) => {
     ['20 ms after the last message of any key has passed', 'a1 a2 b1@15', ['a1,b1@35', 'a2@536']],
     ['at once if the wait begins later', 'a1 a2@70', ['a1@70', 'a2@571']],
     ['only at withinMs if no message waits', 'a1 b1', ['a1,b1@500']],
-  ])('flushes a batch %s', { tags: 'slow' }, (_, arrivals, calls) =>
+  ])('flushes a batch %s', (_, arrivals, calls) =>
     marbles(async (helpers) => {
       const [queue, save] = [await queueOf(helpers, arrivals), recorder(1)]
       await run(queue.source().pipe(operator(), slowBatch(), mergeMap(save, 1)), { signal: stopAt(900) })

@@ -31,7 +31,7 @@ describe('mapPayload with lanes', () => {
       expect(queue.inspect().messages.every(({ attempt, state }) => attempt === 1 && state === 'ready')).toBe(true)
     }))
 
-  it('fills whole batches, and the last one does not wait', { tags: 'slow' }, () =>
+  it('fills whole batches, and the last one does not wait', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 450)
       const enrich = worker<number>(10)
@@ -46,8 +46,7 @@ describe('mapPayload with lanes', () => {
       expect([sizes, enrich.most]).toEqual([[100, 100, 100, 100, 50], 8])
       expect(seen.mostClaims).toBeLessThanOrEqual(208)
       expect(helpers.scheduler.now()).toBeLessThan(700)
-    }),
-  )
+    }))
 
   it.each([
     [true, [0, 1, 2, 3]],

@@ -46,7 +46,7 @@ describe('mapBatch', () => {
       expect(seen.mostClaims).toBe(39)
     }))
 
-  it('works while the stage before it and the handler after it work', { tags: 'slow' }, () =>
+  it('works while the stage before it and the handler after it work', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 500)
       const save = worker<number>(5)
@@ -60,12 +60,10 @@ describe('mapBatch', () => {
       await run(flow, { signal: stopAt(2_000) })
       // The stage and the handler can each do 200 a second, and the first batch takes 150 ms.
       expect(save.done.length).toBeGreaterThan(0.95 * 200 * 1.85)
-    }),
-  )
+    }))
 
   it.each([{}, { ordered: true }, { prefetch: 1 }])(
     'makes its next call while the results of the last one leave: %j',
-    { tags: 'slow' },
     (options) =>
       marbles(async (helpers) => {
         const { queue, seen } = await numbers(helpers, 500)
@@ -209,7 +207,7 @@ describe('mapBatch', () => {
       expect(await working).toMatchObject({ acked: 20, requeued: 0 })
     }))
 
-  it('can stop at any instant', { tags: 'slow' }, () =>
+  it('can stop at any instant', () =>
     cancelSweep({
       arrivals: 'ab-c',
       frames: 10,
@@ -219,8 +217,7 @@ describe('mapBatch', () => {
         const shout = (all: string[]) => wait(2).then(() => all.map((text) => text.toUpperCase()))
         return pipe(source, batch({ size: 2, withinMs: 1 }), mapBatch(shout, { concurrency: 1 }), mergeMap(save, 1))
       },
-    }),
-  )
+    }))
 
   it('refuses bad arguments, and a source without batches', () =>
     marbles(async (helpers) => {

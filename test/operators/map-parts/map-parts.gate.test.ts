@@ -85,7 +85,7 @@ describe('mapParts', () => {
       expect([sizes, save.done.map(({ parts }) => parts)]).toEqual([[10], upTo(5).map(upTo)])
     }))
 
-  it('bounds its claims behind a slow handler', { tags: 'slow' }, () =>
+  it('bounds its claims behind a slow handler', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 100)
       const { acked } = await drain(
@@ -97,10 +97,9 @@ describe('mapParts', () => {
       )
       expect(acked).toBe(100)
       expect(seen.mostClaims).toBeLessThanOrEqual(2 * (4 + 1) + 1)
-    }),
-  )
+    }))
 
-  it('keeps its inner pipeline at work while the handler takes a burst of finished messages', { tags: 'slow' }, () =>
+  it('keeps its inner pipeline at work while the handler takes a burst of finished messages', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 600)
       const embed = mapBatch((all: number[]) => wait(100).then(() => all), { concurrency: 1 })
@@ -111,8 +110,7 @@ describe('mapParts', () => {
       )
       await run(pipe(queue.source(), stage, mergeMap(save, 1)), { signal: stopAt(1_000) })
       expect(save.done.length).toBeGreaterThanOrEqual(450)
-    }),
-  )
+    }))
 
   it('fails the message once if a part fails, and the handler never gets it', () =>
     marbles(async (helpers) => {
@@ -223,7 +221,7 @@ describe('mapParts', () => {
       await working
     }))
 
-  it('can stop at any instant', { tags: 'slow' }, () =>
+  it('can stop at any instant', () =>
     cancelSweep({
       arrivals: 'ab-c',
       frames: 10,
@@ -237,8 +235,7 @@ describe('mapParts', () => {
           mergeMap(save, 1),
         )
       },
-    }),
-  )
+    }))
 
   it('refuses bad arguments, and deliveries that are not its parts', () =>
     marbles(async (helpers) => {

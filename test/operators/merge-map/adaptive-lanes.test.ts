@@ -36,14 +36,12 @@ async function measure(increaseOf: (limit: number) => number) {
   }
 }
 
-it('adding 1 / limit for each success gets few calls refused, and uses most of the capacity', {
-  tags: 'slow',
-}, async () => {
+it('adding 1 / limit for each success gets few calls refused, and uses most of the capacity', async () => {
   const { refused, used } = await measure((limit) => 1 / limit)
   expect(refused).toBeLessThan(0.025)
   expect(used).toBeGreaterThan(0.7)
 })
 
-it('adding a whole lane for each success overloads the service', { tags: 'slow' }, async () => {
+it('adding a whole lane for each success overloads the service', async () => {
   expect((await measure(() => 1)).refused).toBeGreaterThan(0.1)
 })

@@ -16,7 +16,6 @@ it.each([
   ],
 ])(
   'a merge of 50 idle %s makes no request of each for each place in a batch, and still claims in bulk',
-  { tags: 'slow' },
   (_, operators) =>
     marbles(async (helpers) => {
       const queues = await Promise.all(upTo(50).map(async () => (await numbers(helpers, 0)).queue))

@@ -215,7 +215,7 @@ describe('merge', () => {
       expect(letters.inspect().stats).toMatchObject({ ready: 3, claimed: 0 })
     }))
 
-  it('loses nothing of any queue when it is cancelled at any instant', { tags: 'slow' }, async () => {
+  it('loses nothing of any queue when it is cancelled at any instant', async () => {
     const others: TestQueue<string>[] = []
     await cancelSweep({
       arrivals: 'ab-c',
@@ -238,7 +238,7 @@ describe('merge', () => {
     const others = [1, 3, 5]
     const cases = [1, 2, 7].flatMap((own) => [[own, 'all at once'] as const, [own, 'one by one'] as const])
 
-    it.each(cases)('when it has weight %i and its messages arrive %s', { tags: 'slow' }, async (own, arrival) => {
+    it.each(cases)('when it has weight %i and its messages arrive %s', async (own, arrival) => {
       const waits: number[] = []
       /** How many others have begun: now, and when the next message was the first of its queue. */
       let [begun, begunBefore] = [0, 0]

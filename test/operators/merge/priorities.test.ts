@@ -121,16 +121,15 @@ describe('beside an urgent queue that is never empty', () => {
   }
   const ageing = { stepMs: 100 }
 
-  it('bulk starves without ageing', { tags: 'slow' }, () =>
-    marbles(async (helpers) => expect(await waitsOfBulk(helpers, [0], {})).toEqual([])),
-  )
+  it('bulk starves without ageing', () =>
+    marbles(async (helpers) => expect(await waitsOfBulk(helpers, [0], {})).toEqual([])))
 
   it.each([
     ['a backlog', [0, 0, 0, 0], {}],
     ['a backlog on a broker', [0, 0, 0, 0], { broker: {} }],
     ['a steady stream', [0, 40, 80, 120, 160], {}],
     ['a message after a long silence', [0, 1_500], {}],
-  ])('with ageing, %s waits for its five levels', { tags: 'slow' }, (_, arrivals, options) =>
+  ])('with ageing, %s waits for its five levels', (_, arrivals, options) =>
     marbles(async (helpers) => {
       const waits = await waitsOfBulk(helpers, arrivals, { ageing }, options)
       expect(waits).toHaveLength(arrivals.length)
@@ -139,12 +138,11 @@ describe('beside an urgent queue that is never empty', () => {
     }),
   )
 
-  it('the delay of a message does not count as waiting', { tags: 'slow' }, () =>
+  it('the delay of a message does not count as waiting', () =>
     marbles(async (helpers) => {
       const waits = await waitsOfBulk(helpers, [0, 0, 0], { ageing }, {}, 1_000)
       expect(waits.map((ms) => ms >= 500 && ms <= 570)).toEqual([true, true, true])
-    }),
-  )
+    }))
 })
 
 it('ageing serves old bulk before young urgent messages', () =>

@@ -53,13 +53,13 @@ describe('merge, when claims take time', () => {
     ['20 ms on the heavy queue alone', 32, claimsTake(20), {}],
     ['20 ms on the light queue alone', 32, {}, claimsTake(20)],
     ['3 ms on a broker', 32, { ...claimsTake(3), broker: {} }, { ...claimsTake(3), broker: {} }],
-  ])('keeps the weights 5 and 1 with claims of %s', { tags: 'slow' }, async (_name, lanes, heavy, light) => {
+  ])('keeps the weights 5 and 1 with claims of %s', async (_name, lanes, heavy, light) => {
     const { share } = await playTwo(lanes, [heavy, { weight: 5 }], [light])
     expect(Math.abs(share - 5 / 6)).toBeLessThan(0.03)
   })
 
   // Not 5 of 6: a lane goes to the other source when the two merges have kept it for different queues.
-  it('comes near the weight of a merge within a merge', { tags: 'slow' }, async () => {
+  it('comes near the weight of a merge within a merge', async () => {
     const { share } = await play(32, async (helpers) => {
       const source = async (payload: string) => (await fullQueue(helpers, payload, claimsTake(3))).source()
       const inner = merge([[await source('first')], [await source('first')]])
@@ -68,7 +68,7 @@ describe('merge, when claims take time', () => {
     expect(share).toBeGreaterThan(0.77)
   })
 
-  it('lets no lane wait for a slow store if no source has a weight', { tags: 'slow' }, async () => {
+  it('lets no lane wait for a slow store if no source has a weight', async () => {
     const beside = await playTwo(32, [claimsTake(20)], [{}])
     const quick = await playTwo(32, [{}], [{}])
     expect(beside.tookMs).toBeLessThan(1.15 * quick.tookMs)
@@ -77,13 +77,13 @@ describe('merge, when claims take time', () => {
   it.each([
     ['stops answering', { latencies: { claim: ['-r', '-r', '-r', '-'] } }],
     ['takes 400 ms from now on', claimsTake(1, 1, 1, 400)],
-  ])('waits once, for 250 ms, for a store that %s', { tags: 'slow' }, async (_name, slow) => {
+  ])('waits once, for 250 ms, for a store that %s', async (_name, slow) => {
     const beside = await playTwo(4, [slow, { weight: 5 }], [{}])
     const withoutWeights = await playTwo(4, [slow], [{}])
     expect(beside.tookMs).toBeLessThan(1.5 * withoutWeights.tookMs + 250)
   })
 
-  it('lets no lane wait for a queue that has become empty', { tags: 'slow' }, async () => {
+  it('lets no lane wait for a queue that has become empty', async () => {
     const { tookMs } = await play(8, async (helpers) => {
       const short = helpers.testQueue('(abcdefghijklmnop)', undefined, claimsTake(3))
       return merge([[short.source(), { weight: 5 }], [(await fullQueue(helpers, 'second', {})).source()]])

@@ -134,10 +134,9 @@ describe('two handlers behind share', () => {
   )
 })
 
-it('cancelSweep passes bufferTime and then one handle', { tags: 'slow' }, () =>
+it('cancelSweep passes bufferTime and then one handle', () =>
   cancelSweep({
     arrivals: 'ab--c',
     frames: 12,
     scenario: (source) => pipe(source, rx.bufferTime(2), rx.concatMap(handle(() => wait(3)))),
-  }),
-)
+  }))

@@ -121,7 +121,7 @@ it.each([
   ['without perKey', {}, []],
   ['with perKey', { perKey: {} }, []],
   ['downstream of a stage', {}, [mapPayload((n) => n, { concurrency: 4 })]],
-])('%s, the repeats after a RetryAfter do not use up a quota', { tags: 'slow' }, (_, options, upstream) =>
+])('%s, the repeats after a RetryAfter do not use up a quota', (_, options, upstream) =>
   marbles(async (helpers) => {
     const [queue, save] = [await threeKeys(helpers, options), worker<number>(1)]
     const paid: number[] = []
@@ -208,7 +208,7 @@ describe('if by reads a mapped payload,', () => {
     return { kinds, isInOrder: `${byKey(save.done)}` === `${byKey(upTo(45))}` }
   }
 
-  it.each(CHANGE_PAYLOAD)('the process warns when %s breaks the order of a key', { tags: 'slow' }, (_, steps) =>
+  it.each(CHANGE_PAYLOAD)('the process warns when %s breaks the order of a key', (_, steps) =>
     marbles(async (helpers) => {
       expect(await outcomeOf(helpers, steps)).toEqual({ kinds: ['MILLRACE_ERROR:overtaken'], isInOrder: false })
     }),

@@ -12,7 +12,7 @@ describe.each([
 ])('a limit %s', (_, workers) => {
   const limited = (backend, options) => rateLimit({ name: 'api', ...(workers > 1 && { backend }), ...options })
 
-  it('lets a burst pass at once, and then keeps its pace', { tags: 'slow' }, () =>
+  it('lets a burst pass at once, and then keeps its pace', () =>
     onFleet(async (fleet) => {
       await fleet.fill(upTo(60))
       const daily = { limit: 1_000, perMs: 86_400_000, burst: 50 }
@@ -21,10 +21,9 @@ describe.each([
       expect(fleet.calls).toHaveLength(50)
       await wait(86_400)
       expect(fleet.calls).toHaveLength(51)
-    }),
-  )
+    }))
 
-  it('with bursts loses no time to a second limit, and keeps both windows', { tags: 'slow' }, () =>
+  it('with bursts loses no time to a second limit, and keeps both windows', () =>
     onFleet(async (fleet) => {
       const [calls, tokens] = [100, 40_000].map((limit) => ({ limit, perMs: 60_000, burst: limit }))
       await fleet.fill(upTo(600).map((n) => (n % 40 < 4 ? 3_000 : 100)))
@@ -38,8 +37,7 @@ describe.each([
       expect(peakOf(counted, 60_000)).toBeLessThanOrEqual(calls.limit)
       expect(peakOf(fleet.calls, 60_000)).toBeLessThanOrEqual(tokens.limit)
       expect(shareOf(counted, calls, 0, 300_000)).toBeGreaterThanOrEqual(0.9)
-    }),
-  )
+    }))
 
   it('warns of the long pause after a cost far above it', () =>
     onFleet(async (fleet) => {

@@ -172,7 +172,7 @@ describe('the store of a shared limit', () => {
     ['no cooldown', false, 0, {}],
     ['a cooldown of the whole limit', true, 5_000, {}],
     ['a cooldown of one key', false, 5_000, { by: () => 'a' }],
-  ])('with %s makes isCoolingDown of the handler %s', { tags: 'slow' }, (_, expected, cooldownMs, options) =>
+  ])('with %s makes isCoolingDown of the handler %s', (_, expected, cooldownMs, options) =>
     marbles(async (helpers) => {
       const book = async (send) => ({ ...(await send()), ...(cooldownMs && { cooldownMs, isGranted: false }) })
       const reports = await detailsWith(helpers, book, options)

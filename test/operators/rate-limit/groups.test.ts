@@ -41,14 +41,13 @@ it.each([
   }),
 )
 
-it('a worker with one lane gets its share beside the groups of another', { tags: 'slow' }, () =>
+it('a worker with one lane gets its share beside the groups of another', () =>
   onFleet(async (fleet) => {
     await start(fleet, 1)
     const [narrow] = await start(fleet, 1, { concurrency: 1 })
     await wait(4_000)
     expect(fleet.callsOf(narrow).length / fleet.calls.length).toBeGreaterThan(0.4)
-  }),
-)
+  }))
 
 it.each([
   ['no burst', { rate: { ...RATE, burst: 1 } }],
@@ -62,7 +61,7 @@ it.each([
   }),
 )
 
-it('the groups of a frozen and of a stopped worker do not hold up the third', { tags: 'slow' }, () =>
+it('the groups of a frozen and of a stopped worker do not hold up the third', () =>
   onFleet(async (fleet) => {
     const [frozen, stopped] = await start(fleet, 3)
     await wait(1_000)
@@ -73,15 +72,13 @@ it('the groups of a frozen and of a stopped worker do not hold up the third', { 
     frozen.thaw()
     await wait(1_000)
     expect(peakOf(fleet.calls, 1_000)).toBe(50)
-  }),
-)
+  }))
 
-it('only the group that has its permit goes on after the cooldown of another worker', { tags: 'slow' }, () =>
+it('only the group that has its permit goes on after the cooldown of another worker', () =>
   onFleet(async (fleet) => {
     await start(fleet, 3)
     await wait(1_500)
     await onDriver(fleet.store, '@limit/api', (driver) => driver.book('', { cooldownMs: 5_000 }))
     await wait(4_900)
     expect(fleet.calls.at(-1).at).toBeLessThan(1_600)
-  }),
-)
+  }))

@@ -15,7 +15,7 @@ describe.each([
   const limited = (backend, more = {}) =>
     rateLimit({ ...RATE, by: ({ payload }) => payload, ...(workers > 1 && { name: 'api', backend }), ...more })
 
-  it('gives each key the whole limit on one lane, behind the backlog of another key', { tags: 'slow' }, () =>
+  it('gives each key the whole limit on one lane, behind the backlog of another key', () =>
     onFleet(async (fleet) => {
       const queue = await fleet.fill([...many(100, 'big'), ...many(30, 'a', 'b')])
       fleet.start(workers, (backend) => [limited(backend), mergeMap(({ payload }) => fleet.call(1, payload), 1)])
@@ -27,8 +27,7 @@ describe.each([
       await fleet.stop()
       expect([fleet.now, fleet.warnings]).toEqual([5_000, []])
       expect(await queue.stats()).toMatchObject({ claimed: 0, ready: 160 - fleet.calls.length })
-    }),
-  )
+    }))
 
   it('pauses only the split of a key with a backlog', () =>
     onFleet(async (fleet) => {
@@ -53,24 +52,21 @@ describe.each([
     ['a message', 30, 1, {}],
     ['a message of a queue with the same keys', 30, 1, { perKey: {} }],
     ['a part', 1, 2, {}],
-  ])(
-    'blocks only its key after the RetryAfter of %s, and repeats only that call',
-    { tags: 'slow' },
-    (_, count, lanes, settings) =>
-      onFleet(async (fleet) => {
-        await fleet.fill(many(count, 'bad', 'good'), settings)
-        const call = ({ payload }): void => {
-          fleet.call(1, payload)
-          if (payload === 'bad' && fleet.callsOf('bad').length === 3) throw new RetryAfter(5_000)
-        }
-        const split = count === 1 ? [flatMapPayload((key) => many(30, key), { concurrency: 2 })] : []
-        fleet.start(workers, (backend) => [...split, limited(backend), mergeMap(call, lanes)])
-        await wait(5_000)
-        expect(fleet.callsOf('bad')).toHaveLength(3)
-        expect(shareOf(fleet.callsOf('good'), RATE, 0, 5_000)).toBeGreaterThan(0.9)
-        await wait(10_000)
-        expect([fleet.calls.length, fleet.failures]).toEqual([61, []])
-      }),
+  ])('blocks only its key after the RetryAfter of %s, and repeats only that call', (_, count, lanes, settings) =>
+    onFleet(async (fleet) => {
+      await fleet.fill(many(count, 'bad', 'good'), settings)
+      const call = ({ payload }): void => {
+        fleet.call(1, payload)
+        if (payload === 'bad' && fleet.callsOf('bad').length === 3) throw new RetryAfter(5_000)
+      }
+      const split = count === 1 ? [flatMapPayload((key) => many(30, key), { concurrency: 2 })] : []
+      fleet.start(workers, (backend) => [...split, limited(backend), mergeMap(call, lanes)])
+      await wait(5_000)
+      expect(fleet.callsOf('bad')).toHaveLength(3)
+      expect(shareOf(fleet.callsOf('good'), RATE, 0, 5_000)).toBeGreaterThan(0.9)
+      await wait(10_000)
+      expect([fleet.calls.length, fleet.failures]).toEqual([61, []])
+    }),
   )
 
   it('keeps the order of an upstream oneAtATime through a RetryAfter', () =>
@@ -141,12 +137,11 @@ describe.each([
     }))
 })
 
-it('remembers a busy key while it forgets idle ones', { tags: 'slow' }, () =>
+it('remembers a busy key while it forgets idle ones', () =>
   onFleet(async (fleet) => {
     await fleet.fill(['busy', ...upTo(1_100), 'busy'])
     const limit = rateLimit({ limit: 1, perMs: 1_000, by: ({ payload }) => payload })
     fleet.start(1, () => [limit, mergeMap(({ payload }) => fleet.call(1, payload), 50)])
     await wait(1_500)
     expect(fleet.callsOf('busy').map(({ at }) => at)).toEqual([0, 1_000])
-  }),
-)
+  }))

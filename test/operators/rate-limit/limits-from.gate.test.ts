@@ -27,7 +27,7 @@ describe.each([
       mergeMap(call, 4),
     ])
 
-  it('gives two plans 100 and 2 calls a second, and swaps them within 10 s', { tags: 'slow' }, () =>
+  it('gives two plans 100 and 2 calls a second, and swaps them within 10 s', () =>
     onFleet(async (fleet) => {
       const queue = await fleet.fill(many(1_200, 'a', 'b'), { perKey: { concurrency: 20 } })
       await queue.setKeyLimits('a', plan(100))
@@ -46,8 +46,7 @@ describe.each([
         expect(peakOf(callsOf(free), 1_000)).toBe(2)
       }
       expect(fleet.warnings).toEqual([])
-    }),
-  )
+    }))
 
   it('keeps a lower limit from the first call on, also below the burst', () =>
     onFleet(async (fleet) => {
@@ -99,7 +98,7 @@ describe.each([
     ['hangs', never, 'no answer within 1000 ms'],
     ['gives a bad number', () => plan('9'), 'limits.rateLimits.api must be a whole number'],
     ['gives a bare number', () => 9, 'limits must be an object'],
-  ])('goes on with the last limit, or the usual one, if its source %s', { tags: 'slow' }, (_, fail, text) =>
+  ])('goes on with the last limit, or the usual one, if its source %s', (_, fail, text) =>
     onFleet(async (fleet) => {
       await fleet.fill(many(60, 'known', 'new'))
       start(fleet, { keyLimits: (key) => (key === 'known' && fleet.now < 4_000 ? plan(4) : fail()) })
@@ -167,14 +166,13 @@ describe.each([
       expect(fleet.calls).toMatchObject([{ key: 'y' }])
     }))
 
-  it('lets no late answer replace a newer one', { tags: 'slow' }, () =>
+  it('lets no late answer replace a newer one', () =>
     onFleet(async (fleet) => {
       await fleet.fill(many(40, 'a'))
       start(fleet, { keyLimits: () => (fleet.now < 4_000 ? wait(7_000).then(() => plan(100)) : undefined) })
       await wait(9_000)
       expect(peakOf(fleet.calls, 1_000)).toBe(2)
-    }),
-  )
+    }))
 })
 
 it.each([

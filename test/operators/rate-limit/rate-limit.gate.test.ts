@@ -65,7 +65,7 @@ describe('the pace', () => {
     ['a round trip takes ten gaps', 200, { latencies: { claim: { request: 25, reply: 25 } } }],
     ['a gap is shorter than a timer', 4_000, {}],
     ['the source is a broker', 200, { broker: {} }],
-  ])('reaches the limit when %s', { tags: 'slow' }, (_, limit, options) =>
+  ])('reaches the limit when %s', (_, limit, options) =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 400, options)
       const api = meter()
@@ -126,14 +126,13 @@ describe('the pace', () => {
       expect(narrow.acked).toBeGreaterThanOrEqual(10)
     }))
 
-  it('leaves the lanes behind a merge to the other sources', { tags: 'slow' }, () =>
+  it('leaves the lanes behind a merge to the other sources', () =>
     marbles(async (helpers) => {
       const [slow, quick] = [await numbers(helpers, 20), await numbers(helpers, 200)]
       const both = merge([pipe(slow.queue.source(), perSecond(10)), quick.queue.source()])
       await run(pipe(both, mergeMap(worker(10), 4)), { signal: stopAt(590) })
       expect([slow.seen.acks.length, quick.seen.acks.length]).toEqual([6, 200])
-    }),
-  )
+    }))
 
   it('holds only in its branch, and only for the next step', () =>
     marbles(async (helpers) => {
@@ -171,7 +170,7 @@ describe('no window has more than the limit', () => {
     ['a stage', (work) => [mapPayload(work, { concurrency: 2, prefetch: 50 }), mergeMap(worker(0), 1)]],
     ['a second limit', (work) => [perSecond(1_000), mergeMap(work, 2, { prefetch: 50 })]],
     ['batches', (work) => [batch({ size: 5, withinMs: 600 }), mergeMap(work, 2, { prefetch: 10 })]],
-  ])('after a jam before %s', { tags: 'slow' }, (_, stepsOf) =>
+  ])('after a jam before %s', (_, stepsOf) =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 60)
       const api = meter(sizeOf)

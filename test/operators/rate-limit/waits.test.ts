@@ -122,7 +122,7 @@ it.each([Number.POSITIVE_INFINITY, '1'])('a cost of %s fails its delivery', (cos
   }),
 )
 
-it('a limit forgets its idle keys when it has a thousand', { tags: 'slow' }, () =>
+it('a limit forgets its idle keys when it has a thousand', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 1)
     const limit = byKey({ perMs: 1, by: ({ payload }) => `tenant ${payload}` })
@@ -138,8 +138,7 @@ it('a limit forgets its idle keys when it has a thousand', { tags: 'slow' }, () 
         ),
       ),
     ).toBeLessThan(30)
-  }),
-)
+  }))
 
 it('calls that begin within a thousandth of the window all count', () =>
   marbles(async (helpers) => {

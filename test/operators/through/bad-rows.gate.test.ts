@@ -132,7 +132,6 @@ it.each([
 
 it.each([0, 100])(
   'a stop at any instant loses no row, and sets no good row aside, with a drainMs of %d',
-  { tags: 'slow' },
   async (drainMs) => {
     for (let stopMs = 15; stopMs < 70; stopMs += 1)
       await marbles(async (helpers) => {

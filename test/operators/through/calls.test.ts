@@ -64,7 +64,7 @@ it('an early return releases the held deliveries before the handlers have ended'
     expect(await claimed).toEqual([1])
   }))
 
-it('the input ends at exactly 1,000 held deliveries', { tags: 'slow' }, () =>
+it('the input ends at exactly 1,000 held deliveries', () =>
   marbles(async (helpers) => {
     const [{ queue }, sizes] = [await numbers(helpers, 1_001), []]
     const gather = through(async function* (rows) {
@@ -79,8 +79,7 @@ it('the input ends at exactly 1,000 held deliveries', { tags: 'slow' }, () =>
       ),
     )
     expect(sizes).toEqual([1_000, 1])
-  }),
-)
+  }))
 
 it.each([
   ['yielded', (row) => [row]],

@@ -127,7 +127,7 @@ describe('a generator that keeps deliveries', () => {
     }),
   )
 
-  it('holds 1,000 at most, and fails those that it drops', { tags: 'slow' }, () =>
+  it('holds 1,000 at most, and fails those that it drops', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 1_010, { maxDeliveries: 1 })
       const errors = new Set<string>()
@@ -139,8 +139,7 @@ describe('a generator that keeps deliveries', () => {
       })
       expect([deadLettered, [...errors]]).toEqual([1_010, ['UnsettledError']])
       expect(seen.mostClaims).toBeLessThan(1_005)
-    }),
-  )
+    }))
 })
 
 describe('a generator that throws', () => {
@@ -265,7 +264,7 @@ it.each<[string, Operator<Row, Row>]>([
   ['keeps deliveries', swapPairs],
   ['throws at an abort', after(({ signal }) => wait(2).then(() => signal.throwIfAborted()))],
   ['returns early', firstTwo],
-])('a generator that %s loses nothing at any instant of a stop', { tags: 'slow' }, (_, operator) =>
+])('a generator that %s loses nothing at any instant of a stop', (_, operator) =>
   cancelSweep<number>({
     arrivals: 'ab-c',
     frames: 6,

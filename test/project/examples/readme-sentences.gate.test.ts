@@ -120,12 +120,11 @@ describe('an order becomes a dead letter', () => {
       expect([(await orders.stats()).dead, await refused.take()]).toEqual([0, 'lava'])
     }))
 
-  it('only after a day, if it hangs on a quiet queue', { tags: 'slow' }, () =>
+  it('only after a day, if it hangs on a quiet queue', () =>
     withOrder(async (orders) => {
       await orders.configure({ maxDeliveries: 3 })
       const began = now()
       const { deadLettered } = await work(orders, retryLater({ baseMs: 100 }), mergeMap(hang, { timeoutMs: 1_000 }))
       expect([deadLettered, Math.round((now() - began) / DAY_MS)]).toEqual([1, 1])
-    }),
-  )
+    }))
 })

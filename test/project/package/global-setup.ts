@@ -5,17 +5,17 @@
  *   pack.ts                 packs the tarball
  *   run.ts                  runs a program
  *   project.ts              a stranger's project
- *   tarball.system.test.ts  the install from the tarball, on each Node
- *   readme.system.test.ts   the commands of the README and of the guide, on each Node
- *   types.system.test.ts    the published types, under each setting of the compiler
- *   editor.system.test.ts   what an editor shows of the published types
- *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
- *   joined.system.test.ts   what a program loads of the joined files, and its stacks
- *   rxjs.system.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
- *   upgrade.system.test.ts  the code for old formats loads only for an old store
- *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
+ *   tarball.long.test.ts  the install from the tarball, on each Node
+ *   readme.long.test.ts   the commands of the README and of the guide, on each Node
+ *   types.long.test.ts    the published types, under each setting of the compiler
+ *   editor.long.test.ts   what an editor shows of the published types
+ *   bundle.long.test.ts   worker.mjs: as it is, bundled and traced
+ *   joined.long.test.ts   what a program loads of the joined files, and its stacks
+ *   rxjs.long.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
+ *   upgrade.long.test.ts  the code for old formats loads only for an old store
+ *   node-sqlite.long.test.ts  the quick tests of SQLite, on Node 24
  *   signals/                signals beside Fastify and Nest, and under npm and node --watch
- *   orms/outage.system.test.ts  Prisma and Sequelize, while their PostgreSQL stops
+ *   orms/outage.long.test.ts  Prisma and Sequelize, while their PostgreSQL stops
  *
  * Only `npm run test:release` runs these:
  *
@@ -26,7 +26,7 @@
  *   orms/orms.release.test.ts  the manual's transactions, in the real ORMs
  */
 
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
@@ -49,7 +49,7 @@ declare module 'vitest' {
 
 const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', 'webpack@5', TRACE_SDK]
 
-export async function setup(project: TestProject): Promise<() => void> {
+export async function setup(project: TestProject): Promise<void> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
   const [bare, full] = [emptyProject(folder, 'bare'), emptyProject(folder, 'full')]
   const node24 = installNode(24, folder)
@@ -63,7 +63,6 @@ export async function setup(project: TestProject): Promise<() => void> {
   project.provide('projects', folder)
   const own = Number.parseInt(process.versions.node, 10)
   project.provide('nodes', { 22: node22, 24: await node24, [own]: process.execPath })
-  return () => rmSync(folder, { recursive: true, force: true })
 }
 
 function emptyProject(parent: string, name: string): string {

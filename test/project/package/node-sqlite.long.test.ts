@@ -6,8 +6,7 @@ const TESTS = ['test/sources/conformance/sqlite', 'test/sources/sqlite']
 
 // The checkout's better-sqlite3 is built for another Node, so it does not load.
 it('the quick tests of SQLite pass on Node 24', async () => {
-  const projects = ['--project=quick', '--project=slow', '--project=thorough']
-  const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...projects, '--maxWorkers=1', '--reporter=verbose']
+  const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--project=short', '--maxWorkers=1', '--reporter=verbose']
   const output = await run(ROOT, ['node', ...vitest, ...TESTS], { node: inject('nodes')[24], env: { NO_COLOR: '1' } })
   expect(output).toMatch(/✓ .* sqlite \(node:sqlite\)/)
 })

@@ -19,22 +19,22 @@ import { faultsIn, pairsOf } from './check.js'
 import { NESTED, OF_RXJS } from './operators.js'
 import { enders, type Plan, planOf, upstreamNames } from './plan.js'
 
-const SLOW = { tags: 'slow', timeout: scaled(60_000) }
+const SCALED = { timeout: scaled(60_000) }
 
-it('a drawn chain keeps each rule', SLOW, async () => {
+it('a drawn chain keeps each rule', SCALED, async () => {
   expect(await faultsIn(upTo(scaled(400)).map((index) => planOf(index + 1)))).toEqual([])
 })
 
-it('each operator keeps each rule after take, takeWhile or takeUntil', SLOW, async () => {
+it('each operator keeps each rule after take, takeWhile or takeUntil', SCALED, async () => {
   expect(await faultsIn(pairsOf(enders, upstreamNames, 2))).toEqual([])
 })
 
-it('each operator keeps each rule with a map and a slow loop downstream of the handler', SLOW, async () => {
+it('each operator keeps each rule with a map and a slow loop downstream of the handler', SCALED, async () => {
   const slowLoop = { handler: 'mergeMap', sink: 'forEach', lanes: 1, messages: 12, readMs: 1_000 } as const
   expect(await faultsIn(pairsOf(upstreamNames, ['map'], 1).map((plan) => ({ ...plan, ...slowLoop })))).toEqual([])
 })
 
-it('each step in a group or a window keeps each rule', SLOW, async () => {
+it('each step in a group or a window keeps each rule', SCALED, async () => {
   const readers = [
     { handler: 'none', sink: 'loop' },
     { handler: 'mergeMap', sink: 'run' },

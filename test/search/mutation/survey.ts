@@ -1,14 +1,14 @@
 /** Runs each test once without a mutant, to learn its cost and the mutants that it reaches. */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { testsOnServers } from '../../support/missing-servers.js'
+import { needsServer } from '../../support/missing-servers.js'
 import type { Mutant } from './mutants.js'
 import type { Passed } from './runner.js'
 import type { Worker } from './worker.js'
 
-/** The quick tests that are about pipelines. The others would only make each survivor slower. */
+/** The tests of the gate that are about pipelines. The others would only make each survivor slower. */
 const TESTS =
-  /^test\/(operators|sinks|engine|features(?!\/service-outages\/workflows)|marbles|broker|otel|queue|project\/house\/operators|sinks\/parts\.thorough|features\/service-outages\/waiting\.thorough|engine\/rxjs\/results-cut\.thorough|engine\/adaptive\/troubles\.thorough|project\/releases\/programs|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*\.test\.ts$/
+  /^test\/(operators|sinks|engine|features(?!\/service-outages\/workflows)|marbles|broker|otel|queue|project\/house\/operators|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*(\.gate)?\.test\.ts$/
 const CACHE = '.cache/mutation'
 
 export interface Test extends Passed {
@@ -23,12 +23,11 @@ export function filesIn(folder: string): string[] {
 /** Returns the tests that reach each mutant, by its id. Reuses the survey of a test file until it, a helper or `src` changes. */
 export async function survey(worker: Worker, mutants: readonly Mutant[]): Promise<Test[][]> {
   const files = [...filesIn('src'), ...filesIn('test')]
-  const onServers = testsOnServers()
   const shared = createHash('sha256').update(JSON.stringify(mutants))
   for (const file of files) if (!/\.test\.ts$|^test\/search\/mutation/.test(file)) shared.update(readFileSync(file))
   const reaching = mutants.map((): Test[] => [])
   mkdirSync(CACHE, { recursive: true })
-  for (const file of files.filter((file) => TESTS.test(file) && !onServers.includes(file))) {
+  for (const file of files.filter((file) => TESTS.test(file) && !needsServer(file))) {
     const path = `${CACHE}/${shared.copy().update(file).update(readFileSync(file)).digest('hex')}.json`
     if (!existsSync(path)) writeFileSync(path, JSON.stringify(await surveyFile(worker, file)))
     for (const test of JSON.parse(readFileSync(path, 'utf8')) as Test[])

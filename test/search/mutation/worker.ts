@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { createVitest, type Vitest } from 'vitest/node'
-import config from '../../../vitest.config.js'
+import configOf from '../../../vitest.config.js'
 import { compiledSources } from '../../support/compiled-sources.js'
 import { HANG_MS } from '../../support/real-time.js'
 import { requiredSources } from '../../support/required-sources.js'
@@ -28,6 +28,7 @@ export class Worker {
 
   /** `texts` has the instrumented sources, by their paths. */
   constructor(texts: ReadonlyMap<string, string>) {
+    const config = configOf({ command: 'serve', mode: 'test' })
     const { projects: _, env, ...shared } = config.test ?? {}
     const test = {
       ...shared,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { search } from './simulator.js'
 
-/** `simulator.thorough.test.ts` plays the seeds before this one. */
+/** `simulator.long.test.ts` plays the seeds before this one. */
 const FROM = 301
 
 it.each(['queues', 'programs', 'pipelines', 'isolation'] as const)('ten seeds for %s break no rule', async (family) => {

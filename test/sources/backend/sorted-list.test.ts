@@ -47,7 +47,7 @@ const STEPS = {
 }
 
 describe('SortedList', () => {
-  it('stays sorted, whatever is inserted and removed', { tags: 'slow' }, () => {
+  it('stays sorted, whatever is inserted and removed', () => {
     const step = fc.tuple(fc.constantFrom(...KINDS), fc.nat(40), fc.nat())
     fc.assert(
       fc.property(fc.array(step, { maxLength: 100 }), fc.constantFrom(1, 300), (steps, repeat) => {

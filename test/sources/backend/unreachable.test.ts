@@ -79,7 +79,6 @@ it.each<[string, () => Backend, typeof BackendError | typeof BackendUnavailableE
   ],
 ])(
   'calls and hints of a backend that cannot be reached name the cause, and no password: %s',
-  { tags: 'slow' },
   async (_, open, type, message) => {
     const backend = open()
     onTestFinished(() => backend.close())

@@ -1,4 +1,4 @@
-/** The wall clock of a worker is set back. `corrected-clock.system.test.ts` has the delays and the shared limits. */
+/** The wall clock of a worker is set back. `corrected-clock.long.test.ts` has the delays and the shared limits. */
 import { expect, it } from 'vitest'
 import { DriverClient } from '../../support/driver-client.js'
 import { ignoreStalls } from '../../support/steady-clock.js'

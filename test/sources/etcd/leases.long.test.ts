@@ -1,4 +1,4 @@
-/** Leases that last through long work, and races with their grant. `leases.test.ts` has the quick cases. */
+/** Leases that last through long work, and races with their grant. `leases.gate.test.ts` has the quick cases. */
 import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'

@@ -57,7 +57,7 @@ describe('a script that is put together', () => {
     )
   })
 
-  it('fails for a misspelt constant beside the files of the backend', { tags: 'slow' }, () => {
+  it('fails for a misspelt constant beside the files of the backend', () => {
     const main = { name: 'main.lua', text: 'return ownQueue[READY_KEY], ownQueue[REDY_KEY]' }
     expect(() => scriptWith(main)).toThrow('main.lua:1: REDY_KEY is not a constant')
   })

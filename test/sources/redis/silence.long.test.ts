@@ -1,4 +1,4 @@
-/** A process that is busy, and outages that are long. `connection/timing.test.ts` has the limits of silence. */
+/** A process that is busy, and outages that are long. `connection/timing.gate.test.ts` has the limits of silence. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { block } from '../../support/real-time.js'

@@ -23,7 +23,7 @@ it('a claim writes few counters, and does not read the oldest outcome again in t
   )
 })
 
-it('a claim does not read the backlog of a key again for each expired message', { tags: 'slow' }, async () => {
+it('a claim does not read the backlog of a key again for each expired message', async () => {
   const client = new Client(backendOn(freshPath()))
   await client.driver.configure({ perKey: { concurrency: null, whenFailed: 'wait' } })
   await client.enqueue(...Array.from({ length: 1_100 }, (_, index) => ({ id: `m${index}`, key: 'a', ttlMs: 1 })))

@@ -17,7 +17,7 @@ describe('a second queue object on a live queue', () => {
     expect(await theirs?.ack()).toBe('settled')
   })
 
-  it('does not end a longer lease of the first, even if its own leases are short', { tags: 'slow' }, async () => {
+  it('does not end a longer lease of the first, even if its own leases are short', async () => {
     const path = freshPath()
     const first = queueOn(backendOn(path), { leaseMs: 60_000 })
     await first.enqueue('a')

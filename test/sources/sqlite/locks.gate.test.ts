@@ -88,7 +88,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expectWhole(connect(path))
   })
 
-  it('makes reads reject too, even without other requests', { tags: 'slow' }, async () => {
+  it('makes reads reject too, even without other requests', async () => {
     const path = freshPath()
     const client = clientOn(path, { busyTimeoutMs: 10 })
     await client.stats()
@@ -123,7 +123,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await client.stats()).toMatchObject({ ready: 0, claimed: 1 })
   })
 
-  it('makes a receive with a timeout reject, and never reports an empty queue', { tags: 'slow' }, async () => {
+  it('makes a receive with a timeout reject, and never reports an empty queue', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
     await queue.enqueue('a')
@@ -134,7 +134,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect((await queue.tryReceive())?.attempt).toBe(1)
   })
 
-  it('does not delay the timeout or the abort of a receive', { tags: 'slow' }, async () => {
+  it('does not delay the timeout or the abort of a receive', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 3_600_000 }))
     await queue.enqueue('a')
@@ -154,7 +154,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect([delivery?.attempt, delivery?.deliveryCount]).toEqual([1, 1])
   })
 
-  it('lets a source report that it is down and up again, and then deliver', { tags: 'slow' }, async () => {
+  it('lets a source report that it is down and up again, and then deliver', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
     await queue.enqueue('a')
@@ -174,7 +174,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await source.stop()).toMatchObject({ abandoned: 0 })
   })
 
-  it('lets a close settle', { tags: 'slow' }, async () => {
+  it('lets a close settle', async () => {
     const path = freshPath()
     const backend = faultyBackend(backendOn(path, { busyTimeoutMs: 30 }))
     const queue = queueOn(backend)
@@ -190,7 +190,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await queueOn(backendOn(path)).stats()).toMatchObject({ ready: 1, claimed: 0 })
   })
 
-  it('lets the first use of a file create it later', { tags: 'slow' }, async () => {
+  it('lets the first use of a file create it later', async () => {
     const path = freshPath()
     const other = connect(path)
     other.exec('BEGIN EXCLUSIVE')

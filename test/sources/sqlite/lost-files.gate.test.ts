@@ -49,7 +49,7 @@ async function opened(database: string | BetterSqlite.Database) {
 }
 
 describe.skipIf(process.platform === 'win32')('after a copy of the open files with fs', () => {
-  it('refuses the next enqueue, names the remedy, and stores the one after it', { tags: 'slow' }, async () => {
+  it('refuses the next enqueue, names the remedy, and stores the one after it', async () => {
     const path = freshPath()
     const { queue, warnings } = await opened(path)
     loseLog(path)
@@ -59,7 +59,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expect(warnings).toEqual(['MILLRACE_SQLITE_FILE_LOST'])
   })
 
-  it('a worker goes on, although the loss hits its claim', { tags: 'slow' }, async () => {
+  it('a worker goes on, although the loss hits its claim', async () => {
     const path = freshPath()
     const { queue } = await opened(path)
     await queue.enqueue('', { id: 'second' })
@@ -71,7 +71,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expect(handled).toEqual(['before', 'second'])
   })
 
-  it('keeps the commits of a process that went on with a new log, and was killed', { tags: 'slow' }, async () => {
+  it('keeps the commits of a process that went on with a new log, and was killed', async () => {
     const path = freshPath()
     const { queue } = await opened(path)
     loseLog(path)
@@ -82,9 +82,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
     expectWhole(connect(path))
   })
 
-  it('refuses all writes until the caller has closed its own connection, which has the old log too', {
-    tags: 'slow',
-  }, async () => {
+  it('refuses all writes until the caller has closed its own connection, which has the old log too', async () => {
     const path = freshPath()
     const own = connect(path)
     const { queue } = await opened(own)
@@ -101,7 +99,7 @@ describe.skipIf(process.platform === 'win32')('after a copy of the open files wi
 })
 
 describe.skipIf(process.platform === 'win32')('a file that is changed by hand', () => {
-  it.each(['-wal', '-shm'])('loses no confirmed message with its %s', { tags: 'slow' }, async (suffix) => {
+  it.each(['-wal', '-shm'])('loses no confirmed message with its %s', async (suffix) => {
     const path = freshPath()
     const { queue } = await opened(path)
     rmSync(path + suffix)
@@ -110,7 +108,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     expect(survivors(path)).toBe('after,before')
   })
 
-  it('is watched beside the target of a symbolic link', { tags: 'slow' }, async () => {
+  it('is watched beside the target of a symbolic link', async () => {
     const [path, link] = [freshPath(), freshPath()]
     symlinkSync(path, link)
     const { queue } = await opened(link)
@@ -118,7 +116,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     await expect(queue.enqueue('')).rejects.toThrow('the log of')
   })
 
-  it('takes all confirmed messages along when it is renamed', { tags: 'slow' }, async () => {
+  it('takes all confirmed messages along when it is renamed', async () => {
     const [path, moved] = [freshPath(), freshPath()]
     const { queue } = await opened(path)
     renameSync(path, moved)
@@ -126,7 +124,7 @@ describe.skipIf(process.platform === 'win32')('a file that is changed by hand', 
     expect(survivors(moved)).toBe('before')
   })
 
-  it('does not get the old log when a backup is moved over it', { tags: 'slow' }, async () => {
+  it('does not get the old log when a backup is moved over it', async () => {
     const [path, backup] = [freshPath(), freshPath()]
     const client = clientOn(path)
     await client.enqueue('saved')

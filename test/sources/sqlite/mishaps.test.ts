@@ -147,7 +147,7 @@ it('a clock that is set forward a day and back ends no live claim', async () => 
   expect((await two.one()).attempt).toBe(2)
 })
 
-it('new ageing keeps an old message before a new one, whatever else is in the file', { tags: 'slow' }, async () => {
+it('new ageing keeps an old message before a new one, whatever else is in the file', async () => {
   const backend = backendOn(freshPath())
   await new Client(backend, 'other').enqueue(...Array.from({ length: 5_000 }, (_, index) => `${index}`))
   const client = new Client(backend)

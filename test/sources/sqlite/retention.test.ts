@@ -80,7 +80,7 @@ describe('outcomes', () => {
     expectWhole(connect(path))
   })
 
-  it('are deleted in small steps when the limit gets smaller', { tags: 'slow' }, async () => {
+  it('are deleted in small steps when the limit gets smaller', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await runThrough(client, 2_500)

@@ -32,7 +32,7 @@ describe('after the host has slept for eight hours', () => {
     return { queue, sleep }
   }
 
-  it('a waiting consumer gets a message with a delay of one', { tags: 'slow' }, async () => {
+  it('a waiting consumer gets a message with a delay of one', async () => {
     const { queue, sleep } = sleepy()
     await queue.enqueue('a', { delayMs: HOUR_MS })
     const received = queue.receive()
@@ -86,7 +86,7 @@ describe('a running worker', () => {
   }
 
   const PASSING = ['FULL', 'IOERR_WRITE', 'NOMEM', 'CANTOPEN', 'PROTOCOL', 'READONLY_RECOVERY', 'INTERRUPT', 'SCHEMA']
-  it.each(PASSING)('waits out SQLITE_%s', { tags: 'slow' }, async (code) => {
+  it.each(PASSING)('waits out SQLITE_%s', async (code) => {
     const { fault, ended, refused, handled } = await failingWorker(`SQLITE_${code}`)
     await Promise.race([refused, ended])
     delete fault.code
@@ -126,9 +126,7 @@ describe('the first use of a file', () => {
   })
 })
 
-it('a long reader lets the log grow, with a warning, and the log shrinks when the reader has ended', {
-  tags: 'slow',
-}, async () => {
+it('a long reader lets the log grow, with a warning, and the log shrinks when the reader has ended', async () => {
   const path = freshPath()
   const reader = connect(path)
   const { queue, warnings } = watched(reader)

@@ -134,9 +134,7 @@ describe('through another backend', () => {
     expect(hints).toEqual([[], [{ kind: 'ready' }], []])
   })
 
-  it('a wait ends when the lease of another consumer expires, even if that consumer came later', {
-    tags: 'slow',
-  }, async () => {
+  it('a wait ends when the lease of another consumer expires, even if that consumer came later', async () => {
     const { backend, elsewhere } = await pair()
     const waiter = queueOn(backend)
     const received = waiter.receive()

@@ -41,7 +41,7 @@ it('refuses noise with a typed error, or reads it', () => {
   )
 })
 
-it('shows no part of a password that is not escaped, and takes none for a server', { tags: 'slow' }, () => {
+it('shows no part of a password that is not escaped, and takes none for a server', () => {
   const url = fc
     .tuple(wrap, scheme, noise, noise)
     .map(([around, name, before, after]) => `${around}${name}://u:${before}${SECRET}${after}@h:7/0${around}`)
@@ -60,7 +60,7 @@ it('shows no part of a password that is not escaped, and takes none for a server
   )
 })
 
-it('reads back what was escaped', { tags: 'slow' }, () => {
+it('reads back what was escaped', () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 })
   const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6())
   fc.assert(

@@ -3,8 +3,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
-import { setLimits } from './key-limit-steps.system.js'
-import { outage } from './outage-steps.system.js'
+import { setLimits } from './key-limit-steps.real-time.js'
+import { outage } from './outage-steps.real-time.js'
 import {
   ackLast,
   end,
@@ -17,7 +17,7 @@ import {
   settleBy,
   step,
   withoutAbsent,
-} from './steps.system.js'
+} from './steps.real-time.js'
 
 const message = fc
   .record({ key: fc.constantFrom(undefined, 'k', 'k', 'l', 'm'), priority: maybe(1), delayMs: maybe(SHORT_MS) })

@@ -12,7 +12,7 @@ import {
   type SharedSettings,
 } from '../../../src/contract/driver.js'
 import { followUpId } from '../../../src/contract/names.js'
-import { IDS, type Player, TOPIC } from './player.system.js'
+import { IDS, type Player, TOPIC } from './player.real-time.js'
 
 export interface Step {
   readonly text: string

@@ -2,7 +2,7 @@
  * Urgent messages during a newsletter: for new keys, for keys that have had their turn, and for keys that wait for it.
  */
 import fc from 'fast-check'
-import { IDS } from './player.system.js'
+import { IDS } from './player.real-time.js'
 import {
   ackLast,
   cancel,
@@ -16,7 +16,7 @@ import {
   settleBy,
   step,
   withoutAbsent,
-} from './steps.system.js'
+} from './steps.real-time.js'
 
 const CUSTOMERS = [...'klmnopqrstuv']
 const BULK = 5

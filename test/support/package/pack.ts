@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ROOT, run } from './run.js'
 
-/** Vitest loads the modules of each global set-up anew, so the promise cannot be a variable of this module. */
-const shared = globalThis as { millraceTarball?: Promise<string> }
+let tarball: Promise<string> | undefined
 
 /**
  * Fulfils with the path of today's tarball, which a run packs only once.
@@ -12,8 +11,8 @@ const shared = globalThis as { millraceTarball?: Promise<string> }
  * `npm pack` deletes and rebuilds `dist`. So only global set-ups call this, and only the benches read the `dist` of the checkout.
  */
 export function packed(): Promise<string> {
-  shared.millraceTarball ??= pack()
-  return shared.millraceTarball
+  tarball ??= pack()
+  return tarball
 }
 
 async function pack(): Promise<string> {

@@ -112,22 +112,20 @@ function forEachScene(
   return fc.assert(property, { seed: 1, numRuns: scaled(300) })
 }
 
-it('marbles accepts the diagram that TestScheduler accepts', { tags: 'slow' }, () =>
+it('marbles accepts the diagram that TestScheduler accepts', () =>
   forEachScene(async (drawn, { diagram, error }) => {
     const test = write(drawn, diagram, error)
     const { actual, expected } = playInRxjs(test)
     expect(actual).toEqual(expected)
 
     await marbles(test)
-  }),
-)
+  }))
 
-it('marbles rejects that diagram after any one change', { tags: 'slow' }, () =>
+it('marbles rejects that diagram after any one change', () =>
   forEachScene(async (drawn, { diagram, marks, error }) => {
     for (const wrong of changesOf(marks, otherThan, drawn.extra).flatMap((changed) => diagramOf(changed) ?? []))
       await expectToDiffer(marbles(write(drawn, wrong, error)), wrong)
 
     for (const other of Object.keys(ERRORS).filter((name) => error && name !== error))
       await expectToDiffer(marbles(write(drawn, diagram, other)), other)
-  }),
-)
+  }))

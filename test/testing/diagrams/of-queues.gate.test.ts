@@ -76,7 +76,7 @@ function start(drawn: Scene, { testQueue, scheduler }: MarbleHelpers) {
 const forEachScene = (check: (drawn: Scene) => Promise<void>) =>
   fc.assert(fc.asyncProperty(scene, check), { seed: 1, numRuns: scaled(25) })
 
-it.each(ENDS)('marbles accepts the right diagram of %s, and shows any one change', { tags: 'slow' }, (end) =>
+it.each(ENDS)('marbles accepts the right diagram of %s, and shows any one change', (end) =>
   forEachScene(async (drawn) => {
     const claims = claimsIn(drawn).filter((claim) => claim.end === end)
     // A stop releases in the order of the claims.
@@ -100,7 +100,7 @@ it.each(ENDS)('marbles accepts the right diagram of %s, and shows any one change
   }),
 )
 
-it('marbles accepts the right diagrams of claims, and shows any one change', { tags: 'slow' }, () =>
+it('marbles accepts the right diagrams of claims, and shows any one change', () =>
   forEachScene(async (drawn) => {
     const claims = claimsIn(drawn).filter(({ id }) => id === 'a')
     const right = claims.map(({ from, to }) => `${from}ms ^ ${to - from - 1}ms !`)
@@ -119,5 +119,4 @@ it('marbles accepts the right diagrams of claims, and shows any one change', { t
       const message = await expectToDiffer(play(wrong), wrong)
       expect(message).toContain(`actual   [${claims.map(({ from, to }) => `${from}..${to}`).join('  ')}]`)
     }
-  }),
-)
+  }))

@@ -50,7 +50,7 @@ describe('a healthy run', () => {
     }),
   )
 
-  it.each([2, 6])('that times out after %i crashes runs its undos', { tags: 'slow' }, (kills) =>
+  it.each([2, 6])('that times out after %i crashes runs its undos', (kills) =>
     inVirtualTime(async (world) => {
       const order = await afterKills(world, kills, { timeoutMs: HOUR })
       await wait(HOUR)
@@ -59,7 +59,7 @@ describe('a healthy run', () => {
     }),
   )
 
-  it.each([2, 8])('runs its long closure beside fifteen others after %i crashes', { tags: 'slow' }, (kills) =>
+  it.each([2, 8])('runs its long closure beside fifteen others after %i crashes', (kills) =>
     inVirtualTime(async (world) => {
       const order = world.flow()
       const started = await Promise.all(range(16).map(() => order.start(null)))
@@ -76,27 +76,23 @@ describe('a healthy run', () => {
   )
 })
 
-it(
-  'a closure that keeps killing its worker blocks its run for ever longer, and a cancel runs the undos',
-  { tags: 'slow' },
-  () =>
-    inVirtualTime(async (world) => {
-      const order = world.flow()
-      let deaths = 0
-      const supervise = () => {
-        const worker = mortal(world, order, (run) => {
-          run.undo('refund', world.note('refund'))
-          return run.do('kill', () => [worker.kill(), deaths++, supervise()])
-        })
-      }
-      supervise()
-      await order.start(null, { id: 'r' })
-      await wait(200 * LEASE_MS)
-      expect([deaths, (await order.status('r'))?.blocked?.error]).toEqual([12, expect.stringContaining('step "kill"')])
-      await order.cancel('r')
-      expect([(await order.outcome('r')).state, world.log]).toEqual(['cancelled', ['refund']])
-    }),
-)
+it('a closure that keeps killing its worker blocks its run for ever longer, and a cancel runs the undos', () =>
+  inVirtualTime(async (world) => {
+    const order = world.flow()
+    let deaths = 0
+    const supervise = () => {
+      const worker = mortal(world, order, (run) => {
+        run.undo('refund', world.note('refund'))
+        return run.do('kill', () => [worker.kill(), deaths++, supervise()])
+      })
+    }
+    supervise()
+    await order.start(null, { id: 'r' })
+    await wait(200 * LEASE_MS)
+    expect([deaths, (await order.status('r'))?.blocked?.error]).toEqual([12, expect.stringContaining('step "kill"')])
+    await order.cancel('r')
+    expect([(await order.outcome('r')).state, world.log]).toEqual(['cancelled', ['refund']])
+  }))
 
 it('a closure with maxDeliveries fails when it has killed so many workers, and its run is undone', () =>
   inVirtualTime(async (world) => {

@@ -70,7 +70,7 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
   it.each([
     ['refuse', 'finished', [], []],
     ['keep', 'sent', [9_000], []],
-  ] as const)('under the rule %s gets the answer %s', { tags: 'slow' }, (rule, answer, paid, warnings) =>
+  ] as const)('under the rule %s gets the answer %s', (rule, answer, paid, warnings) =>
     inVirtualTime(async (world) => {
       const { bills, approve, end } = await billing(world, loop(rule))
       await untilStep(bills, 'book')
@@ -79,7 +79,7 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
     }),
   )
 
-  it('blocks a run without the rule, until a deploy has chosen one', { tags: 'slow' }, () =>
+  it('blocks a run without the rule, until a deploy has chosen one', () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book').then(approve)
@@ -90,19 +90,17 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
       })
       world.deploy(bills, loop('keep'))
       expect((await end()).paid).toEqual([9_000])
-    }),
-  )
+    }))
 
-  it('goes to the next wait if 0.15.0 has sent it', { tags: 'slow' }, () =>
+  it('goes to the next wait if 0.15.0 has sent it', () =>
     inVirtualTime(async (world) => {
       const { bills, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book')
       await storeApproval(world, bills.name)
       expect(await end()).toEqual({ paid: [9_000], warnings: [] })
-    }),
-  )
+    }))
 
-  it('is refused and reported if no worker has seen the timeout yet', { tags: 'slow' }, () =>
+  it('is refused and reported if no worker has seen the timeout yet', () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop('refuse'))
       await stop().then(() => wait(2_000))
@@ -111,28 +109,25 @@ describe.each(Object.entries(LOOPS))('a late approval in %s', (_, loop) => {
       await untilStep(bills, 'book')
       expect([await approve(), (await bills.status('r'))?.unusedValues]).toEqual(['finished', ['approval']])
       expect(await end()).toEqual({ paid: [], warnings: ['MILLRACE_VALUE_UNUSED'] })
-    }),
-  )
+    }))
 
-  it('is refused by the next wait if the first wait is older than the rule', { tags: 'slow' }, () =>
+  it('is refused by the next wait if the first wait is older than the rule', () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop(undefined))
       await untilStep(bills, 'book').then(approve)
       await wait(10).then(stop)
       world.deploy(bills, loop('refuse'))
       expect(await end()).toEqual({ paid: [], warnings: ['MILLRACE_VALUE_UNUSED'] })
-    }),
-  )
+    }))
 
-  it('does not keep the next wait from its own approval', { tags: 'slow' }, () =>
+  it('does not keep the next wait from its own approval', () =>
     inVirtualTime(async (world) => {
       const { bills, stop, approve, end } = await billing(world, loop('refuse'))
       await stop().then(() => wait(2_000).then(approve))
       world.deploy(bills, loop('refuse'))
       await wait(5_500)
       expect([await approve(), (await end()).paid]).toEqual(['sent', [9_000]])
-    }),
-  )
+    }))
 })
 
 describe("a wait with whenLate: 'refuse'", () => {

@@ -55,28 +55,24 @@ describe('a send', () => {
     expect(seen).toEqual({ result: [0, 'yes'], unused: [] })
   })
 
-  it.each(['remind', 'remind#2'])(
-    'during the step %s goes to the next wait, and only once',
-    { tags: 'slow' },
-    async (step) => {
-      const seen = await played(reminding, async (flow) => {
-        await untilStep(flow, step)
-        const send = (value: string) => flow.send('r', 'approval', value)
-        expect([await send('yes'), await send('no'), await wait(10).then(() => send('no'))]).toEqual([
-          'sent',
-          'duplicate',
-          'duplicate',
-        ])
-      })
-      expect(seen).toEqual({ result: 'yes', unused: [] })
-    },
-  )
+  it.each(['remind', 'remind#2'])('during the step %s goes to the next wait, and only once', async (step) => {
+    const seen = await played(reminding, async (flow) => {
+      await untilStep(flow, step)
+      const send = (value: string) => flow.send('r', 'approval', value)
+      expect([await send('yes'), await send('no'), await wait(10).then(() => send('no'))]).toEqual([
+        'sent',
+        'duplicate',
+        'duplicate',
+      ])
+    })
+    expect(seen).toEqual({ result: 'yes', unused: [] })
+  })
 
   it.each([
     ['approval', { result: 'yes', unused: [] }],
     ['approval#2', { result: 'yes', unused: [] }],
     ['approval#3', { result: 'declined', unused: ['approval'] }],
-  ])('after the timeout of %s, while no worker runs, leaves %j', { tags: 'slow' }, async (step, expected) => {
+  ])('after the timeout of %s, while no worker runs, leaves %j', async (step, expected) => {
     const seen = await played(reminding, async (flow, withoutWorker) => {
       await untilStep(flow, step)
       await withoutWorker(() => wait(2_000).then(() => flow.send('r', 'approval', 'yes')))

@@ -30,7 +30,6 @@ const secondsOf = (messages: readonly { slotAt: number }[]) => messages.map(({ s
 
 it.each(['before', 'after'] as const)(
   'sends each slot once when a process dies %s any call to the store',
-  { tags: 'slow' },
   async (when) => {
     const crashes = await sweep(async (backend, nth) => {
       const survivor = new World(backend, LEASE)

@@ -87,7 +87,7 @@ describe('at a change of the clock', () => {
     ['Australia/Lord_Howe', '2027-04-03T15:00Z'],
   ] as const
 
-  it.each(CHANGES)('a pattern for each 15 minutes keeps its pace in %s at %s', { tags: 'slow' }, (timeZone, change) =>
+  it.each(CHANGES)('a pattern for each 15 minutes keeps its pace in %s at %s', (timeZone, change) =>
     inVirtualTime(
       async (world) => {
         await world.schedules.set('report', world.queue, null, { cron: '*/15 * * * *', timeZone })
@@ -110,7 +110,7 @@ describe('at a change of the clock', () => {
     '0 0/2 * * *',
   ]
   const cases = CHANGES.flatMap((change) => PATTERNS.map((cron) => [cron, ...change] as const))
-  it.each(cases)('%s has the same slots from each instant, in %s at %s', { tags: 'slow' }, (cron, timeZone, change) => {
+  it.each(cases)('%s has the same slots from each instant, in %s at %s', (cron, timeZone, change) => {
     const changeAt = Date.parse(change)
     const timetable = new Timetable([{ timing: { cron, timeZone }, since: changeAt - 2 * DAY }])
     const slots = [timetable.next()]

@@ -32,7 +32,7 @@ describe('the words of a payload', () => {
       expect(symptomOf(new Error(text), payload)).toBeUndefined()
   })
 
-  it('hide no recorded outage', { tags: 'slow' }, () => {
+  it('hide no recorded outage', () => {
     const outages = CORPUS.filter(({ truth }) => truth !== 'bad')
     expect(outages.filter(({ error }) => symptomOf(error, WORDS) !== symptomOf(error)).map(titleOf)).toEqual([])
   })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { bundled } from '../../../support/bundled.js'
 import { Child } from '../../../support/child.js'
-import { expectOrdersToOutlast } from './orders.system.js'
+import { expectOrdersToOutlast } from './orders.real-time.js'
 import { HOUR, MINUTE } from './shop.js'
 
 const program = await bundled(new URL('children/backlog.ts', import.meta.url))

@@ -61,7 +61,7 @@ it('retry and resume shorten neither a sleep nor the delay after a failed attemp
     expect([service.calls, now()]).toEqual([2, MINUTE])
   }))
 
-it('resume wakes more runs than one call stores', { tags: 'slow' }, () =>
+it('resume wakes more runs than one call stores', () =>
   inVirtualTime(async (world) => {
     const service = new Service()
     const { flow } = serve(world, (run) => run.do('save', service.call))
@@ -71,5 +71,4 @@ it('resume wakes more runs than one call stores', { tags: 'slow' }, () =>
     expect(await flow.resume()).toEqual({ woken: 1_100 })
     await wait(500)
     expect(service.calls).toBe(2_200)
-  }),
-)
+  }))

@@ -8,7 +8,7 @@ it.each([
   ['two outages', 1, (minute: number) => minute % 130 < 10],
   ['two outages around one long wait', 120, (minute: number) => minute % 130 < 10],
   ['outages that add up to more than maxMs', 1, (minute: number) => minute % 50 < 18],
-])('a step that polls for three hours outlasts %s', { tags: 'slow' }, (_, pollMinutes, isDown) =>
+])('a step that polls for three hours outlasts %s', (_, pollMinutes, isDown) =>
   inVirtualTime(async (world) => {
     function poll() {
       if (isDown(now() / MINUTE)) throw refused()

@@ -9,7 +9,7 @@ const TIMEOUT_MS = 30_000
 describe.each([
   ['without limits', {}],
   ['with turns', { perKey: { concurrency: 1_000 } }],
-])('a workflow %s', { tags: 'slow' }, (_, limits) => {
+])('a workflow %s', (_, limits) => {
   it('begins an undo and a healthy run in the next free lane, while a step hangs', () =>
     inVirtualTime(async (world) => {
       async function order(run: Run, ships: boolean) {

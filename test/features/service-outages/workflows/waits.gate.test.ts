@@ -5,8 +5,6 @@ import { describe, expect, it } from 'vitest'
 import { aborted, all, DAY, inVirtualTime, range, wait } from '../../../support/workflow/world.js'
 import { HOUR, MINUTE, now, refused, Service, serve, serverError } from './shop.js'
 
-const SLOW = { tags: 'slow' }
-
 describe('under runWorker', () => {
   it.each([
     ['a refused connection', refused],
@@ -33,7 +31,7 @@ describe('under runWorker', () => {
     }),
   )
 
-  it('closures that hang, messages, maps and child runs all wait', SLOW, () =>
+  it('closures that hang, messages, maps and child runs all wait', () =>
     inVirtualTime(async (world) => {
       const service = new Service()
       const task = world.task<null, number>(undefined, { onWarning() {} })
@@ -51,8 +49,7 @@ describe('under runWorker', () => {
       await wait(10 * MINUTE)
       service.isDown = false
       expect(await flow.outcome('r')).toEqual({ state: 'done', result: [1, 1, [1, 1], [1, 1]] })
-    }),
-  )
+    }))
 
   it.each(['cancel', 'timeout'])('a %s ends the wait of a step on time, and the undo then waits', (how) =>
     inVirtualTime(async (world) => {
@@ -118,7 +115,7 @@ describe('under runWorker', () => {
   it.each([
     ['on a calm day', 0],
     ['after an outage for all', 2 * MINUTE],
-  ])('an order that alone gets a 500 is undone within minutes, %s', SLOW, (_, downMs) =>
+  ])('an order that alone gets a 500 is undone within minutes, %s', (_, downMs) =>
     inVirtualTime(async (world) => {
       const refunded: number[] = []
       const { flow } = serve(world, async (run, order: number) => {
@@ -131,7 +128,7 @@ describe('under runWorker', () => {
     }),
   )
 
-  it('a service that finishes its open calls before it goes down gets no order refunded', SLOW, () =>
+  it('a service that finishes its open calls before it goes down gets no order refunded', () =>
     inVirtualTime(async (world) => {
       const refunded: number[] = []
       const isDown = () => now() >= 750 && now() < 2 * MINUTE
@@ -143,10 +140,9 @@ describe('under runWorker', () => {
       await wait(3 * MINUTE)
       expect(refunded).toEqual([])
       expect(await all(flow.list({ state: 'done' }))).toHaveLength(12)
-    }),
-  )
+    }))
 
-  it('a service that goes down amid orders that start together fails no run', SLOW, () =>
+  it('a service that goes down amid orders that start together fails no run', () =>
     inVirtualTime(async (world) => {
       let calls = 0
       const save = () => (++calls > 5 && now() < MINUTE ? Promise.reject(serverError()) : wait(100).then(() => null))
@@ -154,18 +150,16 @@ describe('under runWorker', () => {
       for (const order of range(8)) await flow.start(order)
       await wait(2 * MINUTE)
       expect(await all(flow.list({ state: 'done' }))).toHaveLength(8)
-    }),
-  )
+    }))
 
-  it('a bad order among orders that start together is undone', SLOW, () =>
+  it('a bad order among orders that start together is undone', () =>
     inVirtualTime(async (world) => {
       const { flow } = serve(world, (run, order: number) =>
         run.do('save', () => (order === 0 ? Promise.reject(serverError()) : wait(100).then(() => null))),
       )
       for (const order of range(8)) await flow.start(order, { id: `order ${order}` })
       expect(await flow.outcome('order 0', { timeoutMs: MINUTE })).toMatchObject({ state: 'failed' })
-    }),
-  )
+    }))
 
   it('a RetryAfter between the failures does not renew maxMs', () =>
     inVirtualTime(async (world) => {
@@ -191,7 +185,7 @@ describe('under runWorker', () => {
       expect(await flow.outcome('r')).toEqual({ state: 'done', result: 1 })
     }))
 
-  it('a tenant that answers 500 keeps its runs, and holds up no other tenant', SLOW, () =>
+  it('a tenant that answers 500 keeps its runs, and holds up no other tenant', () =>
     inVirtualTime(async (world) => {
       const service = new Service(serverError)
       const work = (run: Run, key: string) => run.do('call', key === 'down' ? service.call : () => 1)
@@ -201,8 +195,7 @@ describe('under runWorker', () => {
       expect(await all(flow.list({ state: 'done' }))).toHaveLength(60)
       service.isDown = false
       for (const id of 'abcd') expect(await flow.outcome(id)).toEqual({ state: 'done', result: 1 })
-    }),
-  )
+    }))
 
   it.each([
     [{ outlastOutages: 'yes' }, 'runWorker.outlastOutages'],
@@ -239,7 +232,7 @@ describe('under work', () => {
       expect(warnings[0]).toContain('pass onFailure to the worker.')
     }))
 
-  it('a lasting 429 without a header shows in the status, and causes a warning', SLOW, () =>
+  it('a lasting 429 without a header shows in the status, and causes a warning', () =>
     inVirtualTime(async (world) => {
       const [service, warnings] = [new Service(() => new RetryAfter(null)), [] as string[]]
       const flow = world.flow((run) => run.do('ask', service.call), {
@@ -250,6 +243,5 @@ describe('under work', () => {
       const postponed = { by: 'retryAfter', since: 0, error: expect.stringContaining('RetryAfter') }
       expect((await flow.status('r'))?.steps).toMatchObject([{ postponed, errors: [] }])
       expect(warnings).toEqual([expect.stringMatching(/"ask" of run "r" has been refused for 10 min.*runWorker/)])
-    }),
-  )
+    }))
 })

@@ -23,7 +23,7 @@ import {
   workOff,
 } from '../bullmq/comparing.js'
 import { OnGraphile, OnPgBoss } from './applications.js'
-import { addAroundOneJob, crash } from './kit.system.js'
+import { addAroundOneJob, crash } from './kit.real-time.js'
 
 ignoreStalls()
 const server = await startPostgres()

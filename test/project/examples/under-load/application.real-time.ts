@@ -3,7 +3,7 @@ import { type Backend, Queue } from 'millrace'
 import { expect } from 'vitest'
 import { schedulesUntil } from '../../../support/examples/recipes/excerpt.js'
 import { evaluate, replaced, Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.system.js'
+import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.real-time.js'
 
 export const fromBullMq = new Samples('from-bullmq')
 const PROGRAM = fromBullMq.block('const worker = jobs.runWorker(runJob')

@@ -1,4 +1,4 @@
-/** Runs each sample of the page on BullMQ as a service would: see `service.system.ts`. */
+/** Runs each sample of the page on BullMQ as a service would: see `service.real-time.ts`. */
 import { Readable } from 'node:stream'
 import type { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
@@ -8,10 +8,10 @@ import { BullQueue } from '../../../support/clients/bullmq.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { Application, type Changes, PRINTED_JOBS, fromBullMq as page } from './application.system.js'
-import { streamEvents } from './events.system.js'
+import { Application, type Changes, PRINTED_JOBS, fromBullMq as page } from './application.real-time.js'
+import { streamEvents } from './events.real-time.js'
 import { evaluate, replaced, Samples } from './samples.js'
-import { DATE, DEAD, FAILING, ROWS, runAsServices, type Service, SUCCEEDING, sorted } from './service.system.js'
+import { DATE, DEAD, FAILING, ROWS, runAsServices, type Service, SUCCEEDING, sorted } from './service.real-time.js'
 
 ignoreStalls()
 const server = await startRedis({ appendOnly: true })

@@ -1,4 +1,4 @@
-/** Runs each sample of the section on etcd-recipes as a service would: see `service.system.ts`. */
+/** Runs each sample of the section on etcd-recipes as a service would: see `service.real-time.ts`. */
 import { BackendUnavailableError, json, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { afterAll, expect, it } from 'vitest'
@@ -6,7 +6,7 @@ import { pause } from '../../../support/real-time.js'
 import { startEtcd } from '../../../support/servers/etcd-server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, onLanes, runAsServices, type Service } from './service.system.js'
+import { FAILING, LANES, LEASE_MS, onLanes, runAsServices, type Service } from './service.real-time.js'
 
 ignoreStalls()
 const server = await startEtcd()

@@ -1,13 +1,13 @@
-/** Runs each sample of the section on pg-boss as a service would: see `service.system.ts`. */
+/** Runs each sample of the section on pg-boss as a service would: see `service.real-time.ts`. */
 import { Readable } from 'node:stream'
 import { json, Queue, Topic } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Application, type Changes } from './application.system.js'
+import { Application, type Changes } from './application.real-time.js'
 import { replaced, Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.system.js'
+import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.real-time.js'
 
 ignoreStalls()
 const server = await startPostgres({ settings: { max_connections: 400 } })

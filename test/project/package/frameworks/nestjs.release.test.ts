@@ -2,13 +2,13 @@ import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { ROOT } from '../../../support/package/run.js'
-import { useBrowser } from '../../../support/page/tab.system.js'
+import { useBrowser } from '../../../support/page/tab.real-time.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { startEtcd } from '../../../support/servers/etcd-server.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import type { Project } from '../project.js'
-import { Application, installCopy, TERMINATED } from './application.system.js'
+import { Application, installCopy, TERMINATED } from './application.real-time.js'
 
 const { newTab } = useBrowser()
 const JEST = ['node_modules/.bin/jest', '--json', '--runInBand', `--testTimeout=${HANG_MS}`]

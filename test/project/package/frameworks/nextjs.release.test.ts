@@ -2,10 +2,10 @@ import { appendFileSync, mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { listening } from '../../../support/http/mounted/mounts.js'
-import { useBrowser } from '../../../support/page/tab.system.js'
+import { useBrowser } from '../../../support/page/tab.real-time.js'
 import { until } from '../../../support/wait.js'
 import { Project } from '../project.js'
-import { Application, installCopy, stop, TERMINATED } from './application.system.js'
+import { Application, installCopy, stop, TERMINATED } from './application.real-time.js'
 
 const { newTab } = useBrowser()
 

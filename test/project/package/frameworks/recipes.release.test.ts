@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { ROOT } from '../../../support/package/run.js'
-import { useBrowser } from '../../../support/page/tab.system.js'
+import { useBrowser } from '../../../support/page/tab.real-time.js'
 import type { Project } from '../project.js'
-import { Application, installCopy } from './application.system.js'
+import { Application, installCopy } from './application.real-time.js'
 
 const { newTab } = useBrowser()
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')

@@ -1,5 +1,5 @@
 import { inject } from 'vitest'
-import { installCopy } from '../frameworks/application.system.js'
+import { installCopy } from '../frameworks/application.real-time.js'
 import type { Project } from '../project.js'
 
 /** Installs the ORMs outside the checkout, and generates Prisma's client. */

@@ -6,7 +6,7 @@ import { ROOT } from '../../../support/package/run.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import type { Project } from '../project.js'
-import { installOrms } from './install.system.js'
+import { installOrms } from './install.real-time.js'
 
 const page = readFileSync(join(ROOT, 'docs/manual/transactions.md'), 'utf8')
 const blocks = Object.fromEntries(

@@ -4,7 +4,7 @@ import { beforeAll, expect, inject, it, onTestFinished } from 'vitest'
 import { spawnGuarded } from '../../../support/servers/guarded-process.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { until } from '../../../support/wait.js'
-import { installOrms } from './install.system.js'
+import { installOrms } from './install.real-time.js'
 
 const GOOD = Array.from({ length: 70 }, (_, n) => `sku-${n}`)
 const BAD = 'connection timed out'

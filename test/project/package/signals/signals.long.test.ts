@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest'
 import { blocksOf } from '../../../support/examples/document-code.js'
 import { ROOT } from '../../../support/package/run.js'
-import { ProcessGroup } from '../../../support/process-group.system.js'
+import { ProcessGroup } from '../../../support/process-group.real-time.js'
 import { pause } from '../../../support/real-time.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
 import { until } from '../../../support/wait.js'
-import { installCopy } from '../frameworks/application.system.js'
+import { installCopy } from '../frameworks/application.real-time.js'
 import type { Project } from '../project.js'
 
 /** Longer than the time in which a second signal counts as an echo. */

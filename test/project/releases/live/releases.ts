@@ -1,20 +1,12 @@
-/** The global set-up of Vitest: builds the last release from the history of this repository, and unpacks today's tarball. */
+/** Builds releases from the history of this repository, and unpacks today's tarball. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import type { TestProject } from 'vitest/node'
 import { packed } from '../../../support/package/pack.js'
 import { run } from '../../../support/package/run.js'
 import { buildSteps, checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { NEWEST, TODAY } from '../../../support/releases/versions.js'
-
-declare module 'vitest' {
-  interface ProvidedContext {
-    /** The folder that has a folder for each release, with its `bundle`. */
-    releases: string
-  }
-}
+import { TODAY } from '../../../support/releases/versions.js'
 
 /** The modules that the tests load. The older releases lack some. */
 const ENTRIES = [
@@ -27,12 +19,6 @@ const ENTRIES = [
   'sources/postgres/index',
   'workflow/index',
 ]
-
-export async function setup(project: TestProject): Promise<() => void> {
-  const { folder, remove } = await buildReleases([NEWEST, TODAY])
-  project.provide('releases', folder)
-  return remove
-}
 
 export async function buildReleases(releases: readonly string[]): Promise<{ folder: string; remove(): void }> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-releases-'))

@@ -1,7 +1,6 @@
 /** The routed letters that a release has left in `live/children/fill-codecs.js`. */
 import { bytes, json, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { endsInGate } from '../../../support/gate.js'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
 import { WITH_LETTER_FORMATS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
@@ -12,9 +11,7 @@ ignoreStalls()
 const { written } = await startStores({ withPostgres: true })
 
 const TRIPS = Object.entries(tripsOf({ bytes, json })).map(([name, trip]) => ({ name, ...trip }))
-const STORES = endsInGate(WITH_LETTER_FORMATS).flatMap((release) =>
-  [...KINDS, 'postgres'].map((kind) => [kind, release]),
-)
+const STORES = WITH_LETTER_FORMATS.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   it.each(TRIPS)('a letter with the mark $mark returns whole', async ({ name, own, other, payload, mark }) => {

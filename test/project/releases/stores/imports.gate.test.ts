@@ -2,7 +2,6 @@
 import * as library from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { millrace } from '../../../support/cli/in-process.js'
-import { endsInGate } from '../../../support/gate.js'
 import { all } from '../../../support/releases/stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
 import { WITH_KEY_LIMITS, WITH_OUTAGES, WITH_SPLITS } from '../../../support/releases/versions.js'
@@ -15,8 +14,8 @@ ignoreStalls()
 const { written } = await startStores({ withPostgres: true })
 
 const STORES = [
-  ...endsInGate(WITH_SPLITS).flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const)),
-  ...endsInGate(WITH_KEY_LIMITS).map((release) => ['etcd', release] as const),
+  ...WITH_SPLITS.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const)),
+  ...WITH_KEY_LIMITS.map((release) => ['etcd', release] as const),
 ]
 const from = (first: number, verb = 'save') => range(first, ROWS).map((n) => `${verb} ${n}`)
 

@@ -2,7 +2,6 @@
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { drainPayloads } from '../../../../conformance/steps.js'
-import { endsInGate } from '../../../support/gate.js'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
 import { WITH_RECEIPTS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
@@ -12,7 +11,7 @@ ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-const STORES = endsInGate(WITH_RECEIPTS).flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
+const STORES = WITH_RECEIPTS.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   async function open(name: string) {

@@ -2,7 +2,6 @@
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.js'
-import { endsInGate } from '../../../support/gate.js'
 import { all, payloadsOf } from '../../../support/releases/stores/expectations.js'
 import { type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
 import { WITH_KEY_LIMITS, WITH_MARKS } from '../../../support/releases/versions.js'
@@ -13,7 +12,7 @@ ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-describe.each(endsInGate(WITH_MARKS))('in a store of %s', (release) => {
+describe.each(WITH_MARKS)('in a store of %s', (release) => {
   async function open(kind: Kind, name: string) {
     const backend = (await written(`${release}-marks`, kind)).backend()
     return { backend, queue: new Queue(name, { backend }), worker: new DriverClient(backend, name) }

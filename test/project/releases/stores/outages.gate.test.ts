@@ -1,7 +1,6 @@
 /** The messages that a release has left in an outage, in `live/children/fill-outages.js`, go on under today's code. */
 import * as library from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { endsInGate } from '../../../support/gate.js'
 import { all } from '../../../support/releases/stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
 import { WITH_OUTAGES } from '../../../support/releases/versions.js'
@@ -14,7 +13,7 @@ ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-const STORES = endsInGate(WITH_OUTAGES).flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+const STORES = WITH_OUTAGES.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
 const QUIET = { handleSignals: false, publishReports: false, onFailure() {} }
 const STOPPED = { name: 'AbortError', phase: 'unfinished' }
 

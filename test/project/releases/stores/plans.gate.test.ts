@@ -3,7 +3,6 @@ import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.js'
-import { endsInGate } from '../../../support/gate.js'
 import { all } from '../../../support/releases/stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
 import { WITH_KEY_LIMITS } from '../../../support/releases/versions.js'
@@ -14,7 +13,7 @@ ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-describe.each(endsInGate(WITH_KEY_LIMITS))('in a store of %s', (release) => {
+describe.each(WITH_KEY_LIMITS)('in a store of %s', (release) => {
   it.each([...WORKFLOW_KINDS, 'etcd'])('on %s, each key keeps its limits, its starts and its pause', async (kind) => {
     const backend = (await written(`${release}-plans`, kind)).backend()
     const entries = await all(new Queue('plans', { backend }).listKeyLimits())

@@ -2,7 +2,6 @@
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
 import { drainPayloads } from '../../../../conformance/steps.js'
-import { endsInGate } from '../../../support/gate.js'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
 import { WITH_ROUNDS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
@@ -11,7 +10,7 @@ ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 
-const STORES = endsInGate(WITH_ROUNDS).flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
+const STORES = WITH_ROUNDS.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
 
 it.each(STORES)('on %s, a key that has had its turn under %s does not join the round again', async (kind, release) => {
   const store = await written(`${release}-round`, kind)

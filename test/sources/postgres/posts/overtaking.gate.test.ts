@@ -1,8 +1,8 @@
 /** A process that also works the queue, while its own call waits for the lock. */
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
+import { range } from '../../../../conformance/wait.js'
 import { Session } from '../../../../src/sources/postgres/connection/session.js'
 import { Executor } from '../../../../src/sources/postgres/operations/executor.js'
-import { range } from '../../../../conformance/wait.js'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'

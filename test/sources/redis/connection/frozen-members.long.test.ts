@@ -7,7 +7,7 @@ import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { Rig } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
-import { underLoad } from './load.system.js'
+import { underLoad } from './load.real-time.js'
 
 ignoreStalls()
 

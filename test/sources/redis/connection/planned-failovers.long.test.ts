@@ -11,7 +11,7 @@ import { type RedisServer, startRedis } from '../../../support/servers/redis-ser
 import { Rig } from '../../../support/sources/redis/rig.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
-import { underLoad } from './load.system.js'
+import { underLoad } from './load.real-time.js'
 
 ignoreStalls()
 

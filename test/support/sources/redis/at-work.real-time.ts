@@ -4,7 +4,7 @@ import { eventsOf } from '../../events.js'
 import { pause } from '../../real-time.js'
 import { Effects } from '../../rig.js'
 import type { RedisCluster } from '../../servers/redis-cluster.js'
-import { enqueueOnce } from '../../traffic.system.js'
+import { enqueueOnce } from '../../traffic.real-time.js'
 import type { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */

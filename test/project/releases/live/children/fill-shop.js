@@ -1,4 +1,4 @@
-/** Takes each run of `shop.js` to the point that its id names, and sets schedules. `stores/runs.test.ts` goes on from there. */
+/** Takes each run of `shop.js` to the point that its id names, and sets schedules. `stores/runs.gate.test.ts` goes on from there. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { CENTURY_MS, LARGE, openShop, SOON_MS } from './shop.js'
 

@@ -1,0 +1,3 @@
+import { memoryConformance, OF_SIZE } from './memory.js'
+
+memoryConformance(OF_SIZE)

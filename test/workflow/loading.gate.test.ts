@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { ENTRY_FILES } from '../support/entry-files.js'
 
 const ROOT = new URL('../../', import.meta.url)
 
@@ -12,11 +13,12 @@ function loadedBy(file: URL, found = new Set<string>()): Set<string> {
   return found
 }
 
+function entriesThatLoad(folder: string): string[] {
+  const { href } = new URL(folder, ROOT)
+  const loadsFolder = (file: string) => [...loadedBy(new URL(file, ROOT))].some((each) => each.startsWith(href))
+  return ENTRY_FILES.filter(([, file]) => loadsFolder(file)).map(([entry]) => entry)
+}
+
 it('only millrace/workflow, the dashboard and the crash sweep load the code of workflows', () => {
-  const { exports } = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8'))
-  const loading = Object.entries<{ default?: string }>(exports).filter(([, { default: built }]) => {
-    const loaded = built ? loadedBy(new URL(built.replace('dist', 'src').replace(/js$/, 'ts'), ROOT)) : []
-    return [...loaded].some((file) => file.includes('/src/workflow/'))
-  })
-  expect(loading.map(([name]) => name)).toEqual(['./workflow', './http', './testing'])
+  expect(entriesThatLoad('src/workflow/')).toEqual(['millrace/workflow', 'millrace/http', 'millrace/testing'])
 })

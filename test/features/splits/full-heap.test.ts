@@ -1,4 +1,4 @@
-/** The thresholds of a full heap, with made-up readings. The system test fills a real heap. */
+/** The thresholds of a full heap, with made-up readings. The long test fills a real heap. */
 import v8 from 'node:v8'
 import { type Failure, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'

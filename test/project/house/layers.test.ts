@@ -5,7 +5,10 @@ import { expect, it } from 'vitest'
 import { LAYERS, refusalOf, specifiersIn } from './layers.js'
 
 const SRC = fileURLToPath(new URL('../../../src', import.meta.url))
-const IMPORTS = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+const IMPORTS = ['.', '../conformance']
+  .flatMap((folder) =>
+    readdirSync(join(SRC, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  )
   .filter((name) => /\.(?:tsx?|cjs)$/.test(name))
   .flatMap((name) =>
     specifiersIn(readFileSync(join(SRC, name), 'utf8')).map((each) => [name.replaceAll(sep, '/'), each]),
@@ -35,6 +38,8 @@ it.each([
   ['workflow/runs/handler.ts', "import { x } from '../../broker/index.js'"],
   ['diagnosis/words.ts', "const { x } = await import('../cli/main.js')"],
   ['repair/retry-step.ts', "import '../testing/index.js'"],
+  ['testing/index.ts', "export { conformance } from '../../conformance/index.js'"],
+  ['../conformance/kit.ts', "import { it } from 'vitest'"],
   ['page/shell/app.tsx', "import { Queue } from '../../queue.js'"],
   ['broker/sqs/sqs.ts', "import type { SQSClient } from '@aws-sdk/client-sqs'"],
   ['otel/index.ts', "const sdk = require('@opentelemetry/sdk-node')"],

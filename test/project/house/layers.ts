@@ -24,13 +24,15 @@ function isIn(file: string, path: string): boolean {
   return file === path || file.startsWith(`${path}/`)
 }
 
-/** Returns why a file of `src` may not import `specifier`, or `undefined` if it may. `file` is the path below `src`. */
+/** Returns why a file of `src` may not import `specifier`, or `undefined` if it may. `file` is the path from `src`. */
 export function refusalOf(file: string, specifier: string): string | undefined {
   const layer = LAYERS.findLast(({ path }) => isIn(file, path))
   if (!layer) return `${file} is in no layer`
   if (specifier.startsWith('node:')) return undefined
   const isPackage = !specifier.startsWith('.')
-  const target = isPackage ? specifier : posix.join(posix.dirname(file), specifier).replace(/\.js$/, '.ts')
+  const target = isPackage
+    ? specifier
+    : posix.relative('/src', posix.join('/src', file, '..', specifier)).replace(/\.js$/, '.ts')
   const allowed = isPackage ? ['rxjs', 'abort-controller-x', ...layer.packages] : [layer.path, ...layer.imports]
   if (!allowed.some((path) => isIn(target, path))) return `${layer.path} may not import ${target}, but ${file} does`
   return ORDERS.some((order) => isAbove(target, file, order))

@@ -7,7 +7,7 @@ import { afterAll } from 'vitest'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** Only the system tests install these clients. */
+/** Only the long tests install these clients. */
 const NEEDS_BROKER = /from '(amqplib|@aws-sdk\/|@nats-io\/)/
 
 export interface Program {
@@ -61,26 +61,5 @@ export function outputOf(code: string): string {
 
 /** Makes `millrace` mean this source tree. */
 export function compilerSettings() {
-  const paths = {
-    millrace: 'index.ts',
-    'millrace/memory': 'sources/memory/index.ts',
-    'millrace/sqlite': 'sources/sqlite/index.ts',
-    'millrace/postgres': 'sources/postgres/index.ts',
-    'millrace/redis': 'sources/redis/index.ts',
-    'millrace/etcd': 'sources/etcd/index.ts',
-    'millrace/workflow': 'workflow/index.ts',
-    'millrace/http': 'http/index.ts',
-    'millrace/broker': 'broker/index.ts',
-    'millrace/otel': 'otel/index.ts',
-    'millrace/upgrade': 'upgrade/index.ts',
-    'millrace/driver': 'driver/index.ts',
-    'millrace/testing': 'testing/index.ts',
-  }
-  return {
-    extends: join(ROOT, 'tsconfig.json'),
-    compilerOptions: {
-      paths: Object.fromEntries(Object.entries(paths).map(([name, path]) => [name, [join(ROOT, 'src', path)]])),
-    },
-    include: ['*.ts'],
-  }
+  return { extends: join(ROOT, 'tsconfig.json'), include: ['*.ts'] }
 }

@@ -4,7 +4,6 @@
  * An exported type stands once, under its public name. Every other type of ours is spelled out where it is used, so its name
  * and its file do not matter.
  */
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
   API,
@@ -17,6 +16,7 @@ import {
   TypeFlags,
   type Symbol as TypeSymbol,
 } from 'typescript/unstable/sync'
+import { ENTRY_FILES } from '../../../support/entry-files.js'
 import type { Direction, Surface } from '../../../support/releases/surface/entries.js'
 
 /** Millrace makes these, and programs only pass them on. So their members need not work in both directions. */
@@ -29,16 +29,10 @@ export function readTypes(root: string): Surface {
     const [project] = api.updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] }).getProjects()
     if (!project) throw new Error('the compiler has not opened the project')
     const reader = new TypeReader(project.checker)
-    const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-    for (const [subpath, targets] of Object.entries(exports)) {
-      if (subpath.endsWith('.json') || subpath.startsWith('./internal/')) continue
-      const [, file] = /dist\/([^"]+)\.js"/.exec(JSON.stringify(targets)) ?? []
-      const source = project.program.getSourceFile(join(root, 'src', `${file}.ts`))
-      if (!source) throw new Error(`found no source file for the entry point ${subpath}`)
-      reader.addModule(
-        project.checker.getSymbolAtLocation(source) as TypeSymbol,
-        subpath === '.' ? '' : `${subpath.slice(2)}/`,
-      )
+    for (const [entry, file] of ENTRY_FILES) {
+      const source = project.program.getSourceFile(join(root, file))
+      if (!source) throw new Error(`found no source file for the entry point ${entry}`)
+      reader.addModule(project.checker.getSymbolAtLocation(source) as TypeSymbol, `${entry}/`.replace('millrace/', ''))
     }
     return reader.read()
   } finally {

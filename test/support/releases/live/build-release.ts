@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 export const ROOT = fileURLToPath(new URL('../../../..', import.meta.url))
 
 /** The scripts that make code, in the order of a build. No release has them all. */
-const CODE_SCRIPTS = ['embed-lua', 'embed', 'join', 'rxjs'].map((name) => `scripts/${name}.ts`)
+const CODE_SCRIPTS = ['lay-out', 'embed-lua', 'embed', 'join', 'rxjs'].map((name) => `scripts/${name}.ts`)
 const NO_TYPES = ['--noCheck', '--declaration', 'false', '--declarationMap', 'false', '--sourceMap', 'false']
 
 /** Builds the ES modules of a commit in the empty folder `cwd`, with today's packages. They are in its `dist`. */

@@ -1,0 +1,6 @@
+import { readFileSync } from 'node:fs'
+
+const { paths } = JSON.parse(readFileSync(new URL('../../tsconfig.json', import.meta.url), 'utf8')).compilerOptions
+
+/** Each entry point, such as `millrace/redis`, with the path of its source from the root. */
+export const ENTRY_FILES = Object.entries<[string]>(paths).map(([entry, [file]]) => [entry, file] as const)

@@ -1,9 +1,9 @@
 /**
  * A job costs no more with 12 workers than with 2, whichever feature it uses.
  *
- *   features.ts       the features, which cover each stored setting
+ *   features.ts          the features, which cover each stored setting
  *   rounds.real-time.ts  plays a fleet under a busy or a calm load, and counts on the wire
- *   exceptions.ts     what does grow
+ *   exceptions.ts        what does grow
  *
  * A cost that grows with the fleet shows in each round. A slow machine makes only some rounds dearer. So the large
  * fleet passes as soon as a few of its rounds have kept each bound.

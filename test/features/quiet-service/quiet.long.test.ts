@@ -3,9 +3,9 @@
  *
  *   ways.real-time.ts    each way to consume a queue, crossed with each reason to wait of `reasons.ts`
  *   others.real-time.ts  workflows, schedules, limits in a pipeline, and outcomes
- *   scene.ts          the producer and the two workers of one case
+ *   scene.ts             the producer and the two workers of one case
  *   site.real-time.ts    runs the cases of one group, and keeps their bill
- *   meters.ts         counts requests and connections on the wire
+ *   meters.ts            counts requests and connections on the wire
  *
  * All cases of a round wait side by side. The bounds grow with the time that has really passed, so a slow host cannot
  * exceed them.

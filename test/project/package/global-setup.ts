@@ -1,28 +1,28 @@
 /**
  * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry and micromamba.
  *
- *   global-setup.ts         fetches other versions of Node, and makes the two installs that the tests share
- *   pack.ts                 packs the tarball
- *   run.ts                  runs a program
- *   project.ts              a stranger's project
- *   tarball.long.test.ts  the install from the tarball, on each Node
- *   readme.long.test.ts   the commands of the README and of the guide, on each Node
- *   types.long.test.ts    the published types, under each setting of the compiler
- *   editor.long.test.ts   what an editor shows of the published types
- *   bundle.long.test.ts   worker.mjs: as it is, bundled and traced
- *   joined.long.test.ts   what a program loads of the joined files, and its stacks
- *   rxjs.long.test.ts     with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
- *   upgrade.long.test.ts  the code for old formats loads only for an old store
- *   node-sqlite.long.test.ts  the quick tests of SQLite, on Node 24
- *   signals/                signals beside Fastify and Nest, and under npm and node --watch
- *   orms/outage.long.test.ts  Prisma and Sequelize, while their PostgreSQL stops
+ *   global-setup.ts            fetches other versions of Node, and makes the two installs that the tests share
+ *   pack.ts                    packs the tarball
+ *   run.ts                     runs a program
+ *   project.ts                 a stranger's project
+ *   tarball.long.test.ts       the install from the tarball, on each Node
+ *   readme.long.test.ts        the commands of the README and of the guide, on each Node
+ *   types.long.test.ts         the published types, under each setting of the compiler
+ *   editor.long.test.ts        what an editor shows of the published types
+ *   bundle.long.test.ts        worker.mjs: as it is, bundled and traced
+ *   joined.long.test.ts        what a program loads of the joined files, and its stacks
+ *   rxjs.long.test.ts          with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
+ *   upgrade.long.test.ts       the code for old formats loads only for an old store
+ *   node-sqlite.long.test.ts   the quick tests of SQLite, on Node 24
+ *   signals/                   signals beside Fastify and Nest, and under npm and node --watch
+ *   orms/outage.long.test.ts   Prisma and Sequelize, while their PostgreSQL stops
  *
  * Only `npm run test:release` runs these:
  *
- *   git.release.test.ts     the install from a git URL
- *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
- *   rxjs.release.test.ts    the earlier versions of RxJS
- *   frameworks/             the applications of examples/, the manual's recipes and the guide's tests, in the real frameworks
+ *   git.release.test.ts        the install from a git URL
+ *   peers.release.test.ts      the lowest and the highest versions of the peer ranges
+ *   rxjs.release.test.ts       the earlier versions of RxJS
+ *   frameworks/                the applications of examples/, the manual's recipes and the guide's tests, in the real frameworks
  *   orms/orms.release.test.ts  the manual's transactions, in the real ORMs
  */
 

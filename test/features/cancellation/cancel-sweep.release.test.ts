@@ -1,4 +1,4 @@
-/** The other latencies of the store. `cancel-sweep.gate.test.ts` plays the hardest: late requests and late replies together. */
+/** The other latencies of the store. `cancel-sweep.long.test.ts` plays the hardest: late requests and late replies together. */
 import type { Latencies } from 'millrace/testing'
 import { describe } from 'vitest'
 import { sweepAll } from './sweeps.js'

@@ -248,7 +248,7 @@ describe('crashSweep reports', () => {
     }))
 
   it.each([
-    // biome-ignore lint/plugin: the sweep must refuse this timer, and the test does not wait for it
+    // The sweep must refuse this timer, and the test does not wait for it.
     ['a timer of Node', () => new Promise(() => setTimeout(() => {}, 1))],
     ['real I/O', () => new Promise(() => scrypt('a', 'b', 8, { N: 2 }, () => {}))],
   ])('a step that waits for %s', (text, closure) =>

@@ -168,7 +168,7 @@ describe('crashSweep passes', () => {
       fakes,
       workflow: (shop) => (run) =>
         run.do('ask', async () => {
-          // biome-ignore lint/plugin: the timer never fires
+          // The timer never fires.
           const guard = setTimeout(() => {}, 60_000)
           await shop.sleep(600_000).finally(() => clearTimeout(guard))
         }),

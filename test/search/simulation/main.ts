@@ -1,7 +1,7 @@
 /** `npm run simulate` searches for a seed that breaks a rule, or shows the record of one seed. */
 
 import { Command, Option } from 'commander'
-import { NEWEST, TODAY, WITH_ROUNDS } from '../../support/releases/versions.js'
+import { NEWEST, TODAY } from '../../support/releases/versions.js'
 import { wholeNumber } from '../workload/flags.js'
 import { printVerdicts } from './adaptive/judge.js'
 import { KIND_COUNT } from './adaptive/scenario.js'
@@ -9,9 +9,9 @@ import { judge, printDraws } from './baseline/judge.js'
 import { judgeOpposites, printOpposites } from './opposites/judge.js'
 import { judgePairs, printPairs } from './pairs/judge.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
-import { compare } from './releases/compare.js'
-import { compareChains, printChains } from './releases/compare-chains.js'
-import { printProgram, printSearch } from './releases/print.js'
+import { ACCEPTED } from './releases/accepted.js'
+import { compare, SUBJECTS } from './releases/compare.js'
+import { printComparison } from './releases/print.js'
 import { drawLoad } from './scale/draw-load.js'
 import { printIncidents } from './scale/incidents/judge.js'
 import { printLoads } from './scale/judge.js'
@@ -61,7 +61,7 @@ command.addOption(
     `play the same programs on two commits, and compare them (default: ${NEWEST}, and then the working tree)`,
   ).conflicts([...families, 'plant']),
 )
-command.option('--only-chains', 'with --compare: play only the chains of RxJS operators, which are quick')
+command.addOption(new Option('--only <subject>', 'with --compare: play only these').choices(Object.keys(SUBJECTS)))
 command.addOption(
   new Option(
     '--adaptive',
@@ -130,12 +130,13 @@ else if (commits) {
   const named: string[] = commits === true ? [] : commits
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)
   const [earlier = NEWEST, later = TODAY] = named
-  const all = flags.onlyChains ? [] : await compare([earlier, later], drawn)
-  const again = ['--compare', ...named].join(' ')
-  const ofPrograms = all.length === 0 ? 0 : seed === undefined ? printSearch(all, again) : printProgram(all[0])
-  const hasChains = [TODAY, ...WITH_ROUNDS].includes(earlier)
-  const order = { from: drawn[0], count: drawn.length }
-  end(ofPrograms + (hasChains ? printChains(await compareChains([earlier, later], order)) : 0))
+  let different = 0
+  for (const subject of flags.only ? [flags.only] : Object.keys(SUBJECTS)) {
+    const kinds = earlier === NEWEST ? ACCEPTED[subject] : []
+    const comparison = { subject, releases: [earlier, later] as const, seeds: drawn, kinds }
+    different += printComparison(comparison, await compare(comparison))
+  }
+  end(different)
 } else if (seed === undefined) {
   const total = await search({ from: from ?? planted?.from ?? 1, seeds, family }, planted)
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)

@@ -88,9 +88,11 @@ export async function runBundled<Result>(program: string, order: object, options
   }
 }
 
+export type Change = Pick<PlantedFault, 'file' | 'changes'>
+
 /** Changes the file on its way into the bundle. */
-export function planting({ file, changes }: PlantedFault): Plugin {
-  let contents = readFileSync(join(ROOT, file), 'utf8')
+export function planting({ file, changes }: Change, root = ROOT): Plugin {
+  let contents = readFileSync(join(root, file), 'utf8')
   for (const [from, to] of Object.entries(changes)) {
     if (!contents.includes(from)) throw new Error(`the planted fault does not fit any more: ${file} lacks "${from}"`)
     contents = contents.replace(from, to)
@@ -98,6 +100,6 @@ export function planting({ file, changes }: PlantedFault): Plugin {
   const planted = { contents, loader: 'ts' } as const
   return {
     name: 'planted-fault',
-    setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => (path === join(ROOT, file) ? planted : undefined)),
+    setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => (path === join(root, file) ? planted : undefined)),
   }
 }

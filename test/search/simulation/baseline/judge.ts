@@ -7,7 +7,7 @@
  *   ledger.ts   records what happens
  */
 import { TODAY } from '../../../support/releases/versions.js'
-import { runOnRelease } from '../releases/compare.js'
+import { runOnRelease } from '../releases/on-release.js'
 import { tableOf } from '../scale/judge.js'
 import type { Figures } from './ledger.js'
 import type { Service } from './service.js'

@@ -6,7 +6,7 @@
  *   play.ts      runs the worker of a row, and starts it again when it ends
  */
 import { TODAY } from '../../../support/releases/versions.js'
-import { runOnRelease } from '../releases/compare.js'
+import { runOnRelease } from '../releases/on-release.js'
 
 export interface Verdict {
   readonly trouble: string

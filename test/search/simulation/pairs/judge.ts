@@ -12,7 +12,7 @@
  */
 import { TODAY } from '../../../support/releases/versions.js'
 import type { Violation } from '../../workload/checker/check.js'
-import { runOnRelease } from '../releases/compare.js'
+import { runOnRelease } from '../releases/on-release.js'
 
 export interface Order {
   readonly seeds: readonly number[]

@@ -1,21 +1,24 @@
-/** Where today's code serves a program worse than the last release, and stays so. Any other regression must be fixed. */
-import { type Program, pathOf } from './program.js'
-import type { Regression } from './rules.js'
+/**
+ * The kinds of differences between the last release and the working tree that are meant. Each release begins with empty lists.
+ *
+ *     {
+ *       changelog: 'a retry never begins after the `ttlMs` of its message',
+ *       fields: ['ends', 'calls', 'calledAt', 'endedAt', 'moreDead'],
+ *       when: ({ ttlMs }, before) => ttlMs !== undefined && before.attempts.some((count) => count >= 5),
+ *     }
+ *
+ * `Seen` in `play.ts` and in `play-chains.ts` describes the fields, and `bounds.ts` adds five for programs.
+ */
+import type { Plan } from '../../chains/plan.js'
+import type { Bound } from './bounds.js'
+import type { Kind } from './differences.js'
+import type { Seen } from './play.js'
+import type { Seen as SeenOfChain } from './play-chains.js'
+import type { Program } from './program.js'
 
-type Accepts = (program: Program, regression: Regression) => boolean
+/** For pipelines under `run`, and for services under `runWorker`. */
+const programs: readonly Kind<Program, Seen, Bound>[] = []
 
-/** Each entry has its reason in a comment. Each release begins with an empty list. */
-const ACCEPTED: readonly Accepts[] = [
-  // A refused message that has passed a stage waits in its lane, and so meets the errors between the 429s sooner. It needs
-  // fewer paid calls, but uses up the five attempts of these programs earlier. With the default number, no message dies.
-  ({ steps }, { rule }) =>
-    ['no more dead letters', 'the same messages are done'].includes(rule) &&
-    pathOf(steps, 0)
-      .filter((step) => 'call' in step)
-      .slice(1)
-      .some(({ call }) => call.troubles.some(({ kind }) => kind === 'broken')),
-]
+const chains: readonly Kind<Plan, SeenOfChain>[] = []
 
-export function isAccepted(program: Program, regression: Regression): boolean {
-  return ACCEPTED.some((accepts) => accepts(program, regression))
-}
+export const ACCEPTED = { programs, chains }

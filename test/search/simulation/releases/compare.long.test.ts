@@ -1,12 +1,55 @@
-/** These tests need the git history. `npm run simulate -- --compare --seed N` shows the program of a seed. */
-import { expect, it } from 'vitest'
+/** These tests need the git history. `npm run simulate -- --compare --seed N` shows the plays of a seed. */
+import { describe, expect, it } from 'vitest'
+import { upTo } from '../../../support/pipelines.js'
 import { NEWEST, TODAY } from '../../../support/releases/versions.js'
 import { scaled } from '../../../support/scale.js'
-import { compare } from './compare.js'
+import { ACCEPTED } from './accepted.js'
+import { compare, unaccepted } from './compare.js'
 
-it('today serves the first 80 drawn programs as well as the last release', async () => {
-  const seeds = Array.from({ length: scaled(80) }, (_, at) => at + 1)
-  const all = await compare([NEWEST, TODAY], seeds)
-  expect(all.flatMap(({ program, regressions }) => regressions.map((each) => [program.seed, each]))).toEqual([])
-  expect(all.filter(({ before }) => before[0].paid === 0 || before[0].crash)).toEqual([])
+const seedsUpTo = (count: number) => upTo(count).map((index) => index + 1)
+
+it.each([
+  ['programs', 80],
+  ['chains', 400],
+] as const)('today plays %s as the last release does, except for the accepted kinds', async (subject, count) => {
+  const seeds = seedsUpTo(scaled(count))
+  const all = await compare({ subject, releases: [NEWEST, TODAY], seeds, kinds: ACCEPTED[subject] })
+  expect(unaccepted(all)).toEqual([])
+  expect(all.filter(({ before }) => before.faults.length > 0)).toEqual([])
+})
+
+// If one of these fails after a new kind, that kind is too wide.
+describe('a change that is planted in the last release is reported, in spite of the accepted kinds', () => {
+  it.each([
+    {
+      change: 'a backoff is 1 % longer',
+      planted: { file: 'src/engine/claims/failure.ts', changes: { 'baseMs = 1_000,': 'baseMs = 1_010,' } },
+      subject: 'programs',
+      line: /^pipeline \d+: calledAt/,
+    },
+    {
+      change: 'runWorker counts an outage as failed attempts',
+      planted: { file: 'src/sinks/run-worker.ts', changes: { 'outlastOutages = true': 'outlastOutages = false' } },
+      subject: 'programs',
+      line: /^service \d+: ends\[\d+\]: "done" before, "dead" after/,
+    },
+    {
+      change: 'a stop aborts a job one millisecond earlier',
+      planted: {
+        file: 'src/engine/consumer/stopping.ts',
+        changes: { '#bounds = { drainMs,': '#bounds = { drainMs: drainMs - 1,' },
+      },
+      subject: 'chains',
+      line: /^chain \d+: abortedAt/,
+    },
+  ] as const)('$change', async ({ planted, subject, line }) => {
+    const all = await compare({
+      subject,
+      releases: [NEWEST, NEWEST],
+      seeds: seedsUpTo(40),
+      kinds: ACCEPTED[subject],
+      planted,
+    })
+    expect(unaccepted(all)).toContainEqual(expect.stringMatching(line))
+  })
 })

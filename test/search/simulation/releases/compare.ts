@@ -1,109 +1,89 @@
 /**
- * Plays the same drawn programs on two releases, and finds those that the later one serves worse.
+ * Plays the same seeds on two releases. All that a user sees must be equal, except for the fields that an accepted kind names.
  *
- *   program.ts   a program as data, which draw.ts draws
- *   pipeline.ts  builds its operators, which call a service.ts
- *   play.ts      plays it on one release, with the memory store of that release
- *   rules.ts     compares the outcomes
- *   accepted.ts  the regressions of the working tree that stay, and why
- *   compare-chains.ts  does the same for chains of RxJS operators around a handler
- *   print.ts     the output of `npm run simulate -- --compare`
+ *   program.ts      a pipeline or a service as data, which draw.ts draws
+ *   pipeline.ts     builds its operators, which call a service.ts
+ *   play.ts         plays it on one release, with the memory store of that release
+ *   play-chains.ts  does the same for the chains of RxJS operators in `../../chains`
+ *   differences.ts  compares two plays field by field, and bounds.ts finds what has got clearly worse
+ *   accepted.ts     the differences of the working tree that are meant
+ *   print.ts        the output of `npm run simulate -- --compare`
  */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { TODAY } from '../../../support/releases/versions.js'
-import type { PlantedFault } from '../planted-faults.js'
-import { planting, runBundled } from '../simulator.js'
-import { isAccepted } from './accepted.js'
-import type { Order, Played } from './play.js'
-import type { Program } from './program.js'
-import { type Outcome, type Regression, regressionsOf } from './rules.js'
+import { describePlan, planOf } from '../../chains/plan.js'
+import type { Change } from '../simulator.js'
+import { exceededBounds } from './bounds.js'
+import { accepting, type Difference, differencesOf, type Fields, type Kind } from './differences.js'
+import { drawProgram } from './draw.js'
+import { runOnRelease } from './on-release.js'
+import type { Seen } from './play.js'
+import { describeProgram } from './program.js'
+
+interface Subject<Drawn> {
+  readonly player: string
+  draw(seed: number): Drawn
+  nameOf(drawn: Drawn): string
+  describe(drawn: Drawn): string
+  differencesOf(before: Fields, after: Fields): Difference[]
+}
+
+export const SUBJECTS = {
+  programs: {
+    player: 'releases/play.ts',
+    draw: drawProgram,
+    nameOf: ({ sink }) => (sink === 'run' ? 'pipeline' : 'service'),
+    describe: describeProgram,
+    differencesOf: (before: Seen, after: Seen) => [
+      ...exceededBounds(before, after),
+      // The totals follow from the other fields.
+      ...differencesOf(before, after).filter(({ field }) => field !== 'totals'),
+    ],
+  },
+  chains: {
+    player: 'releases/play-chains.ts',
+    draw: planOf,
+    nameOf: () => 'chain',
+    describe: describePlan,
+    differencesOf,
+  },
+} satisfies Record<string, Subject<unknown>>
+
+export interface Comparison {
+  readonly subject: keyof typeof SUBJECTS
+  /** Each is a commit, or `TODAY` for the working tree. */
+  readonly releases: readonly [string, string]
+  readonly seeds: readonly number[]
+  readonly kinds: readonly Kind<unknown, never, string>[]
+  /** Changes the later release. */
+  readonly planted?: Change
+}
 
 export interface Compared {
-  readonly program: Program
-  readonly before: readonly Outcome[]
-  readonly after: readonly Outcome[]
-  readonly regressions: readonly Regression[]
+  readonly seed: number
+  /** As in `service 12`. */
+  readonly name: string
+  readonly description: string
+  readonly before: Fields
+  readonly after: Fields
+  readonly differences: readonly Difference[]
 }
 
-/**
- * The jitters of each round. Only a program that looks worse gets into the next round. The later release gets other jitters, so a
- * comparison of a release with itself tests the tolerances.
- */
-const ROUNDS = [[1], [2, 3], [4, 5, 6, 7, 8]]
-const LATER_JITTERS = 100
-
-/** Each release is a commit, or `TODAY` for the working tree, which gets the `planted` fault. */
-export async function compare(
-  releases: readonly [string, string],
-  seeds: readonly number[],
-  planted?: PlantedFault,
-): Promise<Compared[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-compare-'))
-  try {
-    const roots = releases.map((release) => rootOf(release, folder))
-    const bothHave = (file: string) => roots.every((root) => existsSync(join(root, file)))
-    const results = new Map<number, Compared>()
-    let open = seeds
-    for (const jitters of ROUNDS) {
-      if (open.length === 0) break
-      const playOn = (root: string, side: number) => {
-        const order: Order = {
-          seeds: open,
-          jitters: jitters.map((each) => each + side * LATER_JITTERS),
-          hasKeyedLimits: bothHave('src/operators/bulkhead.ts'),
-          hasRunWorker: bothHave('src/sinks/run-worker.ts'),
-        }
-        return runOn<Played[]>(root, 'releases/play.ts', order, planted)
-      }
-      const [earlier, later] = await Promise.all(roots.map(playOn))
-      for (const [at, { program, outcomes }] of earlier.entries()) {
-        const before = [...(results.get(program.seed)?.before ?? []), ...outcomes]
-        const after = [...(results.get(program.seed)?.after ?? []), ...later[at].outcomes]
-        const isBreak = (each: Regression) => releases[1] !== TODAY || !isAccepted(program, each)
-        results.set(program.seed, {
-          program,
-          before,
-          after,
-          regressions: regressionsOf(program, before, after).filter(isBreak),
-        })
-      }
-      open = open.filter((seed) => results.get(seed)?.regressions.length)
-    }
-    return [...results.values()]
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+export async function compare({ subject, releases, seeds, kinds, planted }: Comparison): Promise<Compared[]> {
+  const { player, draw, nameOf, describe, differencesOf }: Subject<unknown> = SUBJECTS[subject]
+  const [earlier, later] = await Promise.all([
+    runOnRelease<never[]>(releases[0], player, seeds),
+    runOnRelease<never[]>(releases[1], player, seeds, planted),
+  ])
+  return seeds.map((seed, at) => {
+    const [drawn, before, after] = [draw(seed), earlier[at], later[at]]
+    const met = kinds.filter((kind) => kind.when(drawn, before, after))
+    const differences = accepting(met, differencesOf(before, after))
+    return { seed, name: `${nameOf(drawn)} ${seed}`, description: describe(drawn), before, after, differences }
+  })
 }
 
-/** Runs a program of the simulator with the library of a commit, or of the working tree. */
-export async function runOnRelease<Result>(release: string, program: string, order: object): Promise<Result> {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-release-'))
-  try {
-    return await runOn(rootOf(release, folder), program, order)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
-}
-
-/** Returns the root of the working tree, or of a commit that it checks out below `folder`. */
-function rootOf(release: string, folder: string): string {
-  if (release === TODAY) return ROOT
-  const root = mkdtempSync(join(folder, 'release-'))
-  checkOutRelease(release, root)
-  return root
-}
-
-/** Runs a program of the simulator with the library that lies below `root`. */
-function runOn<Result>(root: string, program: string, order: object, planted?: PlantedFault): Promise<Result> {
-  const alias = {
-    millrace: join(root, 'src/index.ts'),
-    'millrace/memory': join(root, 'src/sources/memory/index.ts'),
-    'millrace/testing': join(root, 'src/testing/index.ts'),
-    'millrace/workflow': join(root, 'src/workflow/index.ts'),
-  }
-  const plugins = planted ? [planting(planted)] : []
-  return runBundled(program, order, { alias, plugins, logOverride: { 'import-is-undefined': 'silent' } })
+/** One line for each difference that no kind allows. */
+export function unaccepted(all: readonly Compared[]): string[] {
+  return all.flatMap(({ name, differences }) =>
+    differences.filter(({ acceptedBy }) => !acceptedBy).map(({ detail }) => `${name}: ${detail}`),
+  )
 }

@@ -22,11 +22,11 @@ const USUAL = {
 }
 type Odds = typeof USUAL
 
-/** If both releases have `runWorker`, each fourth seed uses that sink, mostly through an outage. */
-export function drawProgram(seed: number, hasRunWorker: boolean): Program {
+/** Each fourth seed uses `runWorker`, mostly through an outage. */
+export function drawProgram(seed: number): Program {
   const random = new Random(seed)
   const [troubles, raised] = drawTroubles(random)
-  const sink = hasRunWorker && seed % 4 === 0 ? 'runWorker' : 'run'
+  const sink = seed % 4 === 0 ? 'runWorker' : 'run'
   if (sink === 'runWorker' && random.chance(0.8)) troubles.unshift(drawOutage(random))
   const odds = { ...USUAL, ...random.maybe(0.75, raised) }
   const troubled = drawChain(random, odds, troubles)
@@ -35,7 +35,7 @@ export function drawProgram(seed: number, hasRunWorker: boolean): Program {
     seed,
     sink,
     workers: random.pick([1, 1, 2]),
-    latencyMs: random.pick([0, 2, 10, 40]),
+    latencyMs: random.pick([0, 1, 5, 20]),
     queues: random.chance(odds.merge) ? 2 : 1,
     perKey: random.maybe(odds.perKey, random.pick([{}, {}, {}, { concurrency: 1 }, { concurrency: 8 }])),
     tenants: random.pick([2, 3, 6]),
@@ -43,6 +43,8 @@ export function drawProgram(seed: number, hasRunWorker: boolean): Program {
     messages: random.pick([60, 120, 180]),
     everyMs: random.pick(odds.everyMs),
     steps: [...drawPolicies(random, odds), ...(route ? [route] : troubled)],
+    maxDeliveries: random.maybe(0.5, 5),
+    ttlMs: random.maybe(0.15, 600_000),
   }
 }
 

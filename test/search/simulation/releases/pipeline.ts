@@ -1,6 +1,5 @@
-/** Builds the operators of a program, in the forms that 0.7.0 knows. */
+/** Builds the operators of a program. */
 import type { Backend, Delivery } from 'millrace'
-// A named import of an operator that the release lacks would fail the bundle.
 import * as millrace from 'millrace'
 import type { Observable } from 'rxjs'
 import type { Call, Item, Step } from './program.js'

@@ -1,78 +1,95 @@
 /** The program that `compare.ts` bundles with each release, and starts. It plays programs, and prints what their users would see. */
 import '../world.js'
-// A named import of `runWorker` would fail the bundle of a release that lacks it.
-import * as millrace from 'millrace'
-import { merge, Queue, run } from 'millrace'
+import { type Failure, merge, Queue, run, runWorker } from 'millrace'
 import type { Observable } from 'rxjs'
 import { Random } from '../../../support/random.js'
 import { Link, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'
 import { drawProgram } from './draw.js'
 import { PARTS, pipelineOf } from './pipeline.js'
-import { type Call, type Item, itemOf, keyOf, type Program, pathOf, withoutKeyedLimits } from './program.js'
-import type { End, Outcome } from './rules.js'
+import { type Call, type Item, itemOf, keyOf, type Program, pathOf } from './program.js'
 import { Service } from './service.js'
 
-export interface Order {
-  readonly seeds: readonly number[]
-  /** Each program is played once with each of these seeds of its jitter. */
-  readonly jitters: readonly number[]
-  readonly hasKeyedLimits: boolean
-  readonly hasRunWorker: boolean
-}
+/** `'lost'`: the message is acked, but the handler has not finished it, or one of its parts. */
+type End = 'done' | 'dead' | 'unfinished' | 'lost'
 
-export interface Played {
-  readonly program: Program
-  readonly outcomes: readonly Outcome[]
+/** What the user of a program sees. The lists from `ends` to `endedAt` have an entry for each message. */
+export interface Seen {
+  /** The error that has ended a worker. */
+  readonly error: string | undefined
+  readonly ends: readonly End[]
+  /** The highest attempt that has failed, or 0. */
+  readonly attempts: readonly number[]
+  /** The number of calls, of all steps together. */
+  readonly calls: readonly number[]
+  readonly calledAt: readonly (readonly number[])[]
+  readonly endedAt: readonly (number | null)[]
+  /** For each tenant, its messages in the order in which the handler has finished them. */
+  readonly order: readonly (readonly number[])[]
+  /** Their codes, sorted. */
+  readonly warnings: readonly string[]
+  readonly faults: readonly string[]
+  /** For `bounds.ts`. */
+  readonly totals: {
+    /** The calls that a service has not refused with a 429. */
+    readonly paid: number
+    /** The mean and the longest wait of each tenant, from the enqueue to the ack or the dead letter. */
+    readonly waitsMs: readonly number[]
+    /** For each tenant, how many messages a later one has passed. */
+    readonly overtaken: readonly number[]
+  }
 }
 
 /** A message that has not ended by then counts as having waited until then. Under `runWorker`, a slower pace must not change an end. */
 const END_MS = { run: 1_800_000, runWorker: 7_200_000 }
 const NETWORK = { isOrdered: true, hasExactHints: true, loss: 0, lateness: 0, hintLoss: 0 }
 
+/** Always draws this share, so that one more draw or request of a release moves nothing else. Only ids stay random. */
+function steady(share: number, ids = new Random(0)): Random {
+  return Object.assign(new Random(0), { next: () => share, below: (limit: number) => ids.below(limit) })
+}
+
 class Play {
   readonly #store = simulatedStore()
   readonly #services = new Map<Call, Service>()
-  readonly #endedAt = new Map<number, number>()
+  readonly #messages: { attempts: number; calledAt: number[]; endedAt?: number; isDead?: boolean }[]
   /** The parts that the handler has finished, for each message. The messages stand in the order of their first parts. */
   readonly #handled = new Map<number, Set<Item['part']>>()
-  readonly #dead = new Set<number>()
-  #crash: string | undefined
+  readonly #ended = new Set<string>()
+  readonly #warnings: string[] = []
+  #error: string | undefined
 
-  constructor(
-    readonly program: Program,
-    readonly jitter: Random,
-  ) {}
+  constructor(readonly program: Program) {
+    this.#messages = Array.from({ length: program.messages }, () => ({ attempts: 0, calledAt: [] }))
+  }
 
   /** The workers never stop: the next play drops their timers. */
-  async run(): Promise<Outcome> {
+  async run(): Promise<Seen> {
     const { workers, messages, sink } = this.program
     world.reset()
-    world.after(0, world.outside, () => void this.#produce())
-    for (let at = 0; at < workers; at += 1) {
-      const worker = new Process(`worker ${at}`, this.jitter.below(2 ** 30))
-      world.after(1, worker, () => void this.#work(worker).catch((error) => (this.#crash = String(error))))
+    world.after(0, world.outside, () => this.#produce())
+    for (let at = 1; at <= workers; at += 1) {
+      const worker = Object.assign(new Process(`worker ${at}`, at), { random: steady(0.5, new Random(at)) })
+      world.after(1, worker, () => void this.#work(worker).catch((error) => (this.#error = String(error))))
     }
-    await world.play(
-      () => this.#endedAt.size === messages || world.elapsedMs > END_MS[sink] || this.#crash !== undefined,
-    )
-    return this.#outcome()
+    await world.play(() => this.#ended.size === messages || world.elapsedMs > END_MS[sink] || this.#error !== undefined)
+    return this.#seen()
   }
 
   #open(process: Process, latencyMs: number) {
-    const { queues, perKey } = this.program
-    const backend = new Link(process, this.#store, { ...NETWORK, latencyMs }, this.jitter.split())
-    // The releases differ in the default of `maxDeliveries`, which would hide each other difference of a failing message.
-    const options = { backend, maxDeliveries: 5, ...(perKey && { perKey }), onWarning() {} }
+    const { queues, perKey, maxDeliveries } = this.program
+    const backend = new Link(process, this.#store, { ...NETWORK, latencyMs }, steady(0.999))
+    const onWarning = ({ code }: { code: string }) => this.#warnings.push(code)
+    const options = { backend, ...(maxDeliveries && { maxDeliveries }), ...(perKey && { perKey }), onWarning }
     return { backend, queues: Array.from({ length: queues }, (_, at) => new Queue<Item>(`queue${at}`, options)) }
   }
 
-  async #produce(): Promise<void> {
+  #produce(): void {
     const { program } = this
     const { queues } = this.#open(world.outside, 0)
     for (let n = 0; n < program.messages; n += 1) {
       const payload = itemOf(program, n)
-      const options = { id: String(n), key: keyOf(program, payload) }
+      const options = { id: String(n), key: keyOf(program, payload), ...(program.ttlMs && { ttlMs: program.ttlMs }) }
       const enqueue = () => void queues[payload.tenant % queues.length].enqueue(payload, options)
       world.after(n * program.everyMs, world.outside, enqueue)
     }
@@ -84,68 +101,83 @@ class Play {
     for (const { events } of sources)
       events.subscribe((event) => {
         if (event.type !== 'settled' || (event.as !== 'acked' && event.as !== 'dead-lettered')) return
-        this.#endedAt.set(Number(event.id), world.elapsedMs)
-        if (event.as === 'dead-lettered') this.#dead.add(Number(event.id))
+        this.#ended.add(event.id)
+        Object.assign(this.#messages[event.id], { endedAt: world.elapsedMs, isDead: event.as === 'dead-lettered' })
       })
     const pipeline = pipelineOf(this.program.steps, {
       backend,
-      call: (plan, items) => this.#serviceOf(plan).call(items),
+      call: (plan, items) => {
+        for (const { n } of items) this.#messages[n].calledAt.push(world.elapsedMs)
+        return this.#serviceOf(plan).call(items)
+      },
       onHandled: (items) => {
         for (const { n, part } of items) this.#handled.set(n, (this.#handled.get(n) ?? new Set()).add(part))
       },
     })
     const flow = pipeline((sources.length > 1 ? merge(sources) : sources[0]) as Observable<never>)
-    if (this.program.sink === 'run') return run(flow, { onFailure() {} })
-    return millrace.runWorker(flow, { onFailure() {}, handleSignals: false })
+    const onFailure = ({ id, attempt }: Failure) => {
+      this.#messages[id].attempts = Math.max(this.#messages[id].attempts, attempt)
+    }
+    return this.program.sink === 'run' ? run(flow, { onFailure }) : runWorker(flow, { onFailure, handleSignals: false })
   }
 
   #serviceOf(plan: Call): Service {
-    if (!this.#services.has(plan)) this.#services.set(plan, new Service(plan, this.program, this.jitter.split()))
+    if (!this.#services.has(plan)) this.#services.set(plan, new Service(plan, this.program))
     return this.#services.get(plan) as Service
   }
 
-  #outcome(): Outcome {
+  #seen(): Seen {
     const { program } = this
-    const items = Array.from({ length: program.messages }, (_, n) => itemOf(program, n))
-    const tenants = Array.from({ length: program.tenants }, (_, tenant) => {
-      const own = items.filter((item) => item.tenant === tenant)
-      const waits = own.map(({ n }) => (this.#endedAt.get(n) ?? END_MS[program.sink]) - n * program.everyMs)
-      const meanMs = Math.round(waits.reduce((sum, ms) => sum + ms) / waits.length)
-      return { meanMs, longestMs: Math.max(...waits), overtaken: this.#overtakenOf(tenant) }
-    })
-    const paid = [...this.#services.values()].reduce((sum, { paid }) => sum + paid, 0)
-    const [dead, unfinished] = [this.#dead.size, items.length - this.#endedAt.size]
-    return { dead, unfinished, paid, tenants, crash: this.#crash, ends: items.map((item) => this.#endOf(item)) }
+    const tenants = Array.from({ length: program.tenants }, (_, tenant) => tenant)
+    const ends = this.#messages.map((_, n) => this.#endOf(itemOf(program, n)))
+    const order = tenants.map((tenant) => [...this.#handled.keys()].filter((n) => itemOf(program, n).tenant === tenant))
+    return {
+      error: this.#error,
+      ends,
+      attempts: this.#messages.map(({ attempts }) => attempts),
+      calls: this.#messages.map(({ calledAt }) => calledAt.length),
+      calledAt: this.#messages.map(({ calledAt }) => calledAt),
+      endedAt: this.#messages.map(({ endedAt }) => endedAt ?? null),
+      order,
+      warnings: this.#warnings.toSorted(),
+      faults: ends.includes('lost') ? ['no message is lost'] : [],
+      totals: {
+        paid: [...this.#services.values()].reduce((sum, { paid }) => sum + paid, 0),
+        waitsMs: tenants.flatMap((tenant) => this.#waitsOf(tenant)),
+        overtaken: tenants.map((tenant) => this.#overtakenOf(tenant, order[tenant])),
+      },
+    }
   }
 
   #endOf({ n, tenant }: Item): End {
-    if (!this.#endedAt.has(n)) return 'unfinished'
-    if (this.#dead.has(n)) return 'dead'
+    const { endedAt, isDead } = this.#messages[n]
+    if (endedAt === undefined) return 'unfinished'
+    if (isDead) return 'dead'
     const isSplit = pathOf(this.program.steps, tenant).some(({ kind }) => kind === 'split')
     return this.#handled.get(n)?.size === (isSplit ? PARTS.length : 1) ? 'done' : 'lost'
   }
 
+  #waitsOf(tenant: number): number[] {
+    const { program } = this
+    const waits = this.#messages
+      .map(({ endedAt = END_MS[program.sink] }, n) => endedAt - n * program.everyMs)
+      .filter((_, n) => itemOf(program, n).tenant === tenant)
+    return [Math.round(waits.reduce((sum, ms) => sum + ms) / waits.length), Math.max(...waits)]
+  }
+
   /** Counts only where the program asks for an order. Elsewhere a release keeps an order by chance. */
-  #overtakenOf(tenant: number): number {
+  #overtakenOf(tenant: number, order: readonly number[]): number {
     const { program } = this
     const path = pathOf(program.steps, tenant)
     const isAcrossKeys = path.some((step) => 'ordered' in step || (step.kind === 'oneAtATime' && step.by === 'tenant'))
     const isInKey = program.perKey?.concurrency === 1 || path.some(({ kind }) => kind === 'oneAtATime')
     if (!isAcrossKeys && (!isInKey || program.hasDistinctKeys)) return 0
-    const order = [...this.#handled.keys()].filter((n) => itemOf(program, n).tenant === tenant)
     return order.filter((n, at) => order.slice(0, at).some((earlier) => earlier > n)).length
   }
 }
 
 // Stacks would take most of the time.
 Error.stackTraceLimit = 0
-const { seeds, jitters, hasKeyedLimits, hasRunWorker }: Order = JSON.parse(process.argv[2] as string)
-const all: Played[] = []
-for (const seed of seeds) {
-  const drawn = drawProgram(seed, hasRunWorker)
-  const program = hasKeyedLimits ? drawn : { ...drawn, steps: withoutKeyedLimits(drawn.steps) }
-  const outcomes: Outcome[] = []
-  for (const jitter of jitters) outcomes.push(await new Play(program, new Random(seed * 1_009 + jitter)).run())
-  all.push({ program, outcomes })
-}
+const all: Seen[] = []
+for (const seed of JSON.parse(process.argv[2] as string)) all.push(await new Play(drawProgram(seed)).run())
 process.stdout.write(JSON.stringify(all))

@@ -1,42 +1,36 @@
 /** The output of `npm run simulate -- --compare`. */
-import type { Compared } from './compare.js'
-import { describeSteps } from './program.js'
-import { costsOf, type Outcome } from './rules.js'
+import { type Compared, type Comparison, unaccepted } from './compare.js'
 
-/** Prints a line for each program that has got worse, and returns how many rules are broken. */
-export function printSearch(all: readonly Compared[], command: string): number {
-  const worse = all.filter(({ regressions }) => regressions.length > 0)
-  const sumOf = (side: 'before' | 'after', figure: 'paid' | 'dead') =>
-    all.reduce((sum, each) => sum + each[side][0][figure], 0)
-  const change = (figure: 'paid' | 'dead') => `${sumOf('before', figure)} before and ${sumOf('after', figure)} after`
-  console.log(
-    `${all.length} programs, ${worse.length} worse. Paid calls: ${change('paid')}. Dead letters: ${change('dead')}`,
-  )
-  printCosts(all, command)
-  const rules = new Set(worse.flatMap(({ regressions }) => regressions.map(({ rule }) => rule)))
-  for (const rule of rules) {
-    console.log(`BROKEN ${rule}:`)
-    for (const { program, regressions } of worse) {
-      const first = regressions.find((each) => each.rule === rule)
-      if (first) console.log(`  ${command} --seed ${program.seed}: ${first.detail}`)
-    }
+const SHOWN_IN_FULL = 3
+const LISTED_SEEDS = 20
+
+/** Returns how many seeds have a difference that no kind allows. */
+export function printComparison({ subject, kinds }: Comparison, all: readonly Compared[]): number {
+  const broken = all.filter((each) => unaccepted([each]).length > 0)
+  const equal = all.filter(({ differences }) => differences.length === 0)
+  const accepted = all.length - equal.length - broken.length
+  console.log(`${all.length} ${subject}: ${equal.length} equal, ${accepted} accepted, ${broken.length} different`)
+
+  const seedsWith = (field: string, kind?: string) =>
+    all
+      .filter(({ differences }) => differences.some((each) => each.field === field && each.acceptedBy === kind))
+      .map(({ seed }) => seed)
+  for (const { changelog, fields } of kinds) {
+    const counts = fields.map((field) => `${String(field)} in ${seedsWith(String(field), changelog).length}`)
+    console.log(`accepted "${changelog}": ${counts.join(', ')}`)
   }
-  return rules.size
-}
-
-/** Under `runWorker` a cost breaks no rule. Most of these programs have had only one play, so a line may come from jitter. */
-function printCosts(all: readonly Compared[], command: string): void {
-  for (const { program, before, after } of all) {
-    const [first] = program.sink === 'runWorker' ? costsOf(before, after) : []
-    if (first) console.log(`cost under runWorker: ${command} --seed ${program.seed}: ${first.detail}`)
+  for (const field of new Set(broken.flatMap(({ differences }) => differences.map(({ field }) => field)))) {
+    const seeds = seedsWith(field)
+    if (seeds.length > 0)
+      console.log(
+        `DIFFERENT ${field}: in ${seeds.length} ${subject}, such as ${seeds.slice(0, LISTED_SEEDS).join(', ')}`,
+      )
   }
-}
 
-/** Prints a program and its first play on each release, and returns how many rules are broken. */
-export function printProgram({ program: { steps, ...load }, before, after, regressions }: Compared): number {
-  console.log([JSON.stringify(load), ...describeSteps(steps)].join('\n'))
-  const describe = ({ ends: _, ...figures }: Outcome) => JSON.stringify(figures)
-  console.log(`before ${describe(before[0])}\nafter  ${describe(after[0])}`)
-  for (const { rule, detail } of regressions) console.log(`BROKEN ${rule}: ${detail}`)
-  return regressions.length
+  for (const { name, description, differences } of all.length === 1 ? all : broken.slice(0, SHOWN_IN_FULL)) {
+    console.log(`\n${name}: ${description}`)
+    for (const { detail, acceptedBy } of differences) console.log(`${acceptedBy ? 'accepted' : 'DIFFERENT'} ${detail}`)
+  }
+  if (all.length === 1) console.log(`before ${JSON.stringify(all[0].before)}\nafter  ${JSON.stringify(all[0].after)}`)
+  return broken.length
 }

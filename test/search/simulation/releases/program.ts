@@ -1,4 +1,4 @@
-/** A user's program and its load, as data. Each release from 0.7.0 on can run it, but `runWorker` needs 0.9.0. */
+/** A user's program and its load, as data. */
 
 /** A *tenant* has one key, or a key for each of its messages. Tenant 0 has the troubles that meet only one. */
 export interface Program {
@@ -9,6 +9,8 @@ export interface Program {
   /** A `merge` joins two queues. Tenants take the queues in turn. */
   readonly queues: 1 | 2
   readonly perKey: { readonly concurrency?: number } | undefined
+  readonly maxDeliveries: number | undefined
+  readonly ttlMs: number | undefined
   readonly tenants: number
   readonly hasDistinctKeys: boolean
   readonly messages: number
@@ -83,16 +85,11 @@ export function pathOf(steps: readonly Step[], tenant: number): Step[] {
   return steps.flatMap((step) => (step.kind === 'route' ? pathOf(step.branches[Math.min(tenant, 1)], tenant) : [step]))
 }
 
-/** Leaves out what 0.7.0 lacks. */
-export function withoutKeyedLimits(steps: readonly Step[]): Step[] {
-  return steps.flatMap<Step>((step) => {
-    if (step.kind === 'bulkhead' || (step.kind === 'rateLimit' && step.scope !== 'worker')) return []
-    if (step.kind !== 'route') return [step]
-    return [{ ...step, branches: [withoutKeyedLimits(step.branches[0]), withoutKeyedLimits(step.branches[1])] }]
-  })
+export function describeProgram({ steps, ...load }: Program): string {
+  return [JSON.stringify(load), ...describeSteps(steps)].join('\n')
 }
 
-export function describeSteps(steps: readonly Step[], indent = '  '): string[] {
+function describeSteps(steps: readonly Step[], indent = '  '): string[] {
   return steps.flatMap((step) => {
     const { kind, ...fields } = step
     if (step.kind !== 'route') return [`${indent}${kind} ${JSON.stringify(fields)}`]

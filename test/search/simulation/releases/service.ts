@@ -1,8 +1,10 @@
-/** The service of one step, for all workers. The program decides which calls fail, and the jitter decides only how long they take. */
+/** The service of one step, for all workers. A call's luck depends on its message and visit, and not on other calls. */
 import { RetryAfter } from 'millrace'
 import { Random } from '../../../support/random.js'
 import { world } from '../world.js'
 import type { Call, Item, Outage, Program, Trouble } from './program.js'
+
+type Visit = Item & { readonly visit: number }
 
 export class Service {
   /** The calls that it has not refused with a 429. */
@@ -16,14 +18,13 @@ export class Service {
   constructor(
     readonly plan: Call,
     readonly program: Program,
-    readonly jitter: Random,
   ) {}
 
   async call(items: readonly Item[]): Promise<void> {
     const { ms, jitterMs, troubles } = this.plan
     const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
-    await sleep(this.jitter.below(jitterMs + 1))
     const visits = items.map((item) => ({ ...item, visit: count(this.#visits, `${item.n}.${item.part}`) }))
+    await sleep(this.#luckOf(visits[0]).below(jitterMs + 1))
     const answers = troubles.map((trouble) => this.#answer(trouble, visits))
     const refusal = answers.find((answer) => answer instanceof RetryAfter)
     if (refusal) throw refusal
@@ -33,9 +34,13 @@ export class Service {
     if (error) throw error
   }
 
+  #luckOf({ n, part = 0, visit }: Visit): Random {
+    return new Random(((this.program.seed * 1_009 + n) * 7 + part) * 101 + visit)
+  }
+
   /** A number is the time of a slow call. */
-  #answer(trouble: Trouble, visits: readonly (Item & { visit: number })[]): Error | number | false {
-    const { seed, tenants } = this.program
+  #answer(trouble: Trouble, visits: readonly Visit[]): Error | number | false {
+    const { tenants } = this.program
     const troubled = visits.filter(({ tenant }) => tenant === 0)
     const each = (nth: number, offset: number) => troubled.filter(({ n }) => (n / tenants) % nth === offset)
     const now = world.elapsedMs
@@ -55,10 +60,8 @@ export class Service {
       case 'broken':
         if (troubled.length === 0 || now >= trouble.untilMs) return false
         return ++this.#brokenCalls % 2 === 1 ? errorOf() : new RetryAfter(trouble.waitMs)
-      case 'flaky': {
-        const [{ n, part = 0, visit }] = visits
-        return new Random(((seed * 1_009 + n) * 7 + part) * 101 + visit).split().chance(trouble.share) && errorOf()
-      }
+      case 'flaky':
+        return this.#luckOf(visits[0]).split().chance(trouble.share) && errorOf()
       case 'outage': {
         const { fromMs, untilMs, symptom, only = 'all' } = trouble
         const hit = { all: visits, tenant: troubled, job: visits.filter(({ n }) => Math.floor(n / tenants) % 2 === 0) }

@@ -1,20 +1,14 @@
 /** The runs that a release has stored in `live/children/fill-again.js` get the right input, value and steps under today's code. */
 import * as library from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { runStoresOf, WITH_GENERATIONS, WITH_PREVIOUS_TAG } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { expect, it, onTestFinished } from 'vitest'
+import type { Kind, Written } from '../../../support/releases/stores/stores.js'
+import { WITH_PREVIOUS_TAG } from '../../../support/releases/versions.js'
 import { openDesk } from '../live/children/fill-again.js'
 import { reach } from '../live/children/fill-shop.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-const STORES = runStoresOf(WITH_GENERATIONS)
 const done = (result: unknown) => ({ state: 'done', result })
 
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+export function testAgain(written: Written, kind: Kind, release: string): void {
   async function open() {
     const desk = openDesk(library, (await written(`${release}-again`, kind)).backend(), 'new', 600_000)
     onTestFinished(desk.work())
@@ -63,4 +57,4 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     await job.ack(job.cursor)
     expect(await cases.outcome('cursor')).toEqual(done(500))
   })
-})
+}

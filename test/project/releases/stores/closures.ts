@@ -1,16 +1,10 @@
 /** The runs that a release has stored in `live/children/fill-bank.js` go on under today's code, and repeat no effect. */
 import * as library from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.js'
-import { type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { runStoresOf, WITH_CLOSURES } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import type { Kind, Written } from '../../../support/releases/stores/stores.js'
 import { openBank } from '../live/children/bank.js'
 import { LARGE } from '../live/children/shop.js'
-
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
 
 /** For each run its end, and then the labels of the attempts that are left for today's workers. */
 type Runs = Record<string, [end: object, ...labels: string[]]>
@@ -78,10 +72,6 @@ const FAILED: Runs = {
   'failed-again': [done(['old:receipt', 'old value', 'new:flaky-too']), 'flaky-too'],
 }
 
-async function open(kind: Kind, release: string): Promise<Bank> {
-  return openBank(library, (await written(`${release}-runs`, kind)).backend(), 'new', { leaseMs: 600_000 })
-}
-
 async function byId(runs: Runs, read: (id: string) => unknown): Promise<Record<string, unknown>> {
   return Object.fromEntries(await Promise.all(Object.keys(runs).map(async (id) => [id, await read(id)])))
 }
@@ -101,11 +91,13 @@ async function expectStableIds({ ledger }: Bank): Promise<void> {
     expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
 }
 
-const STORES = runStoresOf(WITH_CLOSURES)
+export function testClosures(written: Written, kind: Kind, release: string): void {
+  async function open(): Promise<Bank> {
+    return openBank(library, (await written(`${release}-runs`, kind)).backend(), 'new', { leaseMs: 600_000 })
+  }
 
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   it('the runs show where they stand before a worker has seen them', async () => {
-    const { accounts, workflowOf } = await open(kind, release)
+    const { accounts, workflowOf } = await open()
     const a = { name: 'a', end: done('old:a') }
     expect(await byId({ ...UNATTENDED, ...WAITING, ...FAILED }, (id) => workflowOf(id).status(id))).toMatchObject({
       'not-begun': { state: 'running', input: LARGE, steps: [] },
@@ -130,7 +122,7 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   })
 
   it('each run ends right, by itself, after a value or after a retry, and each step keeps its id', async () => {
-    const bank = await open(kind, release)
+    const bank = await open()
     const { accounts, attempted } = bank
     expect(await accounts.send('between-waits', 'go', 'early value')).toBe('sent')
     const stop = bank.work()
@@ -147,13 +139,14 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     await stop()
     await expectStableIds(bank)
   })
-})
 
-it.each(WORKFLOW_KINDS)('on %s, a run of 55cebfad outlasts code that has dropped its change', async (kind) => {
-  const { accounts, world, work } = await open(kind, '55cebfad')
-  world.hasFees = false
-  const stop = work([accounts])
-  await accounts.send('changed-true', 'go', 'new value')
-  expect(await accounts.outcome('changed-true')).toEqual(done([false, around('new value'), false]))
-  await stop()
-})
+  if (release === '55cebfad')
+    it('a run outlasts code that has dropped its change', async () => {
+      const { accounts, world, work } = await open()
+      world.hasFees = false
+      const stop = work([accounts])
+      await accounts.send('changed-true', 'go', 'new value')
+      expect(await accounts.outcome('changed-true')).toEqual(done([false, around('new value'), false]))
+      await stop()
+    })
+}

@@ -1,22 +1,13 @@
 /** The files that a release has begun in `live/children/fill-imports.js` resume under today's code. Its limits and reports count too. */
 import * as library from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { millrace } from '../../../support/cli/in-process.js'
 import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { WITH_KEY_LIMITS, WITH_OUTAGES, WITH_SPLITS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import type { Kind, Written } from '../../../support/releases/stores/stores.js'
+import { WITH_OUTAGES } from '../../../support/releases/versions.js'
 import { limitedCalls } from '../live/children/fill-imports.js'
 import { importFile, ROWS, range, rowOf, UNNAMED_TWINS } from '../live/children/imports.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-const STORES = [
-  ...WITH_SPLITS.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const)),
-  ...WITH_KEY_LIMITS.map((release) => ['etcd', release] as const),
-]
 const from = (first: number, verb = 'save') => range(first, ROWS).map((n) => `${verb} ${n}`)
 
 /** For each queue: the effects that its file still lacks, and the pages that hold them. */
@@ -37,7 +28,7 @@ const REST: Record<string, { effects: string[]; fetched?: number[] }> = {
   broadcast: { effects: ['index'] },
 }
 
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+export function testImports(written: Written, kind: Kind, release: string): void {
   async function open() {
     const store = await written(`${release}-imports`, kind)
     const backend = store.backend()
@@ -93,4 +84,4 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     }))
     expect(pipelines).toMatchObject([{ workers: 1, steps }])
   })
-})
+}

@@ -3,16 +3,11 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.js'
 import { all, payloadsOf } from '../../../support/releases/stores/expectations.js'
-import { type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { WITH_KEY_LIMITS, WITH_MARKS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { type Kind, WORKFLOW_KINDS, type Written } from '../../../support/releases/stores/stores.js'
+import { WITH_KEY_LIMITS } from '../../../support/releases/versions.js'
 import { KEY_ERROR, OUTAGE } from '../live/children/fill-marks.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-describe.each(WITH_MARKS)('in a store of %s', (release) => {
+export function testMarks(written: Written, release: string): void {
   async function open(kind: Kind, name: string) {
     const backend = (await written(`${release}-marks`, kind)).backend()
     return { backend, queue: new Queue(name, { backend }), worker: new DriverClient(backend, name) }
@@ -60,4 +55,4 @@ describe.each(WITH_MARKS)('in a store of %s', (release) => {
       expect(await worker.driver.failingKeys(9)).toMatchObject({ keys: 1, items: [{ key: 'open' }] })
     })
   })
-})
+}

@@ -1,23 +1,16 @@
 /** The messages that a release has left in an outage, in `live/children/fill-outages.js`, go on under today's code. */
 import * as library from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { WITH_OUTAGES } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import type { Kind, Written } from '../../../support/releases/stores/stores.js'
 import { FIRST_UNSAVED_ROW, flowOf, HOOKS, refuse } from '../live/children/fill-outages.js'
 import { BAD_ROWS, ROWS, range } from '../live/children/imports.js'
 import { CENTURY_MS } from '../live/children/shop.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-const STORES = WITH_OUTAGES.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
 const QUIET = { handleSignals: false, publishReports: false, onFailure() {} }
 const STOPPED = { name: 'AbortError', phase: 'unfinished' }
 
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+export function testOutages(written: Written, kind: Kind, release: string): void {
   async function open() {
     const backend = (await written(`${release}-outages`, kind)).backend()
     const work = (name: string, call: (payload: unknown) => unknown, options?: library.RunWorkerOptions) =>
@@ -67,4 +60,4 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     await work('lone', refuse, options).catch((error) => expect(error).toMatchObject(STOPPED))
     expect(await queue('lone').stats()).toMatchObject({ dead: 1 })
   })
-})
+}

@@ -1,22 +1,15 @@
 /** The runs that a release has stored in `live/children/fill-turns.js` keep their places and their turns under today's code. */
 import * as library from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { runStoresOf, WITH_TURNS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import type { Kind, Written } from '../../../support/releases/stores/stores.js'
 import { World } from '../../../support/workflow/world.js'
 import { openBank } from '../live/children/bank.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-const STORES = runStoresOf(WITH_TURNS)
 const BEHIND_A_PLACE = ['anna answered', 'anna low', 'anna queued', 'ben queued', 'ben returning']
 const NOT_BEGUN = [{ name: 'not-begun' }, 'new:a']
 
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+export function testTurns(written: Written, kind: Kind, release: string): void {
   /** Names no limit, so the stored one must hold. */
   async function open() {
     const backend = (await written(`${release}-turns`, kind)).backend()
@@ -66,4 +59,4 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     expect(await all(accounts.list({ state: 'running' }))).toEqual([])
     await stop()
   })
-})
+}

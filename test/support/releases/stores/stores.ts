@@ -44,6 +44,9 @@ export function fileOf(name: string, kind: Kind): URL {
   )
 }
 
+/** Loads a store that a release has written. */
+export type Written = (name: string, kind: Kind) => Promise<Store>
+
 /** Starts the servers for the tests of one file. */
 export async function startStores({ withPostgres = false } = {}) {
   const [redis, etcd, postgres] = await Promise.all([

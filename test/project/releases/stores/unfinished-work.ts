@@ -1,0 +1,32 @@
+/** The runs, files and outages that a release has left unfinished go on under today's code. */
+import { describe } from 'vitest'
+import { startStores } from '../../../support/releases/stores/stores.js'
+import * as versions from '../../../support/releases/versions.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { testAgain } from './again.js'
+import { testClosures } from './closures.js'
+import { testImports } from './imports.js'
+import { testMarks } from './marks.js'
+import { testOutages } from './outages.js'
+import { testTurns } from './turns.js'
+
+const { runStoresOf } = versions
+const PARTS = [
+  ['closures', testClosures, runStoresOf(versions.WITH_CLOSURES)],
+  ['turns', testTurns, runStoresOf(versions.WITH_TURNS)],
+  ['runs that start again', testAgain, runStoresOf(versions.WITH_GENERATIONS)],
+  ['imports', testImports, runStoresOf(versions.WITH_SPLITS)],
+  ['imports', testImports, versions.WITH_KEY_LIMITS.map((release) => ['etcd', release] as const)],
+  ['outages', testOutages, runStoresOf(versions.WITH_OUTAGES)],
+] as const
+
+export async function testUnfinishedWork(isChosen: (release: string) => boolean): Promise<void> {
+  ignoreStalls()
+  const { written } = await startStores({ withPostgres: true })
+  for (const [name, test, stores] of PARTS)
+    for (const [kind, release] of stores)
+      if (isChosen(release))
+        describe(`${name} on ${kind}, in a store of ${release}`, () => test(written, kind, release))
+  for (const release of versions.WITH_MARKS.filter(isChosen))
+    describe(`marks in a store of ${release}`, () => testMarks(written, release))
+}

@@ -1,5 +1,5 @@
 /**
- * Leaves runs that have a second start, a second wait or a second try ahead. `stores/again.gate.test.ts` goes on from there.
+ * Leaves runs that have a second start, a second wait or a second try ahead. `stores/again.ts` goes on from there.
  *
  * The id of a run chooses its function. Stored runs replay these functions, so never change one.
  */

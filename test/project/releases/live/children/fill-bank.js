@@ -1,5 +1,5 @@
 /**
- * Takes each run of `bank.js` to the point that its id names. `stores/closures.gate.test.ts` goes on from there.
+ * Takes each run of `bank.js` to the point that its id names. `stores/closures.ts` goes on from there.
  *
  * Most stages end with a real crash, so each stage needs a new process.
  */

@@ -1,4 +1,4 @@
-/** Leaves a half-done file for each pipeline of `imports.js`, a shared limit and a report. `stores/imports.gate.test.ts` goes on from there. */
+/** Leaves a half-done file for each pipeline of `imports.js`, a shared limit and a report. `stores/imports.ts` goes on from there. */
 import { createHash } from 'node:crypto'
 import { until } from './fill-shop.js'
 import { importFile } from './imports.js'

@@ -1,4 +1,4 @@
-/** Leaves messages that wait out an outage, on any release from d6b27d38 on. `stores/outages.gate.test.ts` goes on from there. */
+/** Leaves messages that wait out an outage, on any release from d6b27d38 on. `stores/outages.ts` goes on from there. */
 import { until } from './fill-shop.js'
 import { BAD_ROWS, ROWS, range } from './imports.js'
 import { SOON_MS } from './shop.js'

@@ -1,5 +1,5 @@
 /**
- * Leaves runs of `bank.js` in each state that turns have, with one place for each key. `stores/turns.gate.test.ts` goes on from there.
+ * Leaves runs of `bank.js` in each state that turns have, with one place for each key. `stores/turns.ts` goes on from there.
  *
  * The id of a run begins with its key.
  */

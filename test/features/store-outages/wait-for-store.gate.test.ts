@@ -5,7 +5,6 @@ import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'mill
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { frames } from '../../support/marbles/handlers.js'
-import { tick } from '../../support/wait.js'
 
 const MINUTE_MS = 60_000
 const PATIENT = { waitForStoreMs: 3_600_000 }

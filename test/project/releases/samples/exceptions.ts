@@ -4,4 +4,6 @@
  * An exception has a name from `samples.long.test.ts`, a part of the break that the test prints, and words of its upgrade step in
  * the changelog.
  */
-export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = []
+export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
+  ['documents', "has no exported member 'conformance'", 'import `conformance` from `millrace/conformance`'],
+]

@@ -8,7 +8,7 @@
  *   shelf.ts       keeps a message claimed while it only waits, within the bounds of `load.ts`
  *   keys.ts        finds the key of a message, and keeps the cooldowns of the keys
  *   ordered-stop.ts   releases the messages of a stop, oldest first
- *   limits.ts      compares `maxDeliveries` with the broker's own limit
+ *   limits.ts      heeds the broker's own limit of deliveries, or refuses it
  *   answers.ts     checks the messages and the errors of an adapter
  *   sqs/, jet-stream/, rabbit-mq/   the adapters
  *   pull/          for SQS and JetStream: owns the messages that a request brings, until the driver takes them

@@ -29,7 +29,7 @@ export interface Received {
   readonly pollMs?: number
 }
 
-type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand' | 'canSpareDelivery'>
+type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand' | 'canSpareDelivery' | 'checkLimit'>
 
 /** The running consumers of each adapter, by the signals of their claims. Several sources may share an adapter. */
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
@@ -116,7 +116,7 @@ export class Receiver {
   }
 
   async #ask(request: Request, max: number, waitMs: number): Promise<Received> {
-    const { leaseMs, signal, lanes, demand, canSpareDelivery, movesDeadLetters } = request
+    const { leaseMs, signal, lanes, demand, canSpareDelivery, checkLimit } = request
     const { broker, clock } = this
     const sentAt = clock.now()
     let isWaiting = false
@@ -135,7 +135,7 @@ export class Receiver {
       lanes,
       demand,
       canSpareDelivery,
-      movesDeadLetters,
+      checkLimit,
       onBlocked,
       onWaiting,
       onTimeout,

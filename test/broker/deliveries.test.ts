@@ -1,5 +1,6 @@
 /** A source handles the deliveries that a broker counts, and messages that are odd or poison. */
 import {
+  BackendError,
   bytes,
   circuitBreaker,
   consume,
@@ -23,6 +24,37 @@ const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () =>
 const fails = () => Promise.reject(new Error('no'))
 const newQueue = (options = {}) => new Queue('dead', { backend: memoryBackend(), codec: bytes(), ...options })
 const retry = { retry: () => 10, onFailure: () => {} }
+
+describe("an adapter's limit that loses messages", () => {
+  const once = { until: 'empty' } as const
+
+  inFakeTime('is refused before the first delivery, and the error names the cures', async () => {
+    const { source, stored } = setUp([{}], 3, once, { deliveryLimit: () => ({ deliveries: 3 }) })
+    const error = await consume(source, fails, retry).catch((error) => error)
+    expect(error).toBeInstanceOf(BackendError)
+    expect(error.message).toMatch(/"orders" after 3 deliveries.*deadLetter\(.*keepsMessage.*allowsLoss/)
+    expect(stored[0]?.count).toBe(0)
+  })
+
+  inFakeTime('is refused after the message with which the adapter has learnt it', async () => {
+    const deliveryLimit = () => (stored[0]?.count ? { deliveries: 3 } : undefined)
+    const { source, stored, acked } = setUp([{}, {}], 3, once, { deliveryLimit })
+    await expect(consume(source, () => {})).rejects.toThrow('after 3 deliveries')
+    expect(acked).toEqual([stored[0]])
+    expect(stored[1]?.count).toBe(0)
+  })
+
+  for (const [title, limit, hasRoute] of [
+    ['the broker keeps the message', { keepsMessage: true }, false],
+    ['the user allows the loss', { allowsLoss: true }, false],
+    ['deadLetter({ to }) moves the message', {}, true],
+  ] as const)
+    inFakeTime(`passes if ${title}`, async () => {
+      const { source } = setUp([{}], 3, once, { deliveryLimit: () => ({ deliveries: 3, ...limit }) })
+      const route = hasRoute ? { deadLetter: { to: newQueue({ codec: undefined }) } } : {}
+      expect(await consume(source, () => {}, route)).toMatchObject({ acked: 1 })
+    })
+})
 
 describe('a wait that counts no attempt', () => {
   for (const [lease, more] of Object.entries({ 'can grow': {}, 'is fixed': { hasFixedLease: true } }))
@@ -171,7 +203,7 @@ describe("the broker's limit", () => {
         [{}],
         2,
         {},
-        { deliveryLimit: () => ({ deliveries: 2, keepsMessage }) },
+        { deliveryLimit: () => ({ deliveries: 2, keepsMessage, allowsLoss: true }) },
       )
       const onFailure = vi.fn()
       await stopAfter(5_000, consume(source, fails, { ...retry, onFailure }))

@@ -179,11 +179,33 @@ describe('the settings of a consumer', () => {
     await expect(consume(brokerSource('early', broker), fails)).rejects.toThrow(/backoff of 1000 ms.* Remove backoff/)
   })
 
+  it('are refused before the first delivery while max_deliver would lose messages', async () => {
+    const { connection, send } = await open('lossy', { max_deliver: 3 })
+    await send(['1'])
+    const broker = jetStream(connection, { stream: 'lossy', consumer: 'worker' })
+    const work = vi.fn(({ attempt }: Delivery<unknown>) => attempt)
+    const start = () => consume(brokerSource('lossy', broker, untilEmpty), work)
+    await expect(start()).rejects.toThrow(/after 3 deliveries.*deadLetter\(.*max_deliver.*'terminate'/)
+    await (await clients.jetstreamManager(connection)).consumers.update('lossy', 'worker', { max_deliver: -1 })
+    await start()
+    expect(work).toHaveReturnedWith(1)
+  })
+
+  it("may have max_deliver with deadLetters: 'terminate'", async () => {
+    const { broker, send } = await open('consent', { max_deliver: 3 })
+    await send(['1'])
+    expect(await consume(brokerSource('consent', broker, untilEmpty), () => {})).toMatchObject({ acked: 1 })
+  })
+
   it('let deadLetter move a message before max_deliver ends its deliveries', async () => {
     const queue = await open('limit', { max_deliver: 3 })
     await queue.send(['1'])
     const to = new Queue('failed', { backend: memoryBackend() })
-    const source = brokerSource('limit', queue.broker, untilEmpty)
+    const source = brokerSource(
+      'limit',
+      jetStream(queue.connection, { stream: 'limit', consumer: 'worker' }),
+      untilEmpty,
+    )
     await run(
       pipe(
         source,

@@ -31,7 +31,7 @@ export function setUp(
     ack: (each) => acked.push(each),
     release: vi.fn(hide),
     extend: vi.fn(hide),
-    deliveryLimit: () => ({ deliveries: limit }),
+    deliveryLimit: () => ({ deliveries: limit, allowsLoss: true }),
     ...more,
   } satisfies Broker<Stored>
   const warnings: string[] = []

@@ -61,6 +61,12 @@ export function passesSqsCases(port: number): void {
     expect(await queue.left()).toBe(0)
   })
 
+  it('takes the limit of a redrive policy without a queue for poison, because SQS keeps the message', async () => {
+    const [queue, dead] = [await open('kept', ['1', '2']), await open('kept-dead', [])]
+    await setRedrive(queue, dead, 2)
+    expect(await consume(brokerSource('kept', queue.broker, untilEmpty), () => {})).toMatchObject({ acked: 2 })
+  })
+
   it('lets deadLetter move a message before the redrive policy does', async () => {
     const [queue, dead] = [await open('redriven', ['1']), await open('redriven-dead', [])]
     await setRedrive(queue, dead, 2)

@@ -9,9 +9,18 @@ const broker = { onWarning: () => {} }
 const later = retryLater({ baseMs: 3, factor: 1, jitter: 0 })
 
 describe('a test broker with a deliveryLimit', () => {
+  it('is refused before the first delivery, if the program names no place for the message', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('a|', undefined, { broker, deliveryLimit: { deliveries: 3 } })
+      await expect(collect(pipe(queue.source(), mergeMap(takes(1), 1)))).rejects.toThrow(
+        /after 3 deliveries.*allowsLoss/,
+      )
+      expect(queue.claimsOf('a')).toEqual([])
+    }))
+
   it('deletes a message that fails on its last delivery', () =>
     marbles(({ testQueue, expectObservable }) => {
-      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 3 } })
+      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 3, allowsLoss: true } })
       expectObservable(pipe(queue.source(), later, mergeMap(failsAfter(1), 1)), '^ 5s !').toBe('')
       expectObservable(queue.deleted).toBe('---------a')
       expectObservable(queue.dead).toBe('')
@@ -27,7 +36,7 @@ describe('a test broker with a deliveryLimit', () => {
 
   it('counts the deliveries that a stop has ended', () =>
     marbles(({ testQueue, expectObservable }) => {
-      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 2 } })
+      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 2, allowsLoss: true } })
       const hanging = () =>
         pipe(
           queue.source(),
@@ -40,7 +49,7 @@ describe('a test broker with a deliveryLimit', () => {
 
   it('counts the deliveries that a crash has ended', () =>
     marbles(async ({ testQueue, expectObservable }) => {
-      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 2 } })
+      const queue = testQueue('a', undefined, { broker, deliveryLimit: { deliveries: 2, allowsLoss: true } })
       void crash(queue, 1)
       expectObservable(pipe(queue.source(), mergeMap(takes(1), 1)), '30ms ^ 5s !').toBe('')
       expectObservable(queue.deleted).toBe('30ms a')
@@ -58,7 +67,7 @@ describe('a test broker with a deliveryLimit', () => {
 
   it('loses no message to 21 answers of "try later"', () =>
     marbles(async ({ testQueue }) => {
-      const queue = testQueue('a|', undefined, { broker, deliveryLimit: { deliveries: 20 } })
+      const queue = testQueue('a|', undefined, { broker, deliveryLimit: { deliveries: 20, allowsLoss: true } })
       let waits = 0
       const work = ({ id }: Delivery<string>) => (++waits <= 21 ? Promise.reject(new RetryAfter(10)) : id)
       expect(await collect(pipe(queue.source(), mergeMap(work, 1)))).toEqual(['a'])

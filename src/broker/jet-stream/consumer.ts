@@ -50,6 +50,11 @@ export class Consumer {
     return this.#info
   }
 
+  /** The user may remove a refused limit, and start again. */
+  forgetLimit(): void {
+    this.#info &&= { ...this.#info, maxDeliver: undefined }
+  }
+
   /**
    * Rejects with an error of Millrace if the user may not pull. The client reports that only for a request, and a pull is none. So
    * this request is a malformed pull, which claims no message.

@@ -79,6 +79,7 @@ describe('a PostgreSQL target', () => {
 
   it.each<[string, RegExp]>([
     ['dbname=other', /dbname, which has no effect. Name the database in the path/],
+    ['search_path=jobs', /search_path, which has no effect.*millraceSchema/],
     ['currentSchema=jobs', /currentSchema, which has no effect.*millraceSchema/],
     ['schema=public?sslmode=require', /second \? in the parameter schema/],
     ['sslMode=verify-full', /sslMode, which has no effect.*sslmode=verify-full/],
@@ -93,6 +94,11 @@ describe('a PostgreSQL target', () => {
     expectRefusal((listenUrl) => postgresBackend('postgres://h', { listenUrl }), url, /^listenUrl has/)
   })
 
+  it("takes the application's search_path beside the option schema, also in listenUrl", () => {
+    const url = 'postgres://h/shop?search_path=shop'
+    expect(postgresBackend(url, { schema: 'jobs', listenUrl: url }).name).toBe('postgres')
+  })
+
   it('takes a pool whose own options give the TLS that its URL asks for', () => {
     const pool = new pg.Pool({ connectionString: 'postgres://h/shop?channel_binding=require', ssl: true })
     expect(postgresBackend(pool).name).toBe('postgres')
@@ -103,6 +109,8 @@ describe('a PostgreSQL target', () => {
     ['sslmode=verify-full&channel_binding=require&sslaccept=strict', /^$/],
     ['connection_limit=5&pool_timeout=2&connect_timeout=9&channel_binding=prefer&tls=false&dbname=shop', /^$/],
     [`password=a&${SECRET}`, /^$/],
+    ['search_path=public&currentSchema=public', /^$/],
+    ['search_path=shop,public&millraceSchema=jobs', /^$/],
     ['schema=public&pgbouncer=true&sslmode=verify-full&application_name=shop&millraceSchema=jobs&password=a?b=', /^$/],
   ])('?%s has the warning %s', async (query, warning) => {
     const warnings: string[] = []

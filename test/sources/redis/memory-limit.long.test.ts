@@ -1,6 +1,7 @@
 import { BackendError, drain, mergeMap, pipe, rateLimit, Topic } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { millrace } from '../../support/cli/in-process.js'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
 import { message } from '../../support/sources/memory/harness.js'
@@ -208,6 +209,14 @@ describe('a server that may evict keys', () => {
     expect([await queue.tryTake(), await queue.size()]).toEqual(['old', 0])
     await server.command('CONFIG', 'SET', 'maxmemory-policy', 'noeviction')
     await expect.poll(() => queue.enqueue('new').catch(() => {})).toMatchObject({ status: 'enqueued' })
+  })
+
+  it('takes the message of the CLI with the consent that its refusal names', async () => {
+    const { url } = await freshServer({ args: [...args, 'allkeys-lru'] })
+    const enqueue = (store: string) => millrace('enqueue', store, 'q', '"a"', '--create')
+    expect((await enqueue(url)).err).toContain('parameter allowEviction=true')
+    await enqueue(`${url}?allowEviction=true`)
+    expect(await queueOn(backendOn(url), {}, 'q').tryTake()).toBe('a')
   })
 
   it.each([

@@ -6,21 +6,38 @@ import { describeValue, PayloadError } from './errors.js'
 import { MAX_DEPTH, tooDeep } from './json-depth.js'
 import { endOfString } from './json-mistakes.js'
 
+const INTEGER = /^-?\d+$/
+
 /** Returns one value without white space. Throws a `SyntaxError` if the text is no JSON. */
 export function compact(text: string, field: string): Buffer {
   JSON.parse(text)
   return new Scanner(text).copyValue(field)
 }
 
-/** As `JSON.parse`, but refuses a number that would become another one. */
+/** Parses valid JSON from outside. An integer beyond 2^53 becomes a string. Refuses any other number that would change. */
 export function parseExactly(text: string, field: string): unknown {
-  const scanner = new Scanner(text)
-  for (let token = scanner.next(); token; token = scanner.next()) {
-    if (!/^[-\d]/.test(token) || isExact(token)) continue
+  return parseQuoting(text, (token) => {
+    if (!isChangedFraction(token)) return isLongInteger(token)
     const problem = `has the number ${describeValue(token)}, which would become ${Number(token)}: send it as a string, or round it`
     throw new PayloadError(field, token, problem)
-  }
-  return JSON.parse(text)
+  })
+}
+
+/** Parses valid JSON, with a string in place of each chosen token. */
+export function parseQuoting(text: string, isChosen: (token: string) => boolean): unknown {
+  const scanner = new Scanner(text)
+  const tokens: string[] = []
+  for (let token = scanner.next(); token; token = scanner.next()) tokens.push(isChosen(token) ? `"${token}"` : token)
+  return JSON.parse(tokens.join(''))
+}
+
+export function isLongInteger(token: string): boolean {
+  return INTEGER.test(token) && !Number.isSafeInteger(Number(token))
+}
+
+/** A number with an exponent counts as a fraction. */
+export function isChangedFraction(token: string): boolean {
+  return /^[-\d]/.test(token) && !INTEGER.test(token) && !isExact(token)
 }
 
 /** `5000.0` is exact. So is `0.10000000000000001`, because C and others print the `number` 0.1 with 17 digits. */

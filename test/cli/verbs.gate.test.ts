@@ -154,7 +154,7 @@ describe('on sqlite', () => {
 })
 
 it.each([
-  [['send', 'w', 'run', 'paid', '9007199254740993'], 'would become 9007199254740992'],
+  [['send', 'w', 'run', 'paid', '1.0000000000000000001'], 'would become 1'],
   [['send', 'w', 'run', 'paid', '{"a":1,"a":2}'], 'has the name "a" twice'],
   [['configure', 'orders', '{"limits":{"maxLength":1},"limits":{}}'], 'has the name "limits" twice'],
   [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'has another value already'],

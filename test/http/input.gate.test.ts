@@ -61,7 +61,6 @@ describe('a body', () => {
     ['push.delay_ms. The options are', '{"payload":1,"delay_ms":1}'],
     ['"payload" twice', '{"payload":1,"p\\u0061yload":2}'],
     ['"a" twice', '{"payload":[{"a":1,"b":{"a":1},"\\u0061":2}]}'],
-    ['would become 1234567890123456800', '{"payload":1,"id":1234567890123456789}'],
     ['would become 1', '{"payload":1,"priority":1.0000000000000000001}'],
     ['would become 0', '{"payload":1,"delayMs":1e-400}'],
     ['push.key has half of a surrogate pair', '{"payload":1,"key":"\\ud83d"}'],
@@ -213,12 +212,10 @@ describe('the parsers', () => {
     fc.assert(fc.property(value, fc.nat(), fc.uint8Array({ maxLength: 1 }), reads), runs)
   })
 
-  it('take each number that JavaScript prints, and a whole number only if it prints the same', () => {
+  it('take each number that JavaScript prints, and keep the digits of each whole number', () => {
     const takes = (double: number, whole: bigint) => {
       expect(parseExactly(double.toExponential(), 'n')).toBe(double || 0)
-      const parse = expect(() => parseExactly(String(whole), 'n'))
-      if (String(Number(whole)) === String(whole)) parse.not.toThrow()
-      else parse.toThrow('would become')
+      expect(String(parseExactly(String(whole), 'n'))).toBe(String(whole))
     }
     fc.assert(fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.bigInt(0n, 2n ** 56n), takes), runs)
   })

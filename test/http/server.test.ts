@@ -81,11 +81,11 @@ describe('actions', () => {
     expect(await text('receive', {})).toContain('"payload":[1234567890123456789]')
   })
 
-  it('refuse a number that another codec would get rounded, and store its bytes as they are', async () => {
+  it('refuse a fraction that another codec would get rounded, and store its bytes as they are', async () => {
     const decode = async (bytes: Uint8Array) => JSON.parse(String(bytes))
     const { queue } = memoryQueue({ codec: { name: 'own', encode: async (value) => Buffer.from(`${value}`), decode } })
     const { call, receive } = await served(queue)
-    expect((await call('push', '{"payload":1234567890123456789}')).body['message']).toContain('would become')
+    expect((await call('push', '{"payload":0.1234567890123456789}')).body['message']).toContain('would become')
     expect(await call('push', { payloadBase64: btoa('{') })).toMatchObject(refusal(400, 'PAYLOAD'))
     await call('push', '{"payload":1.50}')
     await call('push', { payloadBase64: btoa('1.50') })

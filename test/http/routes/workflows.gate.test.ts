@@ -60,7 +60,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await findings()).toMatchObject([{ code: 'waiting' }])
     const { waits } = await ask('/workflows/order/run?id=r')
     expect(waits).toEqual([{ step: 'approval', advice: expect.objectContaining({ reason: 'waits for a value.' }) }])
-    const rounded = '{"id": "r", "name": "approval", "value": 12345678901234567890}'
+    const rounded = '{"id": "r", "name": "approval", "value": 0.12345678901234567890}'
     expect(await call('/workflows/order/send', rounded)).toMatchObject(refusal(400, 'PAYLOAD'))
     expect(await call('/workflows/order/send', { id: 'r' })).toMatchObject(refusal(400, 'INVALID_OPTION'))
     expect(await ask('/workflows/order/send', { id: 'r', name: 'approval', value: null })).toEqual({ state: 'sent' })

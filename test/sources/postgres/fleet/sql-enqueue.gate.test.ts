@@ -117,6 +117,11 @@ it('obeys the stored codec and limit of a queue', async () => {
   await expect(server.query(`SELECT millrace.enqueue('small', '1234')`)).rejects.toThrow(/maxPayloadBytes \(3\)/)
 })
 
+it('gives a long bigint as a string, also if its digits are those of a number', async () => {
+  await server.query(`SELECT millrace.enqueue('round', to_jsonb(1234567890123456800))`)
+  expect(await open('round').take()).toBe('1234567890123456800')
+})
+
 it('keeps the digits of a bigint that is passed as text or as a number', async () => {
   const row = '(SELECT 7234567890123456789 AS id) AS NEW'
   await server.query(`SELECT millrace.enqueue('ids', to_jsonb(NEW) || jsonb_build_object('id', NEW.id::text)),

@@ -15,7 +15,7 @@ import {
 } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
-import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog } from './message.js'
+import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeErrors } from './message.js'
 
 /** The finished messages of one queue. */
 export interface HistoryStore {
@@ -92,7 +92,7 @@ export function listFinished(queue: Queue, page: HistoryPage): PagedHistory {
     bytes += sizeOf(message) + (message.result?.byteLength ?? 0) + sizeOfLog(message.log)
     const isFull = items.length >= page.limit || bytes > PAGE_BYTES
     if (isFull && items.length > 0) return { items, total, next: String(message.number) }
-    items.push(message)
+    items.push({ ...message, errors: wholeErrors(message.errors) })
   }
   return { items, total }
 }

@@ -1,7 +1,8 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { fileOf, type Kind, type Store, startStores } from '../../../support/releases/stores/stores.js'
+import { fileOf, writeDump } from '../../../support/releases/stores/dumps.js'
+import { type Kind, type Store, startStores } from '../../../support/releases/stores/stores.js'
 import {
   NEWEST,
   OLDEST,
@@ -12,6 +13,7 @@ import {
   WITH_LETTER_FORMATS,
   WITH_MARKS,
   WITH_OUTAGES,
+  WITH_OVERRIDES,
   WITH_RATES_IN_SQL,
   WITH_RECEIPTS,
   WITH_RETRIER,
@@ -38,7 +40,7 @@ async function write(release: string, store: Store, ...tasks: [string, ...unknow
 async function keep(store: Store, name: string, kind: Kind): Promise<void> {
   const text = maskFolders(await store.dump())
   expect(text).toContain('millrace')
-  if (!existsSync(fileOf(name, kind))) writeFileSync(fileOf(name, kind), text)
+  if (!existsSync(fileOf(name, kind))) writeDump(name, kind, text)
 }
 
 /** Runs a stage of `children/fill-bank.js`, and fulfils with whether the stage has killed its process. */
@@ -173,6 +175,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
     WITH_RATES_IN_SQL.map((release) => [`${release}-rates`, (store) => writeRates(release, store)]),
   ),
   ...Object.fromEntries(WITH_RETRIER.map((release) => [`${release}-retrier`, (store) => writeRetrier(release, store)])),
+  ...Object.fromEntries(
+    WITH_OVERRIDES.map((release) => [`${release}-overrides`, (store) => write(release, store, ['fillOverrides'])]),
+  ),
   leftovers: writeLeftovers,
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {

@@ -48,6 +48,15 @@ it.each(WITH_CLOSURES)(
   },
 )
 
+it.each([...KINDS, 'postgres'])(
+  'on %s, a queue of 0.15.0 gets more than the five attempts of that release',
+  async (kind) => {
+    const queue = new Queue('bare', { backend: (await written('786cab87', kind)).backend() })
+    for (const _ of Array(5)) await (await queue.receive()).requeue({ delayMs: 0 })
+    expect(await queue.tryReceive()).toMatchObject({ payload: 'plain', attempt: 6 })
+  },
+)
+
 it.each(WITH_RETRIER)('on postgres, retries come although %s has left them to a process that died', async (release) => {
   const queue = new Queue('q', { backend: (await written(`${release}-retrier`, 'postgres')).backend() })
   const stored = await queue.receive()

@@ -1,7 +1,7 @@
 /** An empty store for each test, on each backend that outlasts a process. Its content can be saved as text and loaded again. */
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { mkdtempSync, readFileSync, realpathSync } from 'node:fs'
+import { mkdtempSync, realpathSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -17,6 +17,7 @@ import { POSTGRES, pathOf } from '../../../../scripts/programs.js'
 import { startEtcd } from '../../servers/etcd-server.js'
 import { type PostgresServer, startPostgres } from '../../servers/postgres/server.js'
 import { startRedis } from '../../servers/redis-server.js'
+import { readDump } from './dumps.js'
 
 /** The backends that all releases have. */
 export const KINDS = ['sqlite', 'redis', 'etcd'] as const
@@ -34,14 +35,6 @@ export interface Store {
   /** All that is stored: SQL, or one line of JSON for each key. */
   dump(): Promise<string>
   load(text: string): Promise<void>
-}
-
-/** The file with a store that a release has written in `live/writing.release.test.ts`. */
-export function fileOf(name: string, kind: Kind): URL {
-  return new URL(
-    `../../../project/releases/stores/written/${name}.${kind}.${kind === 'sqlite' || kind === 'postgres' ? 'sql' : 'jsonl'}`,
-    import.meta.url,
-  )
 }
 
 /** Loads a store that a release has written. */
@@ -65,7 +58,7 @@ export async function startStores({ withPostgres = false } = {}) {
   const empty = (kind: Kind): Store => makers[kind]()
   async function written(name: string, kind: Kind): Promise<Store> {
     const store = empty(kind)
-    await store.load(readFileSync(fileOf(name, kind), 'utf8'))
+    await store.load(readDump(name, kind))
     return store
   }
   return { empty, written, postgres }

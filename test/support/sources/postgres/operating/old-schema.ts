@@ -1,13 +1,11 @@
-import { readFileSync } from 'node:fs'
+import { readDump } from '../../../releases/stores/dumps.js'
 import type { PostgresServer } from '../../../servers/postgres/server.js'
 import type { Rig } from './rig.js'
-
-const WRITTEN = new URL('../../../../project/releases/stores/written/', import.meta.url)
 
 /** Gives the rig a schema that a release has made: 0.4.0 by default. Fulfils with the URL of a role that may use it, but not change it. */
 export async function withOldSchema(rig: Rig, server: PostgresServer, store = '55cebfad'): Promise<string> {
   const { schema } = rig
-  const dump = readFileSync(new URL(`${store}.postgres.sql`, WRITTEN), 'utf8')
+  const dump = readDump(store, 'postgres')
   const url = await rig.role(server)
   await server.query(`SET check_function_bodies = off; ${dump.replaceAll('millrace_store', schema)}
     GRANT USAGE ON SCHEMA ${schema} TO ${schema};

@@ -38,5 +38,5 @@ export function isOfOneKey({ key, countOfKey, count }: Failures): boolean {
 /** The counters of the queue, as if it were one step. */
 function countsOf(facts: Facts): Counts {
   const failed = facts.trend?.failed ?? 0
-  return { succeeded: successesOf(facts), failed, failedInARow: failed }
+  return { succeeded: successesOf(facts), failed, failedInARow: failed, newFailures: failed }
 }

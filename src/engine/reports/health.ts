@@ -17,7 +17,7 @@ export type Counts = Pick<
 >
 
 export function healthOf(step: Counts): Health {
-  const { succeeded, failed, failedInARow, newFailures = failedInARow } = step
+  const { succeeded, failed, newFailures } = step
   // Bad messages fail again for days. So only new messages show that all calls fail.
   if (newFailures >= MANY_FAILURES && failed >= MANY_FAILURES * succeeded) return 'all-fail'
   if (isDownForAll(step)) return 'outage'

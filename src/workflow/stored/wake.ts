@@ -7,7 +7,7 @@ import { messageForRun } from './record.js'
 import { postponementOf, type Step } from './step.js'
 
 export const WAKES = `${RUN}wake/`
-/** Names the wait by its end, so a late message leaves the step's next wait alone. Version 0.15.0 neither writes nor reads it. */
+/** Names the wait by its end, so a late message leaves the step's next wait alone. A message from before 0.16.0 lacks it. */
 export const DUE_HEADER = 'millrace-due'
 
 /** One message for each step that waits out an outage or a `RetryAfter`. Its payload is the name of the step. */

@@ -9,7 +9,6 @@ it.each([
   ['a fifth of the calls', { succeeded: 80, failed: 20 }, 'some-fail'],
   ['three bad messages that fail again and again', { failed: 3, failedInARow: 40, newFailures: 3 }, 'some-fail'],
   ['ten new messages in a row', { failedInARow: 10, newFailures: 10 }, 'all-fail'],
-  ['ten failures in a row in a report of 0.15.0', { failedInARow: 10, newFailures: undefined }, 'all-fail'],
   ['ten new failures for each success', { succeeded: 2, failed: 20, newFailures: 10 }, 'all-fail'],
   ['ten failed retries for each success', { succeeded: 2, failed: 20, newFailures: 1 }, 'some-fail'],
   ['failures that wait out an outage', { failed: 50, failedInARow: 50, outage: { since: 1 } }, 'outage'],

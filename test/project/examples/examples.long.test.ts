@@ -9,7 +9,7 @@ import { allBundled } from '../../support/bundled.js'
 import { STEADY } from '../../support/child.js'
 import { expectation } from '../../support/examples/expectation.js'
 import { ROOT } from '../../support/package/run.js'
-import { fileOf } from '../../support/releases/stores/stores.js'
+import { fileOf } from '../../support/releases/stores/dumps.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 

@@ -13,6 +13,7 @@ import { fillImports } from './fill-imports.js'
 import { fillLetters } from './fill-letters.js'
 import { fillMarks } from './fill-marks.js'
 import { fillOutages } from './fill-outages.js'
+import { fillOverrides } from './fill-overrides.js'
 import { fillPlans, fillRunOutages } from './fill-plans.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
@@ -205,6 +206,8 @@ const tasks = {
 
   fillCodecs: () => fillCodecs(millrace, backend),
 
+  fillOverrides: () => fillOverrides(millrace, backend),
+
   async fillPlans() {
     await fillPlans(millrace, backend)
     if (kind !== 'etcd') await fillRunOutages(await load('workflow/index.js'), backend)
@@ -246,8 +249,7 @@ const tasks = {
         taken.push({ payload, attempt, key, headers, priority, settled: await next.ack() })
       }
       for await (const { id, reason, errors } of from.deadLetters) dead.push({ id, reason, errors })
-      // Releases before 0.16.0 do not count failures and pauses.
-      const { oldestReadyAgeMs: _, failedTotal: __, pausesTotal: ___, ...stats } = await from.stats()
+      const { oldestReadyAgeMs: _, ...stats } = await from.stats()
       found[name] = { taken, dead, stats }
     }
     return found

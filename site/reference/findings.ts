@@ -44,7 +44,10 @@ const OF_A_QUEUE: Record<FindingCode, Scene> = {
   paused: onQueue({ messages: 12, isPaused: true }),
   limited: onQueue({ messages: 12, options: { limits: { maxClaimed: 1 } }, handler: () => pause(10_000) }),
   'nearly-full': onQueue({ messages: 95, options: { limits: { maxLength: 100 } } }),
-  'not-durable': onQueue({ messages: 1, backend: volatileBackend }),
+  'not-durable': onStore({ howToPersist: 'Set appendonly yes in Redis, or give it a replica.' }),
+  'may-evict': onStore({
+    howToStopEviction: 'Set maxmemory-policy noeviction in Redis, and give a cache its own server.',
+  }),
 }
 
 const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
@@ -123,11 +126,10 @@ function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], scene: Workflo
   }
 }
 
-/** Reports its space as a Redis without persistence does. */
-function volatileBackend(): Backend {
-  const howToPersist = 'Set appendonly yes in Redis, or give it a replica.'
-  const space = { limit: 'maxmemory', remedy: '', maxBytes: 1e9, freeBytes: 1e9, usedBytes: 0, howToPersist }
-  return Object.assign(memoryBackend(), { space: async () => space })
+/** Reports its space as a Redis with this risk does. */
+function onStore(risk: object): Scene {
+  const space = { limit: 'maxmemory', remedy: '', maxBytes: 1e9, freeBytes: 1e9, usedBytes: 0, ...risk }
+  return onQueue({ messages: 1, backend: () => Object.assign(memoryBackend(), { space: async () => space }) })
 }
 
 function fail(): Promise<never> {

@@ -8,8 +8,8 @@ export interface EnqueueOptions {
    * Deduplicates the message: it is stored once, however often you enqueue it. Default: a new id that cannot be guessed.
    *
    * The enqueue reports `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
-   * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (200,000)
-   * messages have ended since. A message that was cancelled or purged, or has expired, frees its id at once.
+   * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (200,000,
+   * or fewer in a small store) messages have ended since. A message that was cancelled or purged, or has expired, frees its id at once.
    *
    * An id must not begin with `@request/`, `@again/` or `@step/`.
    */

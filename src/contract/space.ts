@@ -10,4 +10,6 @@ export interface StoreSpace {
   readonly usedBytes: number
   /** Present if a crash of the server would lose messages. Says how to prevent that: `'Set appendonly yes.'` */
   readonly howToPersist?: string
+  /** Present if a full server deletes outcomes and histories before their time. Says how to prevent that. */
+  readonly howToStopEviction?: string
 }

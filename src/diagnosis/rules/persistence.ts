@@ -1,5 +1,5 @@
 /**
- * A crash of the store's server would lose messages: `not-durable`.
+ * The store's server may lose data: in a crash (`not-durable`), or when it is full (`may-evict`).
  */
 import type { ServerAddress } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
@@ -18,5 +18,18 @@ export function storeNotDurable({ howToPersist }: StoreSpace, server: ServerAddr
     sentence:
       "A crash of the store's server would lose all messages and schedules since its last snapshot, if it takes any.",
     remedy: { text: howToPersist },
+  }
+}
+
+export function storeMayEvict({ howToStopEviction }: StoreSpace): Finding | undefined {
+  if (howToStopEviction === undefined) return undefined
+  return {
+    code: 'may-evict',
+    isOfStore: true,
+    severity: 'note',
+    sentence:
+      "When the store's server is full, it may delete histories, ephemeral queues and the outcomes of closed queues. " +
+      'A repeated enqueue may then run a finished message again.',
+    remedy: { text: howToStopEviction },
   }
 }

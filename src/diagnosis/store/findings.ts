@@ -5,7 +5,7 @@ import { clockOf } from '../../contract/clock.js'
 import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
-import { storeNotDurable } from '../rules/persistence.js'
+import { storeMayEvict, storeNotDurable } from '../rules/persistence.js'
 import { severityOf, storeNearlyFull } from '../rules/space.js'
 import { type Part, partsOf } from './contents.js'
 
@@ -26,9 +26,8 @@ const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt
 export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
   const [space, isHalf] = await Promise.all([backend.space?.().catch(() => undefined), hasUnfinishedCopy(backend)])
   const finding = space && severityOf(space) && storeNearlyFull(space, await estimateOf(backend))
-  return [isHalf && UNFINISHED_COPY, finding, space && storeNotDurable(space, backend.server)].flatMap(
-    (each) => each || [],
-  )
+  const risks = space ? [storeNotDurable(space, backend.server), storeMayEvict(space)] : []
+  return [isHalf && UNFINISHED_COPY, finding, ...risks].flatMap((each) => each || [])
 }
 
 /** The findings of a queue that those of its store leave over. The advice to resume a queue would be wrong in half a store. */

@@ -17,6 +17,7 @@ export const FINDINGS: Record<AnyFinding['code'], string> = {
   limited: 'Limited',
   'nearly-full': 'Nearly full',
   'not-durable': 'Not durable',
+  'may-evict': 'May evict',
   waiting: 'Waiting',
 }
 

@@ -3,6 +3,7 @@
  *
  *   base-backend.ts    which queues are open, and which of them gets a warning
  *   store-driver.ts    the driver for backends whose rules run in this process: all but Redis
+ *   tidying.ts         deletes the old outcomes of the queues that no process uses
  *   store-clock.ts     the clocks of memory and etcd, which follow jumps of the wall clock
  *   reply-cache.ts     answers a repeated request with the first reply
  *   hint-board.ts      sends hints to the listeners in this process
@@ -22,6 +23,7 @@ import { printAs } from '../../contract/printing.js'
 import { warningText } from '../../contract/safe-text.js'
 import type { StoreSpace } from '../../contract/space.js'
 import type { WarningCode } from '../../contract/warning-codes.js'
+import { type TidiedDriver, Tidying } from './tidying.js'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string
@@ -29,11 +31,17 @@ export abstract class BaseBackend implements Backend {
   isOpen = true
   readonly #owners = new Map<QueueDriver, BackendOwner>()
   readonly #warned = new Set<string>()
+  readonly #tidying = new Tidying({
+    queueNames: () => this.queues(),
+    // This driver has no owner, so it does not keep the store connected.
+    open: (queue) => this.createDriver(queue),
+    isInUse: () => this.#owners.size > 0,
+  })
   #closed: Promise<void> | undefined
   /** Stays true during a close, while handlers may finish. */
   #takesQueues = true
 
-  protected abstract createDriver(queue: string): QueueDriver
+  protected abstract createDriver(queue: string): QueueDriver & TidiedDriver
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
   /** With `isFresh`, no cache may be used. */
@@ -60,6 +68,11 @@ export abstract class BaseBackend implements Backend {
 
   space(): Promise<StoreSpace | undefined> {
     return this.#whileConnected(async () => this.readSpace?.())
+  }
+
+  /** A driver calls this with each settlement. */
+  tidyIfDue(): void {
+    this.#tidying.beginIfDue()
   }
 
   /** An open driver keeps the store connected until the read has ended. */

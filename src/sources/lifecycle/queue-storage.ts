@@ -48,8 +48,8 @@ export abstract class QueueStorage {
   abstract oldestReady(): Message | undefined
   /** The message with the earliest `dueAt`. `undefined` if no message has one. */
   abstract nextDue(): Message | undefined
-  /** Deletes outcomes that are past their retention, about so many at most. */
-  abstract forgetOutcomes(limit: number): void
+  /** Deletes outcomes that are past their retention, about so many at most. Returns whether more may be left. */
+  abstract forgetOutcomes(limit: number): boolean
   /** The token of the claim that has just got `counters.fence`. It holds the secret, and no other claim ever has the same. */
   abstract newToken(secret: string, message: Message): string
   /** Stores a message whose id is free. */

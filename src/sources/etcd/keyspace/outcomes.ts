@@ -40,6 +40,11 @@ export class Outcomes {
     return { forgetAt, pagesEndAfter: this.#pagesEndAfter, highestReused: this.#highestReused }
   }
 
+  /** Whether some outcomes may be past their time. */
+  get areDue(): boolean {
+    return this.#forgetAt <= this.queue.now
+  }
+
   add(outcome: Message): void {
     this.#ended.push(outcome)
   }

@@ -1,5 +1,5 @@
 /**
- * Reads how near the server is to the end of its memory, and whether its data outlasts a crash.
+ * Reads how near the server is to the end of its memory, and whether its data outlasts a crash and an eviction.
  */
 import type { StoreSpace } from '../../../contract/space.js'
 import type { RedisClient } from '../client.js'
@@ -22,5 +22,10 @@ function spaceIn(info: string): StoreSpace | undefined {
   // A hosted Redis often has no log, and relies on a replica instead.
   const isVolatile = /^aof_enabled:0/m.test(info) && field('connected_slaves') === 0
   const persistence = isVolatile && { howToPersist: 'Set appendonly yes in Redis, or give it a replica.' }
-  return maxBytes > 0 ? { ...words, ...persistence, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes } : undefined
+  const evicts = /^maxmemory_policy:volatile/m.test(info) && field('maxmemory') > 0
+  const eviction = evicts && {
+    howToStopEviction: 'Set maxmemory-policy noeviction in Redis, and give a cache its own server.',
+  }
+  const freeBytes = maxBytes - usedBytes
+  return maxBytes > 0 ? { ...words, ...persistence, ...eviction, maxBytes, usedBytes, freeBytes } : undefined
 }

@@ -1,0 +1,48 @@
+/**
+ * Shares a third of the heap among the outcomes of all queues in memory. A queue may fill as much as is left free, so any number of busy
+ * queues get equal shares. The twin is `Outcomes.make_room` on Redis.
+ */
+import { maxHeapBytes } from '../../contract/heap.js'
+import type { Message } from '../lifecycle/message.js'
+
+const SHARE_OF_HEAP = 1 / 3
+/** What an outcome takes with its id, and what a result takes beside its bytes. */
+const OUTCOME_BYTES = 500
+const RESULT_BYTES = 200
+
+interface Usage {
+  bytes: number
+}
+
+/** All backends have the same heap. */
+let bytesOfAll = 0
+/** A program may drop a backend without a close. */
+const dropped = new FinalizationRegistry<Usage>(({ bytes }) => {
+  bytesOfAll -= bytes
+})
+
+/** Counts the bytes of the outcomes of one queue. */
+export class OutcomeRoom {
+  readonly #usage: Usage = { bytes: 0 }
+
+  constructor() {
+    dropped.register(this, this.#usage)
+  }
+
+  get isExceeded(): boolean {
+    return this.#usage.bytes > SHARE_OF_HEAP * maxHeapBytes() - bytesOfAll
+  }
+
+  count({ ending }: Message, by: 1 | -1): void {
+    this.#add(by * (OUTCOME_BYTES + (ending?.result ? RESULT_BYTES + ending.result.byteLength : 0)))
+  }
+
+  clear(): void {
+    this.#add(-this.#usage.bytes)
+  }
+
+  #add(bytes: number): void {
+    this.#usage.bytes += bytes
+    bytesOfAll += bytes
+  }
+}

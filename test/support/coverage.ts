@@ -7,7 +7,9 @@ async function getProvider() {
   const { COMPILED } = await import('./compiled-sources.js')
   return new (class extends V8CoverageProvider {
     override isIncluded(path: string, root?: string): boolean {
-      return (COMPILED.test(path) && path.endsWith('.js')) || super.isIncluded(path, root)
+      return (
+        (COMPILED.test(path) && !path.includes('/conformance/') && path.endsWith('.js')) || super.isIncluded(path, root)
+      )
     }
 
     override async transformFile(path: string, ...rest) {

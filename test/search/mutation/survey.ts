@@ -8,7 +8,7 @@ import type { Worker } from './worker.js'
 
 /** The tests of the gate that are about pipelines. The others would only make each survivor slower. */
 const TESTS =
-  /^test\/(operators|sinks|engine|features(?!\/service-outages\/workflows)|marbles|broker|otel|queue|project\/house\/operators|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*(\.gate)?\.test\.ts$/
+  /^test\/(operators|sinks|engine|features(?!\/service-outages\/workflows|\/cancellation\/matrix)|marbles|broker|otel|queue|project\/house\/operators|diagnosis\/pipelines|sources\/conformance\/memory)[^.]*(\.gate)?\.test\.ts$/
 const CACHE = '.cache/mutation'
 
 export interface Test extends Passed {

@@ -1,4 +1,4 @@
-/** `mixed-jobs.gate.test.ts` bounds the waits in virtual time. Here the stores are real, and so is the refused connection. */
+/** `mixed-jobs-waits.long.test.ts` bounds the waits in virtual time. Here the stores are real, and so is the refused connection. */
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { Queue } from 'millrace'

@@ -5,12 +5,11 @@ import { type Backend, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
+import { numbers } from './support/numbers.js'
 import { installServers } from './support/peers.js'
-import { PAYLOAD } from './support/postgres/product.js'
 import { runBench } from './support/runner.js'
 import type { Sample } from './support/scenario.js'
 import { scaled } from './support/trial.js'
-import { numbers } from './support/workflows/flows.js'
 
 const { values } = parseArgs({
   options: { minutes: { type: 'string', default: '60' }, rate: { type: 'string', default: '40' } },
@@ -19,6 +18,7 @@ const [minutes, rate] = [Number(values.minutes), Number(values.rate)]
 if (!(minutes > 0 && rate > 0)) throw new Error('--minutes and --rate must be numbers above 0')
 
 const MINUTE_MS = Math.max(1_000, scaled(60_000))
+const PAYLOAD = { text: 'x'.repeat(100) }
 const MESSAGES_PER_RUN = 40
 const KEEP_MS = 600_000
 const SIZES = `SELECT relname AS name, pg_total_relation_size(relid) / 1e6::float8 AS megabytes

@@ -31,7 +31,7 @@ const { values: options } = parseArgs({
   },
 })
 
-function numbersOf(option: Exclude<keyof Load, 'messages'>, min: number): number[] {
+function numbersOf(option: keyof Load, min: number): number[] {
   const numbers = options[option].split(',').map(Number)
   if (numbers.every((each) => Number.isInteger(each) && each >= min)) return numbers
   throw new RangeError(`--${option} must list integers of at least ${min}, not ${options[option]}`)

@@ -1,10 +1,10 @@
 // The retries of a queue that also holds a million scheduled reminders: their first page, and `runAll` against `requeueAll`.
 // Words choose scenarios: `Redis` or `PostgreSQL`.
 import { consume, type Delivery, Queue } from 'millrace'
+import { BACKENDS } from './support/backends.js'
 import { installServers } from './support/peers.js'
 import { runBench } from './support/runner.js'
 import { type Contender, type Sample, type Scenario, timed } from './support/scenario.js'
-import { BACKENDS } from './support/shared-limit/backends.js'
 import { chosen, scaled } from './support/trial.js'
 import { postgres, redis, type Started } from './support/waking/stores.js'
 

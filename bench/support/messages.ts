@@ -39,30 +39,3 @@ export async function fill(
 ): Promise<void> {
   for (let left = count; left > 0; left -= size) await putIn(new Array<Payload>(Math.min(left, size)).fill(PAYLOAD))
 }
-
-/** Consumes until `count` messages are settled. */
-export async function consumeAll<T>(consume: Consume<T>, size: number, count: number): Promise<void> {
-  const stop = new AbortController()
-  let left = count
-  const handler = async () => {
-    left -= 1
-    if (left === 0) stop.abort()
-  }
-  await consume(size, handler, stop.signal)
-}
-
-/** Handles `count` messages. Each handler enqueues another one, so the queue keeps its length. */
-export async function replaceAll(
-  { enqueue, consume }: { enqueue(payload: Payload): Promise<unknown>; readonly consume: Consume<Payload> },
-  lanes: number,
-  count: number,
-): Promise<void> {
-  const stop = new AbortController()
-  let left = count
-  const handler = async () => {
-    await enqueue(PAYLOAD)
-    left -= 1
-    if (left === 0) stop.abort()
-  }
-  await consume(lanes, handler, stop.signal)
-}

@@ -38,7 +38,7 @@ import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
 import { isTrial } from './trial.js'
 
 const DEFAULT_ROUNDS = 7
-/** `BENCH_ROUNDS=3 npm run bench -- redis` ends sooner, and its medians vary more. */
+/** `BENCH_ROUNDS=3 npm run bench -- stages` ends sooner, and its medians vary more. */
 const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
 /** `BENCH_SECONDS=30` bounds the measured rounds of each scenario by their time, so a slow machine runs fewer. */
 const MAX_MS = 1_000 * Number(process.env['BENCH_SECONDS']) || Number.POSITIVE_INFINITY

@@ -1,20 +1,18 @@
 /** Options of all benches: fewer messages for a trial, and the choice of scenarios. */
 import type { Sample, Scenario } from './scenario.js'
 
-/** `BENCH_SHARE=0.01 npm run bench -- redis` is a trial: a hundredth of the messages, in one round without a warm-up. */
+/** `BENCH_SHARE=0.01 npm run bench -- stages` is a trial: a hundredth of the messages, in one round without a warm-up. */
 const SHARE = Number(process.env['BENCH_SHARE'] ?? 1)
 export const isTrial = SHARE < 1
 
 export const ROUNDS = 5
-/** For the goals that allow a loss of 5 %, and the ratio of a single round varies by 20 %. */
-export const MANY_ROUNDS = 31
 
 /** The system tests run each bench as a trial. So pass each number of messages and each long duration through this. */
 export function scaled(count: number): number {
   return Math.max(1, Math.round(count * SHARE))
 }
 
-/** `npm run bench -- redis enqueue: batches` runs the scenarios that have these words in their titles. */
+/** `npm run bench -- payloads postgres: '100 kB'` runs the scenarios that have these words in their titles. */
 export function chosen(scenarios: readonly Scenario[], words = process.argv.slice(2)): Scenario[] {
   return scenarios.filter(({ title }) => words.every((word) => title.includes(word)))
 }

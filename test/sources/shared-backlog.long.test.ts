@@ -1,4 +1,4 @@
-/** The test ends each call itself, so the speed of the machine changes no count. `bench/full-keys.ts` measures the time. */
+/** The test ends each call itself, so the speed of the machine changes no count. */
 import { batch, bulkhead, drain, mergeMap, pipe } from 'millrace'
 import { expect, it } from 'vitest'
 import { upTo } from '../support/pipelines.js'

@@ -1,11 +1,8 @@
-/** The interface that each contender of the etcd bench implements. */
+/** The interface that a contender on etcd implements. */
 import type { Consume, Payload } from '../messages.js'
 
 /** The lease of every contender that has leases. */
 export const LEASE_MS = 30_000
-
-/** The number of messages in a call that fills a queue. */
-export const BATCH = 200
 
 /** One queue. */
 export interface Store {

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Queue } from 'millrace'
 import { PAYLOAD, type Payload } from '../messages.js'
+import { numbers } from '../numbers.js'
 import { importPeer } from '../peers.js'
-import { graphileUtils, graphileWorker, startBoss } from '../postgres/peers.js'
+import { graphileUtils, startBoss, startGraphile } from '../postgres/peers.js'
 import { importFrom } from '../release/last.js'
-import { numbers } from '../workflows/flows.js'
 import { type Entrant, LANES, LOADS, type Load } from './loads.js'
 
 export type JobOptions = Readonly<{ id?: string; key?: string; delayMs?: number }>
@@ -124,7 +124,7 @@ const graphile: Library = {
       addAll: (jobs) => utils.addJobs(jobs.map(() => ({ identifier: 'job', payload: PAYLOAD }))),
     }
   },
-  startWorker: (url, handle) => graphileWorker({ hasBatches: false }).work(url, LANES, () => handle()),
+  startWorker: (url, handle) => startGraphile(url, { concurrency: LANES, hasBatches: false }, () => handle()),
 }
 
 export async function libraryOf(entrant: Entrant, queue: string): Promise<Library> {

@@ -2,11 +2,11 @@
 import { cpus } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type CountingProxy, PARSERS, startCounting } from '../counting-proxy.js'
+import { sum } from '../numbers.js'
 import type { Store } from '../recommended/stores.js'
 import { Remote } from '../remote.js'
 import type { Amounts } from '../scenario.js'
 import { scaled } from '../trial.js'
-import { sum } from '../workflows/flows.js'
 import { COLUMNS, type Entrant, LOADS, type Load, ROUND_TRIP_MS } from './loads.js'
 import type { Verbs } from './service-process.js'
 

@@ -5,10 +5,10 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../test/support/wait.js'
+import { numbers, sum } from '../numbers.js'
 import { serve } from '../remote.js'
 import { quantile } from '../statistics.js'
 import { scaled } from '../trial.js'
-import { numbers, sum } from '../workflows/flows.js'
 import { type JobOptions, type Library, libraryOf, type Producer } from './clients.js'
 import { type Entrant, KEYS, LANES, LOADS, type Load, MEAN_JOB_MS } from './loads.js'
 

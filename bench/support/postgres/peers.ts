@@ -1,9 +1,8 @@
-/** pg-boss, graphile-worker and DBOS. Each interface has only the part of its package that the bench uses. */
+/** pg-boss and graphile-worker. Each interface has only the part of its package that the bench uses. */
 import assert from 'node:assert/strict'
-import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import { importPeer } from '../peers.js'
-import type { Dbos } from '../workflows/dbos.js'
-import { inBatches, PAYLOAD, type Product, repeat, STEPS, type Stop } from './product.js'
+
+export type Stop = () => Promise<unknown>
 
 interface Boss {
   start(): Promise<Boss>
@@ -27,12 +26,6 @@ async function load<T>(name: string): Promise<T> {
   return (await importPeer<T>(name)) ?? assert.fail(`the bench needs ${name}`)
 }
 
-/** Deletes the jobs that an earlier run has touched, and counts the others. */
-async function countFresh(server: PostgresServer, table: string, isTouched: string): Promise<number> {
-  const [row] = await server.query(`DELETE FROM ${table} WHERE ${isTouched}; SELECT count(*) FROM ${table}`)
-  return Number(row?.['count'])
-}
-
 export async function startBoss(connectionString: string): Promise<Boss> {
   const { PgBoss } = await load<Record<'PgBoss', new (options: object) => Boss>>('pg-boss')
   return new PgBoss({ connectionString, supervise: false, schedule: false }).start()
@@ -53,32 +46,14 @@ export function pgBossLoop(boss: Boss, fetchOptions: object, handle: () => Promi
     )
     await Promise.all([done.length > 0 && boss.complete('jobs', done), failed.length > 0 && boss.fail('jobs', failed)])
   }
-  return repeat(1, workBatch, async () => {})
-}
-
-export const pgBoss: Product = {
-  schema: 'pgboss',
-  async fill(server, depth) {
-    const boss = await startBoss(server.url)
-    await boss.createQueue('jobs')
-    const missing = depth - (await countFresh(server, 'pgboss.job', `state <> 'created'`))
-    await inBatches(missing, (batch) =>
-      boss.insert(
-        'jobs',
-        batch.map(() => ({ data: PAYLOAD })),
-      ),
-    )
-    await boss.stop()
-  },
-  async produce(url) {
-    const boss = await startBoss(url)
-    return { enqueue: () => boss.send('jobs', PAYLOAD), close: () => boss.stop() }
-  },
-  async work(url, batchSize, handle) {
-    const boss = await startBoss(url)
-    const stop = pgBossLoop(boss, { batchSize }, handle)
-    return () => stop().then(() => boss.stop())
-  },
+  let isStopped = false
+  const running = (async () => {
+    while (!isStopped) await workBatch()
+  })()
+  return () => {
+    isStopped = true
+    return running
+  }
 }
 
 const silence = () => () => {}
@@ -88,58 +63,15 @@ export async function graphileUtils(connectionString: string): ReturnType<Graphi
   return makeWorkerUtils({ connectionString, logger: new Logger(silence) })
 }
 
-export interface Batching {
-  readonly hasBatches: boolean
-  /** The jobs that a worker with batches claims ahead. Default: one more than its lanes. */
-  readonly localQueue?: number | undefined
-}
-
-export function graphileWorker({ hasBatches, localQueue }: Batching): Product {
-  return {
-    schema: 'graphile_worker',
-    async fill(server, depth) {
-      const utils = await graphileUtils(server.url)
-      await utils.migrate()
-      const missing = depth - (await countFresh(server, 'graphile_worker._private_jobs', 'attempts > 0'))
-      await inBatches(missing, (batch) => utils.addJobs(batch.map(() => ({ identifier: 'job', payload: PAYLOAD }))))
-      await utils.release()
-    },
-    async produce(connectionString) {
-      const utils = await graphileUtils(connectionString)
-      return { enqueue: () => utils.addJob('job', PAYLOAD), close: () => utils.release() }
-    },
-    async work(connectionString, concurrency, job) {
-      const { run, Logger } = await load<Graphile>('graphile-worker')
-      const batches = {
-        localQueue: { size: localQueue ?? concurrency + 1 },
-        completeJobBatchDelay: 0,
-        failJobBatchDelay: 0,
-      }
-      const options = {
-        logger: new Logger(silence),
-        noHandleSignals: true,
-        preset: { worker: hasBatches ? batches : {} },
-      }
-      const runner = await run({ connectionString, concurrency, taskList: { job }, ...options })
-      return () => runner.stop()
-    },
-  }
-}
-
-export const dbos: Product = {
-  schema: 'dbos',
-  async fill({ url }) {
-    await (await dbos.work(url, 0, async () => {}))()
-  },
-  async work(systemDatabaseUrl, lanes, handle) {
-    const { DBOS } = await load<Record<'DBOS', Dbos>>('@dbos-inc/dbos-sdk')
-    // With one id for all processes, each would recover the open runs of the others at its start.
-    DBOS.setConfig({ name: 'bench', systemDatabaseUrl, logLevel: 'error', executorID: String(process.pid) })
-    async function work(): Promise<void> {
-      for (const name of STEPS) await DBOS.runStep(handle, { name })
-    }
-    const run = DBOS.registerWorkflow(work, { name: 'flow' })
-    await DBOS.launch()
-    return repeat(lanes, run, () => DBOS.shutdown({ deregister: true }))
-  },
+/** With batches, the worker claims one job more ahead than it has lanes. */
+export async function startGraphile(
+  connectionString: string,
+  { concurrency, hasBatches }: { readonly concurrency: number; readonly hasBatches: boolean },
+  job: () => Promise<void>,
+): Promise<Stop> {
+  const { run, Logger } = await load<Graphile>('graphile-worker')
+  const batches = { localQueue: { size: concurrency + 1 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 }
+  const options = { logger: new Logger(silence), noHandleSignals: true, preset: { worker: hasBatches ? batches : {} } }
+  const runner = await run({ connectionString, concurrency, taskList: { job }, ...options })
+  return () => runner.stop()
 }

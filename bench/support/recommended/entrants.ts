@@ -6,8 +6,7 @@ import { ROOT } from '../../../test/support/releases/live/build-release.js'
 import { recipe } from '../etcd/recipe.js'
 import type { Payload } from '../messages.js'
 import { importPeer } from '../peers.js'
-import { type Batching, graphileUtils, graphileWorker, pgBossLoop, startBoss } from '../postgres/peers.js'
-import type { Stop } from '../postgres/product.js'
+import { graphileUtils, pgBossLoop, type Stop, startBoss, startGraphile } from '../postgres/peers.js'
 import { beeQueue } from '../redis/bee-queue.js'
 import { bullmq } from '../redis/bullmq.js'
 import type { Product, Store } from '../redis/store.js'
@@ -19,11 +18,7 @@ import type { StoreName } from './stores.js'
 export interface Tuning {
   /** The queue has no `perKey`, and the messages have no keys. */
   readonly isKeyless?: boolean
-  readonly perKey?: { readonly concurrency?: number }
   readonly prefetch?: number
-  readonly ageing?: { readonly stepMs: number }
-  /** The messages get so many different priorities in turn. */
-  readonly priorities?: number
 }
 
 /** A library, or one way to use a build of Millrace. */
@@ -31,8 +26,6 @@ export interface Entrant {
   readonly name: string
   readonly store: StoreName
   readonly millrace?: Tuning & { readonly root: string; readonly isPlain: boolean }
-  /** For graphile-worker with batches: the size of its `localQueue`. Default: one more than its lanes. */
-  readonly localQueue?: number
 }
 
 type Handler = (payload?: Payload, signal?: AbortSignal) => Promise<void>
@@ -44,7 +37,7 @@ export interface Client {
   consume(lanes: number, handler: Handler, signal: AbortSignal): Promise<unknown>
 }
 
-type Open = (target: string, queue: string, entrant: Entrant) => Promise<Client>
+type Open = (target: string, queue: string) => Promise<Client>
 
 const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
   sqlite: { plainjob: async (path) => withoutKeys(await needed(await plainjob()).open(path, 'full')) },
@@ -52,7 +45,7 @@ const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
   postgres: {
     'pg-boss with groups': openPgBoss,
     'graphile-worker': (url) => openGraphile(url, { hasBatches: false }),
-    'graphile-worker with batches': (url, _, { localQueue }) => openGraphile(url, { hasBatches: true, localQueue }),
+    'graphile-worker with batches': (url) => openGraphile(url, { hasBatches: true }),
   },
   etcd: { 'a bare loop': async (url, queue) => withoutKeys(await (await recipe.connect(url)).open(queue)) },
 }
@@ -76,19 +69,18 @@ export function withPrefetch(store: StoreName, prefetch: number): Entrant {
 
 export async function openClient(entrant: Entrant, target: string, queue: string): Promise<Client> {
   const { name, store, millrace } = entrant
-  if (!millrace) return needed(PEERS[store]?.[name])(target, queue, entrant)
-  const { root, isPlain, isKeyless = isPlain, perKey = {}, prefetch, ageing, priorities = 1 } = millrace
+  if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
+  const { root, isPlain, isKeyless = isPlain, prefetch } = millrace
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
   const jobs = new Queue<Payload>(
     queue,
-    isKeyless || !backend.features.claimLimits ? { backend } : { backend, perKey, ...(ageing && { ageing }) },
+    isKeyless || !backend.features.claimLimits ? { backend } : { backend, perKey: {} },
   )
   const options = { ...(!isPlain && { timeoutMs: 10_000 }), ...(prefetch && { prefetch }) }
   return {
-    add: (keys, payload) =>
-      jobs.enqueueAll(keys.map((key, n) => (isKeyless ? { payload } : { payload, key, priority: n % priorities }))),
+    add: (keys, payload) => jobs.enqueueAll(keys.map((key) => (isKeyless ? { payload } : { payload, key }))),
     consume: (concurrency, handler, signal) =>
       isPlain
         ? jobs.work(({ payload }) => handler(payload), { concurrency, signal, ...options })
@@ -155,12 +147,12 @@ async function openPgBoss(url: string): Promise<Client> {
   }
 }
 
-async function openGraphile(url: string, batching: Batching): Promise<Client> {
+async function openGraphile(url: string, { hasBatches }: { hasBatches: boolean }): Promise<Client> {
   const utils = await graphileUtils(url)
   await utils.migrate()
   return {
     add: (keys, payload) => utils.addJobs(keys.map(() => ({ identifier: 'job', payload }))),
-    consume: async (lanes, handler, signal) =>
-      stopAtAbort(await graphileWorker(batching).work(url, lanes, handler), signal),
+    consume: async (concurrency, handler, signal) =>
+      stopAtAbort(await startGraphile(url, { concurrency, hasBatches }, handler), signal),
   }
 }

@@ -1,17 +1,15 @@
 /** The worker processes of one contender. They keep their queue through all rounds. */
+
+import { sum } from '../numbers.js'
 import { Remote } from '../remote.js'
 import type { Contender, Sample } from '../scenario.js'
 import { scaled } from '../trial.js'
-import { sum } from '../workflows/flows.js'
 import type { Entrant } from './entrants.js'
 import type { Place, Store } from './stores.js'
 import type { Verbs } from './worker-process.js'
 
 /** `ms` is the time for which a handler waits. */
-export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & {
-  /** A round handles so many messages, however long they take. */
-  readonly messages?: number
-}
+export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & {}
 
 const WORKER = new URL('worker-process.ts', import.meta.url)
 const WINDOW_MS = scaled(1_500)
@@ -41,18 +39,18 @@ export class Fleet {
 
   /** Tops the backlog up, and measures one round. A `share` below 1 shortens the round. */
   async run(
-    { keys, lanes, ms, workers, messages: fixed }: Load,
+    { keys, lanes, ms, workers }: Load,
     share = 1,
   ): Promise<Sample & Record<'operations' | 'elapsedMs', number>> {
     const { entrant, store } = this
-    const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? entrant.localQueue ?? 0))
-    const messages = scaled(fixed ?? store.backlog * Math.min(1, FULL_ROUND_BYTES / this.bytes))
+    const skipped = 3 * (lanes + (entrant.millrace?.prefetch ?? 0))
+    const messages = scaled(store.backlog * Math.min(1, FULL_ROUND_BYTES / this.bytes))
     const most = Math.ceil(share * Math.min(messages / workers, (lanes * WINDOW_MS) / ms))
     // Each key keeps a message to the end, and no lane runs dry while a worker stops.
     const amounts = await this.#fillTo(keys + workers * (most + 3 * skipped), keys)
     await this.#place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const round = { lanes, ms, skipped, most, windowMs: fixed ? Number.MAX_SAFE_INTEGER : share * WINDOW_MS }
+    const round = { lanes, ms, skipped, most, windowMs: share * WINDOW_MS }
     const results = await Promise.all(this.#children.slice(0, workers).map((child) => child.ask('work', round)))
     const handled = sum(results.map((result) => result.handled))
     this.#backlog -= handled

@@ -16,7 +16,7 @@ interface Bullmq {
 interface BullQueue {
   waitUntilReady(): Promise<unknown>
   add(name: string, data: Payload): Promise<unknown>
-  addBulk(jobs: readonly { name: string; data: Payload; opts?: object }[]): Promise<unknown>
+  addBulk(jobs: readonly { name: string; data: Payload }[]): Promise<unknown>
   close(): Promise<void>
 }
 
@@ -28,15 +28,13 @@ interface BullWorker {
 }
 
 const JOB = 'bench'
-const HOUR_MS = 3_600_000
 
-/** With false, it keeps its completed jobs. */
-export async function bullmq(removeOnComplete = true): Promise<Product | undefined> {
+export async function bullmq(): Promise<Product | undefined> {
   const library = await importPeer<Bullmq>('bullmq')
-  return library && productOf(library, removeOnComplete)
+  return library && productOf(library)
 }
 
-function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Product {
+function productOf({ Queue, Worker }: Bullmq): Product {
   return {
     name: 'BullMQ',
     async connect(address) {
@@ -46,7 +44,7 @@ function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Produc
         async open(name) {
           const queue = new Queue(name, {
             connection,
-            defaultJobOptions: { removeOnComplete, removeOnFail: true },
+            defaultJobOptions: { removeOnComplete: true, removeOnFail: true },
           })
           queues.push(queue)
           await queue.waitUntilReady()
@@ -57,8 +55,6 @@ function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Produc
               const options = { connection, concurrency, autorun: false, lockDuration: LEASE_MS }
               return work(new Worker(name, ({ data }) => handler(data), options), signal)
             },
-            delayAll: (payloads) =>
-              queue.addBulk(payloads.map((data) => ({ name: JOB, data, opts: { delay: HOUR_MS } }))),
           }
         },
         close: () => Promise.all(queues.map((queue) => queue.close())),

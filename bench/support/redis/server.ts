@@ -31,12 +31,6 @@ export class Server {
     return infoOf(await this.admin.info())
   }
 
-  /** How often clients have called a script. */
-  async scriptCalls(): Promise<number> {
-    const counts = (await this.admin.info('commandstats')).matchAll(/^cmdstat_eval\w*:calls=(\d+)/gm)
-    return [...counts].reduce((total, [, calls]) => total + Number(calls), 0)
-  }
-
   /** The version, for the head of the report. */
   async version(): Promise<string> {
     return (await this.info()).get('redis_version') ?? 'unknown'

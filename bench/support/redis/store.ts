@@ -1,4 +1,4 @@
-/** The interface that each contender of the Redis bench implements. */
+/** The interface that each contender on Redis implements. */
 import type { Consume, Payload } from '../messages.js'
 
 /** The address of the server. */
@@ -18,10 +18,6 @@ export interface Store {
   enqueueAll(payloads: readonly Payload[]): Promise<unknown>
   /** Up to `size` handlers at once. Each message is acked when its handler ends. */
   readonly consume: Consume<Payload>
-  /** Claims one ready message. Returns a function that acks it. */
-  readonly claim?: () => Promise<() => Promise<unknown>>
-  /** Enqueues messages that are due in an hour. */
-  readonly delayAll?: (payloads: readonly Payload[]) => Promise<unknown>
 }
 
 /** The clients of one process. */
@@ -32,8 +28,6 @@ export interface Connection {
 
 export interface Product {
   readonly name: string
-  /** Messages can have a delay. */
-  readonly delays?: boolean
   connect(address: Address): Promise<Connection>
 }
 

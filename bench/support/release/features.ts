@@ -9,7 +9,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Delivery, EnqueueOptions, Queue, QueueOptions, QueueWorkerOptions, SourceOptions } from 'millrace'
 import * as rx from 'rxjs'
 import { PAYLOAD, type Payload } from '../messages.js'
-import { numbers } from '../workflows/flows.js'
+import { numbers } from '../numbers.js'
 import {
   type Build,
   closures,

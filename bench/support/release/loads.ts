@@ -1,13 +1,9 @@
 /** The work that a build does in a round. Only types come from `millrace` here, because the build is an argument. */
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
-import type { Backend, Delivery, HandlerOptions, PartOptions, Queue, QueueOptions } from 'millrace'
+import type { Backend, PartOptions, Queue } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
-import type { Client } from 'pg'
-import * as rx from 'rxjs'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
-import type { Amounts } from '../scenario.js'
-import { numbers, sum } from '../workflows/flows.js'
+import { numbers, sum } from '../numbers.js'
 
 export interface Build {
   readonly millrace: typeof import('millrace')
@@ -17,16 +13,12 @@ export interface Build {
   /** Aborts after the last round. */
   readonly signal: AbortSignal
   load<Module>(entry: string): Promise<Module>
-  importPeer<Module>(name: string): Promise<Module>
-  /** Opens a connection of the program's own, if the store is PostgreSQL. */
-  connect(): Promise<Client>
 }
 
 export interface Round {
   /** Is not measured. */
   prepare?(): Promise<unknown>
   run(): Promise<unknown>
-  amounts?(): Amounts
 }
 
 export type Sink = 'run' | 'runWorker'
@@ -36,23 +28,12 @@ export type Load = (build: Build, lanes: number, count: number) => Round | Promi
 
 const ETCD_MAX_BATCH = 500
 const STEPS_PER_RUN = 10
-const EVENTS_PER_TRANSACTION = 500
 
 export async function work(): Promise<void> {}
 
-export function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
+function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
   return () => fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))), ETCD_MAX_BATCH)
 }
-
-function drainingWith(options: HandlerOptions): Load {
-  return ({ millrace: { drain, mergeMap, pipe }, queue }, lanes, count) => ({
-    prepare: filling(queue, count),
-    run: () => drain(pipe(queue.source(), mergeMap(work, lanes, options))),
-  })
-}
-
-export const draining = drainingWith({})
-export const withTimeout = drainingWith({ timeoutMs: 30_000 })
 
 export const threeStages: Load = ({ millrace: { drain, mapPayload, mergeMap, pipe }, queue }, concurrency, count) => {
   const stage = mapPayload(async (payload: Payload) => payload, { concurrency })
@@ -61,12 +42,6 @@ export const threeStages: Load = ({ millrace: { drain, mapPayload, mergeMap, pip
     run: () => drain(pipe(queue.source(), stage, stage, stage, mergeMap(work, concurrency))),
   }
 }
-
-export const threeRxjsOperators: Load = ({ millrace: { drain, mergeMap, pipe }, queue }, lanes, count) => ({
-  prepare: filling(queue, count),
-  run: () =>
-    drain(pipe(queue.source(), rx.tap(rx.noop), rx.takeWhile(Boolean), rx.finalize(rx.noop), mergeMap(work, lanes))),
-})
 
 const ROWS_PER_FILE = 10_000
 
@@ -85,56 +60,7 @@ export function splittingWith(options: PartOptions<unknown>): Load {
   }
 }
 
-/** One transaction stores a batch of events and acks them: all at once, or each after the answer to the last. */
-export function ackingWithin(isInTurn: boolean): Load {
-  return async ({ millrace: { batch, drain, mergeMap, pipe }, queue, connect }, lanes, count) => {
-    const idle = await Promise.all(Array.from({ length: lanes }, connect))
-    const table = `"events ${queue.name}"`
-    await idle[0]?.query(`CREATE TABLE ${table} (text text)`)
-    async function save(events: Delivery<Payload>[]): Promise<void> {
-      const client = idle.pop() as Client
-      const ack = async ({ ackWithin }: Delivery<Payload>) => assert.equal(await ackWithin(client), 'settled')
-      await client.query('BEGIN')
-      if (isInTurn) for (const event of events) await ack(event)
-      else await Promise.all(events.map(ack))
-      await client.query(`INSERT INTO ${table} SELECT unnest($1::text[])`, [events.map(({ payload }) => payload.text)])
-      await client.query('COMMIT')
-      idle.push(client)
-    }
-    const batches = batch({ size: EVENTS_PER_TRANSACTION, withinMs: 100 })
-    return {
-      prepare: filling(queue, count),
-      run: async () => assert.equal((await drain(pipe(queue.source(), batches, mergeMap(save, lanes)))).acked, count),
-    }
-  }
-}
-
-export const working: Load = ({ queue }, concurrency, count) => ({
-  prepare: filling(queue, count),
-  run() {
-    const stop = new AbortController()
-    let left = count
-    async function handle(): Promise<void> {
-      if (--left === 0) stop.abort()
-    }
-    return queue.work(handle, { concurrency, signal: stop.signal })
-  },
-})
-
 const KEYS = 50
-
-type KeySettings = Pick<QueueOptions<Payload>, 'perKey'>
-
-/** A queue, by default with `perKey`, whose messages have the keys in turn, or at random. */
-export function withKeys(isRandom: boolean, settings: KeySettings = { perKey: {} }): Load {
-  const keyOf = (index: number): string => `key ${isRandom ? randomInt(KEYS) : index % KEYS}`
-  return async (build, lanes, count) => {
-    const queue = new build.millrace.Queue<Payload>(`${build.queue.name}-keys`, { backend: build.backend, ...settings })
-    const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
-      queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: keyOf(index) })))
-    return { ...(await working({ ...build, queue }, lanes, count)), prepare: () => fill(count, enqueue) }
-  }
-}
 
 export function messages(sink: Sink, hasKeys: boolean): Load {
   return ({ millrace, backend }, lanes, count) => {
@@ -148,22 +74,6 @@ export function messages(sink: Sink, hasKeys: boolean): Load {
   }
 }
 
-/** One operator between a queue with keys and the handler. The bulkhead has room for all lanes, so it blocks nothing. */
-export function through(operator: 'stage' | 'bulkhead'): Load {
-  return ({ millrace: { bulkhead, drain, mapPayload, mergeMap, pipe }, queue }, concurrency, count) => {
-    const step =
-      operator === 'stage'
-        ? mapPayload(async (payload: Payload) => payload, { concurrency })
-        : bulkhead<Payload>({ concurrency })
-    const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
-      queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: `key ${index % KEYS}` })))
-    return {
-      prepare: () => fill(count, enqueue),
-      run: () => drain(pipe(queue.source(), step, mergeMap(work, concurrency))),
-    }
-  }
-}
-
 export const enqueueing: Load = ({ queue }, atOnce, count) => ({
   prepare: () => queue.purge(),
   async run() {
@@ -171,20 +81,6 @@ export const enqueueing: Load = ({ queue }, atOnce, count) => ({
       await Promise.all(Array.from({ length: Math.min(left, atOnce) }, () => queue.enqueue(PAYLOAD)))
   },
 })
-
-/** One call after the other, each with as many messages as the job has lanes. */
-export function enqueueingKeys(settings: KeySettings): Load {
-  return ({ millrace, backend, queue: { name } }, size, count) => {
-    const queue = new millrace.Queue<Payload>(`${name}-keys`, { backend, ...settings })
-    const entries = Array.from({ length: count }, (_, index) => ({ payload: PAYLOAD, key: `key ${index % KEYS}` }))
-    return {
-      prepare: () => queue.purge(),
-      async run() {
-        for (let from = 0; from < count; from += size) await queue.enqueueAll(entries.slice(from, from + size))
-      },
-    }
-  }
-}
 
 export const closures: Load = (...args) => chains((run, value) => run.do('add', async () => value + 1), ...args)
 

@@ -1,9 +1,7 @@
 import { randomUUID } from 'node:crypto'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Backend } from 'millrace'
-import type { Client } from 'pg'
 import type { Payload } from '../messages.js'
 import type { Build } from './loads.js'
 
@@ -20,20 +18,9 @@ export async function openBuild({ root, store, backendArgs }: Target, signal: Ab
     return import(pathToFileURL(join(root, 'dist', entry, 'index.js')).href)
   }
 
-  function importPeer<Module>(name: string): Promise<Module> {
-    return import(pathToFileURL(createRequire(join(root, 'bench/support/peers/package.json')).resolve(name)).href)
-  }
-
-  async function connect(): Promise<Client> {
-    const pg: typeof import('pg') = createRequire(join(root, 'package.json'))('pg')
-    const client = new pg.Client(backendArgs[0] as string)
-    await client.connect()
-    return client
-  }
-
   const millrace = await load<typeof import('millrace')>('.')
   const factories = await load<Record<`${Target['store']}Backend`, (...args: unknown[]) => Backend>>(`sources/${store}`)
   const backend = factories[`${store}Backend`](...backendArgs)
   const queue = new millrace.Queue<Payload>(randomUUID().slice(0, 8), { backend })
-  return { millrace, backend, queue, signal, load, importPeer, connect }
+  return { millrace, backend, queue, signal, load }
 }

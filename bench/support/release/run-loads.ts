@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Run, Task, Workflow } from 'millrace/workflow'
 import { PAYLOAD } from '../messages.js'
-import { numbers, sum } from '../workflows/flows.js'
+import { numbers, sum } from '../numbers.js'
 import type { Load } from './loads.js'
 
 type Workflows = typeof import('millrace/workflow')

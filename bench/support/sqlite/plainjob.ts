@@ -34,7 +34,6 @@ export async function plainjob(): Promise<Product | undefined> {
 function productOf({ better, defineQueue, defineWorker }: Plainjob): Product {
   return {
     name: 'plainjob',
-    most: 4_000,
     async open(path, durability) {
       const database = new Database(path)
       const queue = defineQueue({ connection: better(database), logger: silent })

@@ -1,4 +1,4 @@
-/** The windows are longer than any test, so the speed of the machine cannot change a count. `bench/shared-limit.ts` measures rates. */
+/** The windows are longer than any test, so the speed of the machine cannot change a count. */
 import { Redis } from 'ioredis'
 import { drain, mergeMap, pipe, rateLimit } from 'millrace'
 import { memoryBackend } from 'millrace/memory'

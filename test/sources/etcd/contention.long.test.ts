@@ -77,7 +77,6 @@ async function fill(producer: Queue<string>, ids: readonly string[]): Promise<vo
 }
 
 describe('eight consumers of one queue', () => {
-  // `npm run bench -- etcd rivals` counts the requests that their races cost.
   it.each([1, 10, 100])('with %i handlers each handle each message once', async (lanes) => {
     const { producer, queues } = await rivals()
     const count = scaled({ 1: 200, 10: 400, 100: 600 }[lanes] ?? 0)

@@ -210,7 +210,7 @@ describe('large numbers', () => {
     expect(await enqueueAll()).toEqual(first)
   })
 
-  // One command can read a whole set. `npm run bench -- redis sweep` has the processor time that would show it.
+  // One command can read a whole set. This count would not show that.
   it('of expired claims return in steps that take as many commands as those of a small number', async () => {
     const few = await commandsOfSweep(10 * SWEEP_LIMIT)
     expect(await commandsOfSweep(scaled(200) * SWEEP_LIMIT)).toBeLessThan(1.1 * few)

@@ -17,7 +17,6 @@ async function fill(client: Client, count: number): Promise<void> {
   }
 }
 
-// `npm run bench -- sqlite turns` measures how long a turn takes.
 it('work on a deep queue lets the event loop turn, and the numbers stay right', async () => {
   const path = freshPath()
   await fill(new Client(backendOn(path), 'deep'), 100_000)

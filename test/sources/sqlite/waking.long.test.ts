@@ -1,4 +1,4 @@
-/** The events that end the wait for a message. The benches `waking` and `sqlite idle` measure how soon, and at what cost. */
+/** The events that end the wait for a message. The bench `waking` measures how soon. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
 import { expect, it, onTestFinished, vi } from 'vitest'

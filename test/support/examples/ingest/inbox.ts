@@ -1,4 +1,4 @@
-/** The documents of the ingest, in a store or on NATS. The test, its child and the bench open them in the same way. */
+/** The documents of the ingest, in a store or on NATS. The test and its child open them in the same way. */
 import { type Delivery, type Flow, Queue } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import type { Document } from '../../../../examples/ingest/pipeline.js'

@@ -36,7 +36,15 @@ const FAMILIES = {
 }
 
 /** These searches are slow, so they play fewer seeds by default. */
-const USUAL_SEEDS = { adaptive: KIND_COUNT, scale: 20, incidents: 24, baseline: 300, pairs: 4, hosts: 100 }
+const USUAL_SEEDS = {
+  adaptive: KIND_COUNT,
+  scale: 20,
+  incidents: 24,
+  baseline: 300,
+  pairs: 4,
+  hosts: 100,
+  compare: 200,
+}
 
 const command = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
@@ -53,63 +61,37 @@ const command = new Command('npm run simulate --')
     ),
   )
 const families = Object.keys(FAMILIES) as (keyof typeof FAMILIES)[]
-for (const name of families)
-  command.addOption(new Option(`--${name}`, FAMILIES[name]).conflicts(families.filter((other) => other !== name)))
-command.addOption(
+const onCommit = (name: string, text: string) =>
+  new Option(`--${name} [commit]`, `${text} (default: the working tree)`).preset(TODAY)
+/** These searches have a program of their own. */
+const others = [
   new Option(
     '--compare [commits...]',
     `play the same programs on two commits, and compare them (default: ${NEWEST}, and then the working tree)`,
-  ).conflicts([...families, 'plant']),
-)
-command.addOption(new Option('--only <subject>', 'with --compare: play only these').choices(Object.keys(SUBJECTS)))
-command.addOption(
-  new Option(
-    '--adaptive',
-    'judge an adaptive concurrency on drawn services (default: one seed of each kind)',
-  ).conflicts([...families, 'plant', 'compare']),
-)
-command.addOption(
+  ),
+  new Option('--adaptive', 'judge an adaptive concurrency on drawn services (default: one seed of each kind)'),
   new Option(
     '--scale [loads...]',
     `play a large service with tenants that stay down: these loads, or ${USUAL_SEEDS.scale} drawn ones`,
-  )
-    .choices(LOAD_NAMES)
-    .conflicts([...families, 'plant', 'compare', 'adaptive']),
-)
-command.addOption(
-  new Option(
-    '--incidents',
-    'play one incident in a large service, and check the findings, alerts and scaling rules',
-  ).conflicts([...families, 'plant', 'compare', 'adaptive', 'scale']),
-)
-command.addOption(
-  new Option(
-    '--baseline [commit]',
-    'play ordinary services under runWorker and under plain retries, and count who wins (default: the working tree)',
-  )
-    .preset(TODAY)
-    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents']),
-)
-command.addOption(
-  new Option(
-    '--pairs [commit]',
-    'play each stored setting with each consumer and trouble, and each option of a producer in an outage (default: the working tree)',
-  )
-    .preset(TODAY)
-    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'record']),
-)
-command.addOption(
-  new Option('--opposites [commit]', 'play a bad message wherever something waits for it (default: the working tree)')
-    .preset(TODAY)
-    .conflicts([...families, 'plant', 'compare', 'adaptive', 'scale', 'incidents', 'baseline', 'pairs', 'record']),
-)
-command.addOption(
-  new Option(
+  ).choices(LOAD_NAMES),
+  new Option('--incidents', 'play one incident in a large service, and check the findings, alerts and scaling rules'),
+  onCommit('baseline', 'play ordinary services under runWorker and under plain retries, and count who wins'),
+  onCommit(
+    'pairs',
+    'play each stored setting with each consumer and trouble, and each option of a producer in an outage',
+  ),
+  onCommit('opposites', 'play a bad message wherever something waits for it'),
+].map((option) => option.conflicts(option.name() === 'baseline' ? 'plant' : ['plant', 'record']))
+const searches = [...families.map((name) => new Option(`--${name}`, FAMILIES[name])), ...others]
+for (const option of searches)
+  command.addOption(option.conflicts(searches.filter((other) => other !== option).map((other) => other.name())))
+command
+  .addOption(new Option('--only <subject>', 'with --compare: play only these').choices(Object.keys(SUBJECTS)))
+  .option(
     '--record',
     'print a digest of the calls and their instants for each seed of the working tree, or all calls of one --seed',
-  ).conflicts(['compare', 'adaptive', 'scale', 'incidents']),
-)
-const { seeds, from, seed, shrink, rule, plant, compare: commits, ...flags } = command.parse().opts()
+  )
+const { seeds, from, seed, shrink, rule, plant, ...flags } = command.parse().opts()
 const planted = PLANTED_FAULTS[plant]
 const family = families.find((name) => flags[name]) ?? planted?.family
 const usual = Object.entries(USUAL_SEEDS).find(([name]) => flags[name])?.[1]
@@ -126,8 +108,8 @@ else if (flags.incidents) end(await printIncidents(drawn))
 else if (flags.baseline) end(printDraws(await judge(drawn, flags.baseline)))
 else if (flags.pairs) end(printPairs(await judgePairs({ seeds: drawn }, flags.pairs)))
 else if (flags.opposites) end(printOpposites(await judgeOpposites(flags.opposites)))
-else if (commits) {
-  const named: string[] = commits === true ? [] : commits
+else if (flags.compare) {
+  const named: string[] = flags.compare === true ? [] : flags.compare
   if (named.length > 2) command.error(`error: --compare takes two commits at most, but got ${named.length}`)
   const [earlier = NEWEST, later = TODAY] = named
   let different = 0

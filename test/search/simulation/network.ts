@@ -35,6 +35,8 @@ export interface Network {
   hintLoss: number
 }
 
+export const RELIABLE = { isOrdered: true, hasExactHints: true, latencyMs: 2, loss: 0, lateness: 0, hintLoss: 0 }
+
 export type FaultKind = 'cut' | 'silence' | 'lag' | 'freeze' | 'kill'
 
 const MAX_LATENESS_MS = 20_000

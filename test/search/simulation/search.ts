@@ -4,22 +4,20 @@ import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
 import { withoutAccepted } from './accepted.js'
 import { playAdvice } from './advice/play.js'
-import { ADVICE_SCENARIOS, type AdviceScenario } from './advice/scenario.js'
+import { ADVICE_SCENARIOS } from './advice/scenario.js'
 import { drawService } from './baseline/draw-service.js'
-import { Play as BaselinePlay } from './baseline/play.js'
+import { playService } from './baseline/play.js'
 import { ChangePlay } from './changes/play.js'
-import { CHANGE_SCENARIOS, type ChangeScenario } from './changes/scenario.js'
+import { CHANGE_SCENARIOS } from './changes/scenario.js'
 import { playHosts } from './hosts/play.js'
-import { HOST_SCENARIOS, type HostScenario } from './hosts/scenario.js'
+import { HOST_SCENARIOS } from './hosts/scenario.js'
 import { IMPORT_SCENARIOS } from './imports/draw-scenario.js'
 import { ImportPlay } from './imports/play.js'
-import type { ImportScenario } from './imports/scenario.js'
 import { ISOLATION_SCENARIOS } from './isolation/draw-scenario.js'
 import { playPair } from './isolation/play.js'
-import type { IsolationScenario } from './isolation/recipe.js'
 import { type Delay, MAX_DELAY_MS } from './isolation/rules.js'
 import { playOutage } from './outages/play.js'
-import { OUTAGE_SCENARIOS, type OutageScenario } from './outages/scenario.js'
+import { OUTAGE_SCENARIOS } from './outages/scenario.js'
 import { CHAIN_SCENARIOS, PIPELINE_SCENARIOS, SERVICE_SCENARIOS } from './pipelines/draw-scenario.js'
 import { PipelinePlay } from './pipelines/play.js'
 import type { Pace } from './pipelines/progress-rules.js'
@@ -31,39 +29,32 @@ import { recordsOf } from './record.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { WORKER_SCENARIOS } from './workers/draw-scenario.js'
 import { playWorkers } from './workers/play.js'
-import type { WorkerScenario } from './workers/scenario.js'
 import { world } from './world.js'
 
+const asQueues = (scenario: Scenario) => new Play(scenario).run()
+const asProgram = (scenario: ProgramScenario) => new ProgramPlay(scenario).run()
+const asPipeline = (scenario: PipelineScenario) => new PipelinePlay(scenario).run()
+
+/** The scenarios of each search, and their player. */
 const FAMILIES = {
-  queues: SCENARIOS,
-  runs: RUN_SCENARIOS,
-  programs: PROGRAM_SCENARIOS,
-  turns: TURN_SCENARIOS,
-  pipelines: PIPELINE_SCENARIOS,
-  services: SERVICE_SCENARIOS,
-  chains: CHAIN_SCENARIOS,
-  isolation: ISOLATION_SCENARIOS,
-  advice: ADVICE_SCENARIOS,
-  changes: CHANGE_SCENARIOS,
-  imports: IMPORT_SCENARIOS,
-  outages: OUTAGE_SCENARIOS,
-  workers: WORKER_SCENARIOS,
-  hosts: HOST_SCENARIOS,
-}
+  queues: [SCENARIOS, asQueues],
+  runs: [RUN_SCENARIOS, asQueues],
+  programs: [PROGRAM_SCENARIOS, asProgram],
+  turns: [TURN_SCENARIOS, asProgram],
+  pipelines: [PIPELINE_SCENARIOS, asPipeline],
+  services: [SERVICE_SCENARIOS, asPipeline],
+  chains: [CHAIN_SCENARIOS, asPipeline],
+  isolation: [ISOLATION_SCENARIOS, playPair],
+  advice: [ADVICE_SCENARIOS, playAdvice],
+  changes: [CHANGE_SCENARIOS, (scenario) => new ChangePlay(scenario).run()],
+  imports: [IMPORT_SCENARIOS, (scenario) => new ImportPlay(scenario).run()],
+  outages: [OUTAGE_SCENARIOS, playOutage],
+  workers: [WORKER_SCENARIOS, playWorkers],
+  hosts: [HOST_SCENARIOS, playHosts],
+} satisfies Record<string, [fc.Arbitrary<object>, (scenario: never) => Promise<Played>]>
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario =
-  | Scenario
-  | ProgramScenario
-  | PipelineScenario
-  | IsolationScenario
-  | AdviceScenario
-  | ChangeScenario
-  | ImportScenario
-  | OutageScenario
-  | WorkerScenario
-  | HostScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -86,7 +77,7 @@ export interface Searched {
 }
 
 export interface Replayed {
-  readonly scenario: AnyScenario
+  readonly scenario: object
   readonly lines: readonly string[]
   readonly violations: readonly Violation[]
 }
@@ -95,24 +86,12 @@ function drawing(seed: number) {
   return { seed, numRuns: 1, unbiased: true }
 }
 
-function scenarioOf(seed: number): AnyScenario {
-  return fc.sample(scenarios, drawing(seed))[0] as AnyScenario
+function scenarioOf(seed: number): object {
+  return fc.sample(scenarios, drawing(seed))[0]
 }
 
-async function play(scenario: AnyScenario): Promise<Played> {
-  return withoutAccepted(family, scenario, await playByKind(scenario))
-}
-
-function playByKind(scenario: AnyScenario): Promise<Played> {
-  if ('troubles' in scenario) return playWorkers(scenario)
-  if ('hosts' in scenario) return playHosts(scenario)
-  if ('outlast' in scenario) return playOutage(scenario)
-  if ('handlers' in scenario) return playAdvice(scenario)
-  if ('changingSteps' in scenario) return new ChangePlay(scenario).run()
-  if ('shifts' in scenario) return new ImportPlay(scenario).run()
-  if ('trouble' in scenario) return playPair(scenario)
-  if ('pipeline' in scenario) return new PipelinePlay(scenario).run()
-  return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()
+async function play(scenario: object): Promise<Played> {
+  return withoutAccepted(family, scenario, await player(scenario as never))
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
@@ -152,9 +131,9 @@ function addTrial({ trials }: Searched, trial: Trial | undefined, seed: number):
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */
-async function shrunk(seed: number, wanted: string | undefined): Promise<AnyScenario> {
+async function shrunk(seed: number, wanted: string | undefined): Promise<object> {
   let rule = wanted
-  const keepsRule = async (scenario: AnyScenario) => {
+  const keepsRule = async (scenario: object) => {
     const { violations } = await play(scenario)
     rule ??= violations[0]?.rule
     return !violations.some((violation) => violation.rule === rule)
@@ -172,7 +151,7 @@ async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }
 
 function record({ seeds, isBaseline }: Extract<Order, { task: 'record' }>): Promise<string[]> {
   return recordsOf(seeds, async (seed) => {
-    if (isBaseline) return [JSON.stringify(await new BaselinePlay(drawService(seed), 'runWorker').run())]
+    if (isBaseline) return [JSON.stringify(await playService(drawService(seed), 'runWorker'))]
     return (await play(scenarioOf(seed))).lines()
   })
 }
@@ -181,6 +160,6 @@ function record({ seeds, isBaseline }: Extract<Order, { task: 'record' }>): Prom
 Error.stackTraceLimit = 0
 const order: Order = JSON.parse(process.argv[2] as string)
 const { family = 'queues' } = order
-const scenarios: fc.Arbitrary<AnyScenario> = FAMILIES[family]
+const [scenarios, player] = FAMILIES[family]
 const result = await (order.task === 'search' ? search(order) : order.task === 'replay' ? replay(order) : record(order))
 process.stdout.write(JSON.stringify(result))

@@ -23,6 +23,7 @@
  *   baseline/          plays ordinary services under `runWorker` and under plain retries, and compares their waits
  *   pairs/             plays each stored setting of a queue with each consumer and each trouble
  *   releases/          plays the same programs on two releases, and compares what their users would see
+ *   fleet/             runs the workers of outages/, workers/, hosts/, opposites/, scale/, baseline/ and pairs/
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time
  *   planted-faults.ts  changes to the library that the simulator must find

@@ -10,7 +10,7 @@ import timers from 'node:timers'
 import { Random } from '../../support/random.js'
 
 /** The store's clock shows this when a run begins. It is small, so that a history is easy to read. */
-const EPOCH = 1_000_000
+export const EPOCH = 1_000_000
 /** Node runs all promises between two callbacks of `setImmediate`. Many callbacks in one tick save its system calls. */
 const EVENTS_PER_TICK = 64
 const { setImmediate: realImmediate } = timers

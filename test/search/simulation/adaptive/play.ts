@@ -1,13 +1,12 @@
 /** Plays one scenario with one rule for the concurrency. Its workers never stop: the next play drops their timers. */
 import { Queue, RetryAfter } from 'millrace'
 import { Random } from '../../../support/random.js'
-import { Link, simulatedStore } from '../network.js'
+import { Link, RELIABLE, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'
 import { CALLS_IN_A_ROW, type Scenario } from './scenario.js'
 import { Service } from './service.js'
 import { nothing, type Payload, type Program, type Request, type Rule, type Sink, startWorker, wait } from './worker.js'
 
-const NETWORK = { isOrdered: true, hasExactHints: true, latencyMs: 0, loss: 0, lateness: 0, hintLoss: 0 }
 const UNAVAILABLE = Object.assign(new Error('the service is unavailable'), { status: 503 })
 const BACKLOG = 800
 const TROUBLED_KEY = 'key0'
@@ -82,7 +81,7 @@ export class Play implements Program {
 
   #open(process: Process): Queue<Payload> {
     const { keys, callMs } = this.scenario
-    const backend = new Link(process, this.#store, NETWORK, process.random)
+    const backend = new Link(process, this.#store, { ...RELIABLE, latencyMs: 0 }, process.random)
     const leaseMs = Math.max(30_000, 10 * callMs)
     return new Queue('queue', { backend, leaseMs, onWarning: nothing, ...(keys > 0 && { perKey: {} }) })
   }

@@ -7,7 +7,7 @@
  */
 import { drawReport, type FlowReport, Queue, run } from 'millrace'
 import { Random } from '../../../support/random.js'
-import { Link, simulatedStore } from '../network.js'
+import { Link, RELIABLE, simulatedStore } from '../network.js'
 import type { Played, Trial } from '../play.js'
 import { Process, world } from '../world.js'
 import { pipelineOf, settingsOf } from './pipeline.js'
@@ -19,7 +19,6 @@ const WARM_UP_MS = 5_000
 const END_MS = 25_000
 /** A smaller difference counts as none, because a few messages end just inside or outside the measured time. */
 const NOISE = { share: 0.02, messages: 2 }
-const NETWORK = { isOrdered: true, hasExactHints: true, loss: 0, lateness: 0, hintLoss: 0 }
 
 interface Measured {
   readonly report: Required<FlowReport>
@@ -78,7 +77,7 @@ async function measure(
   const store = simulatedStore()
   const worker = new Process('worker', seed)
   const linkOf = (process: Process, ms: number) =>
-    new Link(process, store, { ...NETWORK, latencyMs: ms }, new Random(seed))
+    new Link(process, store, { ...RELIABLE, latencyMs: ms }, new Random(seed))
   const options = { ...settingsOf(scenario), onWarning: () => {} }
   const acks: Measured['acks'] = []
   let report: FlowReport | undefined

@@ -1,6 +1,6 @@
 /** Draws an ordinary service. The weights are guesses of how common each kind and each trouble is. */
 import { Random } from '../../../support/random.js'
-import { HOUR, MINUTE, SECOND } from '../scale/load.js'
+import { HOUR, MINUTE, SECOND } from '../units.js'
 import { QUOTA_MS, type Run, type Service, type Trouble } from './service.js'
 
 const KINDS = {

@@ -3,7 +3,7 @@
 import { Random } from '../../../support/random.js'
 import { quantile } from '../../workload/quantile.js'
 import type { Row } from '../../workload/readme-programs.js'
-import { SECOND } from '../scale/load.js'
+import { SECOND } from '../units.js'
 import { world } from '../world.js'
 import { type Run, type Service, upAt } from './service.js'
 

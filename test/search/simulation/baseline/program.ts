@@ -1,9 +1,9 @@
 /** The program that `judge.ts` bundles and starts. It plays the service of each seed in both styles. */
 import '../world.js'
-import { exitIfFrozen } from '../scale/freeze-guard.js'
+import { exitIfFrozen } from '../fleet/freeze-guard.js'
 import { drawService } from './draw-service.js'
 import type { Draw } from './judge.js'
-import { Play } from './play.js'
+import { playService } from './play.js'
 
 Error.stackTraceLimit = 0
 exitIfFrozen()
@@ -12,7 +12,7 @@ const draws: Draw[] = []
 for (const service of seeds.map(drawService))
   draws.push({
     service,
-    runWorker: await new Play(service, 'runWorker').run(),
-    plain: await new Play(service, 'plain').run(),
+    runWorker: await playService(service, 'runWorker'),
+    plain: await playService(service, 'plain'),
   })
 process.stdout.write(JSON.stringify(draws))

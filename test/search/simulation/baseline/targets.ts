@@ -1,9 +1,9 @@
 /** The API and the database of a service, one of which has the trouble. */
 import { RetryAfter } from 'millrace'
 import type { Row } from '../../workload/readme-programs.js'
+import { CONNECT_MS, errorOf, wait } from '../fleet/failures.js'
 import { note } from '../record.js'
-import { CONNECT_MS, errorOf, wait } from '../scale/endpoints.js'
-import { SECOND } from '../scale/load.js'
+import { SECOND } from '../units.js'
 import { world } from '../world.js'
 import type { Ledger, Message } from './ledger.js'
 import { QUOTA_MS, type Target, type Trouble, upAt } from './service.js'

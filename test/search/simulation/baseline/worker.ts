@@ -2,7 +2,7 @@
 import { batch, batchSignal, flatMapPayload, mapPayload, mergeMap, pipe, type Queue, run, runWorker } from 'millrace'
 import { sleep } from '../../workload/actor.js'
 import type { Row } from '../../workload/readme-programs.js'
-import { HOUR, MINUTE } from '../scale/load.js'
+import { HOUR, MINUTE } from '../units.js'
 import { world } from '../world.js'
 import type { Target } from './service.js'
 import type { Targets } from './targets.js'

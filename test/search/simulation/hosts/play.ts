@@ -2,25 +2,25 @@
  * Plays a broken host, a bad deploy or failing tenants, under each way to run a flow, with default settings.
  *
  *   scenario.ts  draws the fleet, its traffic and its trouble
- *   fleet.ts     runs a worker on each host, and records the play
+ *   direct.ts    runs a worker on each host, and records the play
  *   rules.ts     judges that record
  *
  * `../opposites` plays the messages that must not be retried for long.
  */
+
+import { brokenRules } from '../broken-rules.js'
 import type { Played } from '../play.js'
-import { Fleet } from './fleet.js'
+import { record } from './direct.js'
 import { HOST_RULES, textOf } from './rules.js'
 import type { HostScenario } from './scenario.js'
 
 export async function playHosts(scenario: HostScenario): Promise<Played> {
   const { way, trouble } = scenario
   const isCompared = trouble === 'thirty failing tenants' || (trouble === 'broken host' && way === 'breaker')
-  const calm = isCompared ? await new Fleet(scenario, 'calm').record() : undefined
-  const journal = await new Fleet(scenario, 'troubled').record()
+  const calm = isCompared ? await record(scenario, 'calm') : undefined
+  const journal = await record(scenario, 'troubled')
   return {
-    violations: Object.entries(HOST_RULES).flatMap(([rule, check]) =>
-      [...check(journal, scenario, calm)].slice(0, 3).map((detail) => ({ rule, detail })),
-    ),
+    violations: brokenRules(HOST_RULES, journal, scenario, calm),
     counts: {
       'good jobs': journal.jobs,
       'of them dead': journal.dead,

@@ -1,7 +1,7 @@
 /** What the manual promises for a broken host, a bad deploy and failing tenants. */
-import { workerName } from '../scale/fleet.js'
-import { SECOND } from '../scale/load.js'
-import type { Journal, Look } from './fleet.js'
+import { workerName } from '../fleet/fleet.js'
+import { SECOND } from '../units.js'
+import type { Journal, Look } from './direct.js'
 import type { HostScenario } from './scenario.js'
 
 /** So many failures of new jobs on one worker are no chance. */

@@ -18,7 +18,7 @@ import { Queue } from 'millrace'
 import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import { witnessed } from '../../workload/history.js'
-import { Link, simulatedStore } from '../network.js'
+import { Link, RELIABLE, simulatedStore } from '../network.js'
 import type { Played } from '../play.js'
 import { Process, world } from '../world.js'
 import { edited, fileOf, type Item, rowsIn } from './file.js'
@@ -28,7 +28,6 @@ import type { ImportScenario, Shift } from './scenario.js'
 import { Worker } from './worker.js'
 
 const FILE = 'articles.csv'
-const NETWORK = { isOrdered: true, hasExactHints: true, loss: 0, lateness: 0, hintLoss: 0 }
 const LOOK_EVERY_MS = 1_000
 /** A worker that opens the file more often goes round in circles. Three splits of 60 rows that break off each third row need 120. */
 const MAX_READS = 300
@@ -117,7 +116,7 @@ export class ImportPlay {
       lines: edited(before.lines, shift.edit),
     }
     const process = new Process(`worker${number}`, seed + 2 * number)
-    const link = new Link(process, this.#store, { ...NETWORK, latencyMs }, new Random(seed + 2 * number + 1))
+    const link = new Link(process, this.#store, { ...RELIABLE, latencyMs }, new Random(seed + 2 * number + 1))
     const worker = new Worker(link, this.#setting, this.scenario, this.#journal)
     worker.app.note({ type: 'started', jobs: this.#setting.splits.map(({ job }) => job), edit: shift.edit?.kind })
     world.after(0, process, () => void worker.work())

@@ -3,10 +3,9 @@ import { type Backend, type Delivery, Queue, type QueueOptions } from 'millrace'
 import { Random } from '../../../support/random.js'
 import { WAYS, type WayName } from '../../../support/service-outages/ways.js'
 import { sleep } from '../../workload/actor.js'
-import { Link, simulatedStore } from '../network.js'
-import { NETWORK } from '../scale/fleet.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../scale/load.js'
-import { Process, world } from '../world.js'
+import { Fleet } from '../fleet/fleet.js'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
+import { world } from '../world.js'
 
 export const BAD = -1
 
@@ -38,77 +37,54 @@ export interface Trouble {
   wait(producer: Producer): Promise<unknown>
 }
 
-export class Play {
-  readonly #store: Backend
-  readonly #random = new Random(1)
-  readonly #callsAt: number[] = []
+export async function play(trouble: Trouble, way: WayName): Promise<{ calls: number; waitMs: number; harmed: number }> {
+  const fleet = new Fleet(new Random(1), (backend) => ({
+    backend,
+    queue: new Queue<number>('jobs', { backend, onWarning() {}, ...trouble.options }),
+  }))
+  const callsAt: number[] = []
   /** When each unfinished good message was sent. */
-  readonly #open = new Map<number, number>()
-  #sent = 0
-  #late = 0
-  #onEnd = (): void => {}
+  const open = new Map<number, number>()
+  let [sent, late, endMs] = [0, 0, 0]
 
-  constructor(
-    readonly trouble: Trouble,
-    readonly way: WayName,
-  ) {
-    world.reset()
-    this.#store = simulatedStore()
-  }
-
-  async run(): Promise<{ calls: number; waitMs: number; harmed: number }> {
-    let [endMs, isOver] = [0, false]
-    const direct = async () => {
-      const workerEnded = new Promise<void>((resolve) => (this.#onEnd = resolve))
-      const { backend, queue } = this.#connect(world.outside)
-      const sendGood = (to = queue) => {
-        this.#open.set(++this.#sent, world.elapsedMs)
-        return to.enqueue(this.#sent)
-      }
-      this.#startWorker()
-      await this.trouble.wait({ backend, queue, sendGood, workerEnded })
-      endMs = world.elapsedMs
-      await sleep(5 * MINUTE)
-      isOver = true
-    }
-    world.after(0, world.outside, () => void direct())
-    await world.play(() => isOver || world.elapsedMs > 6 * DAY)
-    const waitMs = (isOver ? endMs : world.elapsedMs) - (this.#callsAt[0] ?? 0)
-    const calls = this.#callsAt.filter((atMs) => !isOver || atMs <= endMs).length
-    return { calls, waitMs, harmed: this.#open.size + this.#late }
-  }
-
-  #startWorker(): void {
-    const process = new Process('worker', this.#random.below(2 ** 30))
-    const exit = () => {
-      if (process.isDead) return
-      process.isDead = true
-      world.after(0, world.outside, () => this.#startWorker())
-    }
-    const handle: Host['handle'] = ({ payload }) => (payload === BAD ? this.#harm(exit) : this.#finish(payload))
-    world.after(SECOND, process, () => {
-      const host = { ...this.#connect(process), signal: new AbortController().signal, way: this.way, handle }
-      const working = this.trouble.work?.(host) ?? WAYS[this.way](host.queue, handle, { signal: host.signal })
-      void working.then(() => this.#onEnd(), exit)
-    })
-  }
-
-  async #harm(exit: () => void): Promise<void> {
-    const { harm } = this.trouble
-    this.#callsAt.push(world.elapsedMs)
-    if (!harm) throw new Error('the card is declined')
-    if (harm === 'kills') setTimeout(exit, 100)
+  async function harm(kill: () => void): Promise<void> {
+    callsAt.push(world.elapsedMs)
+    if (!trouble.harm) throw new Error('the card is declined')
+    if (trouble.harm === 'kills') setTimeout(kill, 100)
     await new Promise(() => {})
   }
 
-  async #finish(job: number): Promise<void> {
+  async function finish(job: number): Promise<void> {
     await sleep(10 * SECOND)
-    if (world.elapsedMs - (this.#open.get(job) ?? Infinity) > HOUR + MINUTE) this.#late += 1
-    this.#open.delete(job)
+    if (world.elapsedMs - (open.get(job) ?? Infinity) > HOUR + MINUTE) late += 1
+    open.delete(job)
   }
 
-  #connect(process: Process) {
-    const backend = new Link(process, this.#store, NETWORK, this.#random.split())
-    return { backend, queue: new Queue<number>('jobs', { backend, onWarning() {}, ...this.trouble.options }) }
+  async function supervise(): Promise<void> {
+    for (let isDone = false; !isDone; ) {
+      await sleep(SECOND)
+      const worker = fleet.start('worker', (opened, signal) => {
+        const handle: Host['handle'] = ({ payload }) => (payload === BAD ? harm(worker.kill) : finish(payload))
+        const working =
+          trouble.work?.({ ...opened, signal, way, handle }) ?? WAYS[way](opened.queue, handle, { signal })
+        return working.then(() => (isDone = true)).catch(() => {})
+      })
+      await worker.untilExit()
+    }
   }
+
+  async function direct(): Promise<void> {
+    const { backend, queue } = fleet.connect()
+    const sendGood = (to = queue) => {
+      open.set(++sent, world.elapsedMs)
+      return to.enqueue(sent)
+    }
+    await trouble.wait({ backend, queue, sendGood, workerEnded: supervise() })
+    endMs = world.elapsedMs
+    await sleep(5 * MINUTE)
+  }
+
+  if (!(await fleet.play(direct, { isTooLong: () => world.elapsedMs > 6 * DAY }))) endMs = world.elapsedMs
+  const calls = callsAt.filter((atMs) => atMs <= endMs).length
+  return { calls, waitMs: endMs - (callsAt[0] ?? 0), harmed: open.size + late }
 }

@@ -5,7 +5,7 @@ import { lastValueFrom, type Observable, tap } from 'rxjs'
 import { upTo } from '../../../support/pipelines.js'
 import { WAYS } from '../../../support/service-outages/ways.js'
 import { sleep } from '../../workload/actor.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../scale/load.js'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
 import { BAD, type Host, type Producer, type Trouble } from './play.js'
 
 /** Five attempts wait for at most 15 s in all. */

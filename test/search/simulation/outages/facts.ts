@@ -1,7 +1,9 @@
 /** What has become of each message of a play. */
+
+import { HOUR } from '../units.js'
 import { type Call, type Journal, nameOf } from './journal.js'
 import { itemsOf } from './pipeline.js'
-import { BEGIN_MS, HOUR, type Message, type OutageScenario } from './scenario.js'
+import { BEGIN_MS, type Message, type OutageScenario } from './scenario.js'
 import { isBad } from './services.js'
 
 export interface Fate extends Message {

@@ -17,8 +17,9 @@ import {
   type SinkOptions,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import type { Surroundings } from './fleet.js'
-import { type Item, type Message, type OutageScenario, SECOND } from './scenario.js'
+import { SECOND } from '../units.js'
+import type { Surroundings } from './direct.js'
+import type { Item, Message, OutageScenario } from './scenario.js'
 import { BadPayload, Services } from './services.js'
 
 type Operator = (flow: Observable<never>) => Observable<unknown>

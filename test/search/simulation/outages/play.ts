@@ -3,17 +3,20 @@
  *
  *   scenario.ts  draws the pipeline, its messages and its troubles
  *   pipeline.ts  builds its operators, which call services.ts
- *   fleet.ts     runs its workers through their deploys
+ *   direct.ts    sends the messages, and deploys the workers
  *   journal.ts   records the play
  *   facts.ts     says what has become of each message
  *   rules.ts     judges these facts, and counts the figures
  */
+
+import { brokenRules } from '../broken-rules.js'
 import type { Played } from '../play.js'
+import { SECOND } from '../units.js'
+import { record } from './direct.js'
 import { Facts, lastCallMsOf } from './facts.js'
-import { Fleet } from './fleet.js'
 import { work } from './pipeline.js'
 import { countsOf, OUTAGE_RULES } from './rules.js'
-import { type OutageScenario, SECOND } from './scenario.js'
+import type { OutageScenario } from './scenario.js'
 
 const DRAIN_MS = 2 * SECOND
 
@@ -22,17 +25,15 @@ export async function playOutage(scenario: OutageScenario): Promise<Played> {
   const without = comparesPoison ? await factsOf({ ...scenario, outlast: undefined }) : undefined
   const facts = await factsOf(scenario)
   return {
-    violations: Object.entries(OUTAGE_RULES).flatMap(([rule, check]) =>
-      [...check(facts, without)].slice(0, 3).map((detail) => ({ rule, detail })),
-    ),
+    violations: brokenRules(OUTAGE_RULES, facts, without),
     counts: countsOf(facts, without),
     lines: () => [JSON.stringify(scenario), ...facts.journal.lines()],
   }
 }
 
 async function factsOf(scenario: OutageScenario): Promise<Facts> {
-  const fleet = new Fleet(scenario, lastCallMsOf(scenario), (around, options) =>
+  const journal = await record(scenario, lastCallMsOf(scenario), (around, options) =>
     work(scenario, around, { ...options, drainMs: DRAIN_MS }),
   )
-  return new Facts(scenario, await fleet.record())
+  return new Facts(scenario, journal)
 }

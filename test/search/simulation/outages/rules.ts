@@ -1,8 +1,9 @@
 /** What `outlastOutages` promises. */
+
+import { HOUR, MINUTE, SECOND } from '../units.js'
 import { type Facts, type Fate, maxMsOf } from './facts.js'
 import { idOf, nameOf } from './journal.js'
 import { takesOtherBranch } from './pipeline.js'
-import { HOUR, MINUTE, SECOND } from './scenario.js'
 import { isBad } from './services.js'
 
 /** Bad messages may take some of the probes. */

@@ -1,10 +1,9 @@
 /** Draws a pipeline under `outlastOutages`, its workers, its messages and its troubles. Few messages keep a play of many hours cheap. */
+
 import type { Random } from '../../../support/random.js'
 import { Scenarios } from '../shrinking.js'
+import { HOUR, MINUTE, SECOND } from '../units.js'
 
-export const SECOND = 1_000
-export const MINUTE = 60 * SECOND
-export const HOUR = 60 * MINUTE
 /** Each outage begins then, so that some messages have succeeded before it. */
 export const BEGIN_MS = 30 * SECOND
 

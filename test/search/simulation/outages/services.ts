@@ -1,8 +1,11 @@
 /** The services that a pipeline calls. One is paid and always up, and the other has the troubles. */
+
 import { sleep } from '../../workload/actor.js'
+import { wait } from '../fleet/failures.js'
+import { MINUTE, SECOND } from '../units.js'
 import { world } from '../world.js'
 import type { Journal } from './journal.js'
-import { BEGIN_MS, type Item, MINUTE, type OutageScenario, SECOND } from './scenario.js'
+import { BEGIN_MS, type Item, type OutageScenario } from './scenario.js'
 
 const CALL_MS = 20
 /** In a message with poison, only this row is bad. */
@@ -40,7 +43,10 @@ export class Services {
     const answer = items.some((item) => this.#isDownFor(item)) ? outage?.answer : items.some(isBad) && poison
     if (!answer) return this.saveElsewhere(items)
     this.journal.onCall('failed', items, answer)
-    if (answer === 'hangs') return hang(signal)
+    if (answer === 'hangs') {
+      signal.throwIfAborted()
+      return wait(Infinity, signal)
+    }
     await sleep(CALL_MS)
     throw ERRORS[answer]()
   }
@@ -58,11 +64,4 @@ export class Services {
     if (outage.kind === 'flapping') return sinceMs % MINUTE < 40 * SECOND
     return outage.kind === 'down' || tenant === 0
   }
-}
-
-function hang(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => {
-    signal.throwIfAborted()
-    signal.addEventListener('abort', () => reject(signal.reason))
-  })
 }

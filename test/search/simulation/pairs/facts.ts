@@ -1,8 +1,6 @@
 /** What a play records, and the questions that several rules ask of that record. Instants are by the store's clock. */
 import type { Queue, QueueStats } from 'millrace'
 
-export const [SECOND, MINUTE, DAY] = [1_000, 60_000, 86_400_000]
-
 export const TROUBLES = ['503s', '502s', 'an outage of the store', 'bad messages', 'a stop'] as const
 /** In these troubles the service fails only the first `RUN_LENGTH` messages, so healthy messages wait behind those. */
 export const RUNS = ['a run of 503s', 'a run of 502s'] as const

@@ -2,8 +2,9 @@
 
 import { Random } from '../../../support/random.js'
 import type { Violation } from '../../workload/checker/check.js'
+import { SECOND } from '../units.js'
 import type { Consumer } from './consumers.js'
-import { endOf, RUN_LENGTH, SECOND, type Trouble } from './facts.js'
+import { endOf, RUN_LENGTH, type Trouble } from './facts.js'
 import { Play } from './play.js'
 import { ROOMY } from './roomy.js'
 import type { Row, Setting } from './settings.js'

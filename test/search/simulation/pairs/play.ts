@@ -7,11 +7,12 @@ import type { QueueDriver } from 'millrace/driver'
 import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
 import type { Violation } from '../../workload/checker/check.js'
-import { Link, type Network, simulatedStore } from '../network.js'
-import { NETWORK, startWorker, type Worker, workerName } from '../scale/fleet.js'
-import { Process, world } from '../world.js'
+import { Fleet } from '../fleet/fleet.js'
+import type { Link } from '../network.js'
+import { SECOND } from '../units.js'
+import { world } from '../world.js'
 import { CONSUMERS, type Consumer } from './consumers.js'
-import { type Call, type Facts, type Grant, type Message, RUN_LENGTH, SECOND, type Trouble } from './facts.js'
+import { type Call, type Facts, type Grant, type Message, RUN_LENGTH, type Trouble } from './facts.js'
 import { PROMPT_MS, RECOVERY_MS, RULES } from './rules.js'
 import type { Row } from './settings.js'
 
@@ -34,11 +35,9 @@ export class Play implements Facts {
   readonly crashes: string[] = []
   readonly queue: Queue<unknown>
   troubleEndsAt = 0
-  readonly #store = this.#watch(simulatedStore())
+  readonly #fleet: Fleet<Queue<unknown>>
   readonly #random: Random
-  readonly #network: Network
   readonly #links: Link[] = []
-  #workers: Worker[] = []
 
   constructor(
     readonly row: Row,
@@ -46,21 +45,19 @@ export class Play implements Facts {
     readonly trouble: Trouble,
     seed: number,
   ) {
-    world.reset()
     this.#random = new Random(seed)
-    this.#network = { ...NETWORK, isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
-    this.queue = this.#connect(world.outside).queue
+    const network = { isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
+    this.#fleet = new Fleet(this.#random, (backend) => this.#open(backend), network)
+    this.#watch(this.#fleet.store)
+    this.queue = this.#fleet.connect()
   }
 
-  /** The last workers never stop: the next play drops their timers. */
   async run(rules = RULES): Promise<Violation[]> {
     let violations: Violation[] | undefined
-    const play = async () => {
+    await this.#fleet.play(async () => {
       await this.#direct()
       violations = await this.#check(rules)
-    }
-    world.after(0, world.outside, () => void play())
-    await world.play(() => violations !== undefined)
+    })
     if (!violations) throw new Error('the play has run out of events')
     return violations
   }
@@ -77,7 +74,7 @@ export class Play implements Facts {
   }
 
   stopWorkers(): void {
-    for (const worker of this.#workers) worker.stop()
+    void this.#fleet.stopAll()
   }
 
   async #direct(): Promise<void> {
@@ -110,18 +107,12 @@ export class Play implements Facts {
   }
 
   #startWorkers(): void {
-    this.#workers = [0, 1].map((index) => {
-      const process = new Process(workerName(index), this.#random.below(2 ** 30))
-      return startWorker(process, (signal) => {
-        const { link, queue } = this.#connect(process)
-        const job = { queue, signal, call: this.#call, expectsOutage: this.trouble in STATUS }
-        const onError = (error: Error) =>
-          (signal.aborted && error.name === 'AbortError') || this.crashes.push(String(error))
-        const ended = CONSUMERS[this.consumer](job)
-          .catch(onError)
-          .then(() => queue.close())
-        return { link, ended }
-      })
+    this.#fleet.deploy(2, async (queue, signal) => {
+      const job = { queue, signal, call: this.#call, expectsOutage: this.trouble in STATUS }
+      await CONSUMERS[this.consumer](job).catch(
+        (error) => (signal.aborted && error.name === 'AbortError') || this.crashes.push(String(error)),
+      )
+      await queue.close()
     })
   }
 
@@ -141,10 +132,9 @@ export class Play implements Facts {
     call.hasSucceeded = true
   }
 
-  #connect(process: Process) {
-    const link = new Link(process, this.#store, this.#network, this.#random.split())
-    this.#links.push(link)
-    return { link, queue: new Queue('jobs', { maxDeliveries: 5, ...this.row.options, backend: link, onWarning() {} }) }
+  #open(backend: Link): Queue<unknown> {
+    this.#links.push(backend)
+    return new Queue('jobs', { maxDeliveries: 5, ...this.row.options, backend, onWarning() {} })
   }
 
   #watchDrops(driver: QueueDriver): void {
@@ -158,7 +148,7 @@ export class Play implements Facts {
   }
 
   /** Records the claims and the counts at the store itself, where no latency blurs them. */
-  #watch(store: Backend): Backend {
+  #watch(store: Backend): void {
     const open = store.open.bind(store)
     store.open = (name, owner) => {
       const driver = open(name, owner)
@@ -175,6 +165,5 @@ export class Play implements Facts {
       }
       return driver
     }
-    return store
   }
 }

@@ -1,7 +1,7 @@
 /** The program that `judge.ts` bundles and starts. */
 import '../world.js'
 import type { Violation } from '../../workload/checker/check.js'
-import { exitIfFrozen } from '../scale/freeze-guard.js'
+import { exitIfFrozen } from '../fleet/freeze-guard.js'
 import { CONSUMERS, type Consumer } from './consumers.js'
 import { RUNS, TROUBLES } from './facts.js'
 import type { Order, Verdict } from './judge.js'

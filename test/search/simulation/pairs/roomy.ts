@@ -1,6 +1,6 @@
 /** For each limit of a queue: a value that the load of a play never comes near. */
 import type { Random } from '../../../support/random.js'
-import { DAY, MINUTE, SECOND } from './facts.js'
+import { DAY, MINUTE, SECOND } from '../units.js'
 import type { Row, Setting } from './settings.js'
 
 type Draw = (random: Random) => Row['options']

@@ -1,6 +1,7 @@
 /** What each pair promises. A rule throws if it is broken. */
 import assert from 'node:assert/strict'
-import { endOf, type Facts, isDone, isStored, lengthOf, MINUTE, SECOND } from './facts.js'
+import { MINUTE, SECOND } from '../units.js'
+import { endOf, type Facts, isDone, isStored, lengthOf } from './facts.js'
 import { assertAtMost, assertNone, idsOfDead } from './meanings.js'
 import type { Row } from './settings.js'
 

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { bytes, type QueueOptions } from 'millrace'
 import type { SharedSettings } from 'millrace/driver'
 import type { SettingName } from '../../../../src/contract/settings.js'
-import { byKey, callsOf, DAY, endOf, type Facts, isDone, type Message, MINUTE, SECOND } from './facts.js'
+import { DAY, MINUTE, SECOND } from '../units.js'
+import { byKey, callsOf, endOf, type Facts, isDone, type Message } from './facts.js'
 import * as check from './meanings.js'
 
 type PathsOf<Name extends string, Value> = Value extends object ? `${Name}.${keyof Value & string}` : Name

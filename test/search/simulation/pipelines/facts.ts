@@ -3,6 +3,7 @@
 import type { Violation } from '../../workload/checker/check.js'
 import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
 import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
+import { brokenRules } from '../broken-rules.js'
 import type { Entry, Journal } from './journal.js'
 import type { Incident, PipelineScenario } from './scenario.js'
 
@@ -132,12 +133,7 @@ export function violationsOf<F extends Facts>(
   facts: F,
   rules: Record<string, (facts: F) => Iterable<string>>,
 ): Violation[] {
-  return [
-    ...facts.journal.all('broken').map(({ rule, detail }) => ({ rule, detail })),
-    ...Object.entries(rules).flatMap(([rule, check]) =>
-      [...check(facts)].slice(0, 3).map((detail) => ({ rule, detail })),
-    ),
-  ]
+  return [...facts.journal.all('broken').map(({ rule, detail }) => ({ rule, detail })), ...brokenRules(rules, facts)]
 }
 
 export function warningOf({ entries }: Life, code: string): Entry | undefined {

@@ -3,7 +3,7 @@ import '../world.js'
 import { type Failure, merge, Queue, run, runWorker } from 'millrace'
 import type { Observable } from 'rxjs'
 import { Random } from '../../../support/random.js'
-import { Link, simulatedStore } from '../network.js'
+import { Link, RELIABLE, simulatedStore } from '../network.js'
 import { Process, world } from '../world.js'
 import { drawProgram } from './draw.js'
 import { PARTS, pipelineOf } from './pipeline.js'
@@ -42,7 +42,6 @@ export interface Seen {
 
 /** A message that has not ended by then counts as having waited until then. Under `runWorker`, a slower pace must not change an end. */
 const END_MS = { run: 1_800_000, runWorker: 7_200_000 }
-const NETWORK = { isOrdered: true, hasExactHints: true, loss: 0, lateness: 0, hintLoss: 0 }
 
 /** Always draws this share, so that one more draw or request of a release moves nothing else. Only ids stay random. */
 function steady(share: number, ids = new Random(0)): Random {
@@ -78,7 +77,7 @@ class Play {
 
   #open(process: Process, latencyMs: number) {
     const { queues, perKey, maxDeliveries } = this.program
-    const backend = new Link(process, this.#store, { ...NETWORK, latencyMs }, steady(0.999))
+    const backend = new Link(process, this.#store, { ...RELIABLE, latencyMs }, steady(0.999))
     const onWarning = ({ code }: { code: string }) => this.#warnings.push(code)
     const options = { backend, ...(maxDeliveries && { maxDeliveries }), ...(perKey && { perKey }), onWarning }
     return { backend, queues: Array.from({ length: queues }, (_, at) => new Queue<Item>(`queue${at}`, options)) }

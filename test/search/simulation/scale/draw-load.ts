@@ -1,7 +1,8 @@
 /** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, to stay cheap. */
 import { Random } from '../../../support/random.js'
 import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
-import { capacityOf, DAY, HOUR, type Load, MINUTE, mayHaveEffect, SECOND, type Trouble } from './load.js'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
+import { capacityOf, type Load, mayHaveEffect, type Trouble } from './load.js'
 
 const MESSAGES = { webhooks: 1_500, import: 400 }
 const REPORTS = 1_000

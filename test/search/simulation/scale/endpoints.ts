@@ -1,14 +1,14 @@
-/** The endpoints of all tenants. A call fails with the error that the README's `fetch` would throw. */
-import { RetryAfter } from 'millrace'
+/** The endpoints of all tenants. */
+
 import type { Random } from '../../../support/random.js'
 import type { Row } from '../../workload/readme-programs.js'
+import { CONNECT_MS, errorOf, NETWORK_CODES, type Symptom, wait } from '../fleet/failures.js'
+import { SECOND } from '../units.js'
 import { world } from '../world.js'
-import { idIn, type Ledger, type Message, PORT } from './ledger.js'
-import { CALL_MS, isActive, mayHaveEffect, SECOND, type Symptom } from './load.js'
+import { idIn, type Ledger, type Message } from './ledger.js'
+import { CALL_MS, isActive, mayHaveEffect } from './load.js'
 
-export const CONNECT_MS = 20
 const RESTART_MS = 5 * SECOND
-const NETWORK_CODES: Partial<Record<Symptom, string>> = { refuses: 'ECONNREFUSED', 'unknown host': 'ENOTFOUND' }
 
 export class Endpoints {
   #inFlight = 0
@@ -61,21 +61,4 @@ export class Endpoints {
   #drawCallMs(): number {
     return Math.ceil((this.ledger.load.callMs ?? CALL_MS) * (0.5 + this.random.next()))
   }
-}
-
-export function wait(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const onAbort = () => reject(signal.reason)
-    signal.addEventListener('abort', onAbort, { once: true })
-    if (ms < Infinity) setTimeout(() => resolve(signal.removeEventListener('abort', onAbort)), ms)
-  })
-}
-
-export function errorOf(how: Symptom, key: string): Error {
-  const code = NETWORK_CODES[how]
-  if (code)
-    return new TypeError('fetch failed', {
-      cause: Object.assign(new Error(`${code} ${key}.example`), { code, port: PORT }),
-    })
-  return how === 429 ? new RetryAfter('60') : new Error(`${key} has answered ${how}`, { cause: { status: how } })
 }

@@ -2,13 +2,14 @@
  * Judges `runWorker` at the size of a service, in which some tenants are always down. It uses only the public API.
  *
  *   load.ts     describes a service. draw-load.ts draws one, and named-loads.ts has one for each known danger
- *   play.ts     sends the messages to the workers of fleet.ts, which call endpoints.ts
+ *   play.ts     sends the messages to the workers of worker.ts, which call endpoints.ts
  *   ledger.ts   records what happens, and rules.ts judges that record
  *   program.ts  plays one load in a process of its own, so that its heap can be measured
  */
 import type { Violation } from '../../workload/checker/check.js'
 import { runBundled } from '../simulator.js'
-import { type Figures, type Load, MINUTE, SECOND } from './load.js'
+import { MINUTE, SECOND } from '../units.js'
+import type { Figures, Load } from './load.js'
 
 export interface Order {
   readonly load: Load

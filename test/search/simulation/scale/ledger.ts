@@ -1,11 +1,14 @@
 /** Records what happens to each message of a play, and sums it up for each period. */
+
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { QueueStats } from 'millrace'
 import { quantile } from '../../workload/quantile.js'
 import { LANES, ROWS, type Row } from '../../workload/readme-programs.js'
+import { PORT } from '../fleet/failures.js'
+import { SECOND } from '../units.js'
 import { world } from '../world.js'
-import { type Figures, type Load, SECOND, type Trouble } from './load.js'
+import type { Figures, Load, Trouble } from './load.js'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage: () => void = runInNewContext('gc')
@@ -29,8 +32,6 @@ export interface Message {
 }
 
 const NO_COSTS = { failed: 0, failingMs: 0, writes: 0, warnings: 0 }
-
-export const PORT = 8_443
 
 /** The payload of a message names its endpoint, as that of a webhook does. */
 export function urlOf({ id, key }: Pick<Message, 'id' | 'key'>): string {

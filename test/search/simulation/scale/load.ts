@@ -1,11 +1,10 @@
 /** A load describes a large service as plain data: its traffic, its workers, and what goes wrong. Times count from the start of the play. */
+
 import { LANES, type ProgramName, ROWS, ROWS_PER_SECOND } from '../../workload/readme-programs.js'
+import type { Symptom } from '../fleet/failures.js'
+import { SECOND } from '../units.js'
 
-export const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000]
 export const CALL_MS = 200
-
-/** How a call fails. A number is the status of the answer. */
-export type Symptom = 'refuses' | 'unknown host' | 'hangs' | 400 | 429 | 500 | 502 | 503
 
 export interface Traffic {
   /** The number of keys. The backlog has equal shares. Later, a few of the tenants send most messages. */

@@ -2,11 +2,13 @@
 import type { Queue } from 'millrace'
 import { Random } from '../../../support/random.js'
 import { sleep } from '../../workload/actor.js'
-import { world } from '../world.js'
+import { Fleet, workerName } from '../fleet/fleet.js'
+import { HOUR, MINUTE, SECOND } from '../units.js'
+import { EPOCH, world } from '../world.js'
 import { Endpoints } from './endpoints.js'
-import { Fleet, workerName } from './fleet.js'
 import { idIn, Ledger, type Message, urlOf } from './ledger.js'
-import { HOUR, isActive, type Load, MINUTE, SECOND, type Trouble } from './load.js'
+import { isActive, type Load, type Trouble } from './load.js'
+import { type Connection, connect, countWrites, work } from './worker.js'
 
 /** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. A worker's share is a minute of its search. */
 const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1, perWorker: 6_000 }
@@ -32,34 +34,25 @@ export interface Watcher {
 
 export class Play {
   readonly #ledger: Ledger
-  readonly #fleet: Fleet
-  readonly #client: ReturnType<Fleet['connect']>
-  readonly #epoch: number
+  readonly #endpoints: Endpoints
+  readonly #fleet: Fleet<Connection>
+  readonly #client: Connection
   #isEnding = false
 
   constructor(
     readonly load: Load,
     readonly watcher?: Watcher,
   ) {
-    world.reset()
     const random = new Random(load.seed)
-    this.#epoch = world.now
     this.#ledger = new Ledger(load)
-    this.#fleet = new Fleet(this.#ledger, new Endpoints(this.#ledger, random.split()), random.split())
-    this.#client = this.#fleet.connect(world.outside)
+    this.#endpoints = new Endpoints(this.#ledger, random.split())
+    this.#fleet = new Fleet(random.split(), (backend) => connect(backend, this.#ledger))
+    countWrites(this.#fleet.store, this.#ledger)
+    this.#client = this.#fleet.connect()
   }
 
   async run(): Promise<Ledger> {
-    let isOver = false
-    const onCrash = (error: unknown) => void this.#ledger.crashes.push(String(error))
-    const direct = async () => {
-      await this.#direct().catch(onCrash)
-      isOver = true
-    }
-    world.after(0, world.outside, () => void direct())
-    process.on('unhandledRejection', onCrash)
-    await world.play(() => isOver)
-    process.off('unhandledRejection', onCrash)
+    await this.#fleet.play(() => this.#direct(), { onCrash: (error) => this.#ledger.crashes.push(String(error)) })
     return this.#ledger
   }
 
@@ -69,9 +62,9 @@ export class Play {
     const ofHealthy = random.split()
     for (const trouble of troubles) await this.#startTraffic(trouble, random.split())
     await this.#startTraffic(undefined, ofHealthy)
-    this.#fleet.start()
-    for (const atMs of deploys) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('stop'), atMs)
-    for (const atMs of kills) setTimeout(() => this.#isEnding || this.#fleet.replaceAll('kill'), atMs)
+    this.#deploy()
+    for (const atMs of deploys) setTimeout(() => this.#deploy(), atMs)
+    for (const atMs of kills) setTimeout(() => this.#deploy({ isKill: true }), atMs)
     if (this.watcher) void this.#watch(this.watcher)
     const edgeMs = Math.min(HOUR, ms / 3)
     for (const endMs of [edgeMs, ms - edgeMs, ms]) {
@@ -80,8 +73,14 @@ export class Play {
       if (world.elapsedMs < endMs) break
     }
     this.#isEnding = true
-    this.#fleet.endAll('kill')
+    this.#fleet.killAll()
     await this.#readStore()
+  }
+
+  #deploy({ isKill = false } = {}): void {
+    if (this.#isEnding) return
+    if (isKill) this.#fleet.killAll()
+    this.#fleet.deploy(this.load.workers, work(this.#endpoints))
   }
 
   /** Each traffic has its own chance, so two plays of one seed get the same messages. */
@@ -131,7 +130,7 @@ export class Play {
       troubles,
       failingKeys: new Set(down.filter(({ failedCalls }) => failedCalls > 0).map(({ key }) => key)),
       brokenWorker: troubles.some(({ of }) => of === 'worker') ? workerName(0) : undefined,
-      isDownForAll: troubles.some(({ of }) => of === 'all') || this.#fleet.endpoints.hasFallen,
+      isDownForAll: troubles.some(({ of }) => of === 'all') || this.#endpoints.hasFallen,
       backlog: healthy.filter(({ doneMs }) => doneMs === undefined),
     }
   }
@@ -143,8 +142,8 @@ export class Play {
     await sleep(10)
     for (const state of ['claimed', 'delayed', 'ready'] as const)
       for await (const { id } of queue.peek({ state })) messages[Number(id)].isQueued = true
-    for await (const { id, deadAt } of queue.deadLetters) messages[Number(id)].deadMs = deadAt - this.#epoch
+    for await (const { id, deadAt } of queue.deadLetters) messages[Number(id)].deadMs = deadAt - EPOCH
     for await (const { payload, enqueuedAt } of badRows?.peek() ?? [])
-      messages[idIn(payload?.of)].deadMs = enqueuedAt - this.#epoch
+      messages[idIn(payload?.of)].deadMs = enqueuedAt - EPOCH
   }
 }

@@ -1,8 +1,9 @@
 /** The program that `judge.ts` bundles and starts. It plays one load, and the variants with which the rules compare that load. */
 import '../world.js'
-import { exitIfFrozen } from './freeze-guard.js'
+import { exitIfFrozen } from '../fleet/freeze-guard.js'
+import { MINUTE } from '../units.js'
 import type { Order, Verdict } from './judge.js'
-import { type Load, MINUTE } from './load.js'
+import type { Load } from './load.js'
 import { Play, type Watcher } from './play.js'
 import { mostEffectsIn, RULES } from './rules.js'
 

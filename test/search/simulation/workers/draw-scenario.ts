@@ -1,7 +1,8 @@
 /** Draws a pipeline, two troubles and a few quiet tenants. Slow calls and few messages keep a play cheap. */
 import type { Random } from '../../../support/random.js'
-import { type Deploy, type Message, MINUTE, SECOND } from '../outages/scenario.js'
+import type { Deploy, Message } from '../outages/scenario.js'
 import { Scenarios } from '../shrinking.js'
+import { MINUTE, SECOND } from '../units.js'
 import {
   allOf,
   type Calling,

@@ -1,5 +1,5 @@
 /**
- * Plays a pipeline that has only `runWorker` through two troubles at once, on the fleet of `../outages`. A second play lacks the troubled
+ * Plays a pipeline that has only `runWorker` through two troubles at once, with the director of `../outages`. A second play lacks the troubled
  * keys. The quiet keys get the same messages in both, and each call takes a fixed time, so the two plays can be compared.
  *
  *   scenario.ts  the pipeline and its troubles, which draw-scenario.ts draws
@@ -8,10 +8,12 @@
  *   rules.ts     judges these facts, and counts the figures
  *   limits.ts    names the shapes that cannot isolate their keys
  */
-import { Fleet } from '../outages/fleet.js'
+
+import { brokenRules } from '../broken-rules.js'
+import { record } from '../outages/direct.js'
 import { idOf } from '../outages/journal.js'
-import { MINUTE } from '../outages/scenario.js'
 import type { Played } from '../play.js'
+import { MINUTE } from '../units.js'
 import { Facts } from './facts.js'
 import { sourceOf, work } from './program.js'
 import { countsOf, delayOf, WORKER_RULES } from './rules.js'
@@ -25,9 +27,7 @@ export async function playWorkers(scenario: WorkerScenario): Promise<Played> {
   const facts = await factsOf(scenario)
   const calm = messages.length < scenario.messages.length ? await factsOf({ ...scenario, troubles, messages }) : facts
   return {
-    violations: Object.entries(WORKER_RULES).flatMap(([rule, check]) =>
-      [...check(facts, calm)].slice(0, 3).map((detail) => ({ rule, detail })),
-    ),
+    violations: brokenRules(WORKER_RULES, facts, calm),
     counts: countsOf(facts, calm),
     delay: delayOf(facts, calm),
     lines: () => [
@@ -40,8 +40,8 @@ export async function playWorkers(scenario: WorkerScenario): Promise<Played> {
 }
 
 async function factsOf(scenario: WorkerScenario): Promise<Facts> {
-  const fleet = new Fleet(scenario, LAST_CALL_MS, (around, options) => work(scenario, around, options))
-  return new Facts(scenario, await fleet.record())
+  const journal = await record(scenario, LAST_CALL_MS, (around, options) => work(scenario, around, options))
+  return new Facts(scenario, journal)
 }
 
 function linesOf(scenario: WorkerScenario): string[] {

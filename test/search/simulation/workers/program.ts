@@ -1,7 +1,7 @@
 /** Prints a pipeline as the program that a user would write, and compiles that text. So a replay shows exactly what has run. */
 import * as millrace from 'millrace'
 import { code, listed, literal, more } from '../../workload/pipelines/source.js'
-import type { Surroundings } from '../outages/fleet.js'
+import type { Surroundings } from '../outages/direct.js'
 import {
   branchOf,
   type Calling,

@@ -2,7 +2,7 @@
 import { type Delay, MAX_DELAY_MS } from '../isolation/rules.js'
 import { idOf } from '../outages/journal.js'
 import { FLEET_RULES } from '../outages/rules.js'
-import { MINUTE, SECOND } from '../outages/scenario.js'
+import { MINUTE, SECOND } from '../units.js'
 import type { Facts, Fate } from './facts.js'
 import { limitOf } from './limits.js'
 import { TIMEOUT_MS } from './scenario.js'

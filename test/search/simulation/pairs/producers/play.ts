@@ -6,10 +6,10 @@ import { Queue, Topic } from 'millrace'
 import { Random } from '../../../../support/random.js'
 import { sleep } from '../../../workload/actor.js'
 import type { Violation } from '../../../workload/checker/check.js'
-import { Link, type Network, simulatedStore } from '../../network.js'
-import { NETWORK } from '../../scale/fleet.js'
+import { Fleet } from '../../fleet/fleet.js'
+import type { Link } from '../../network.js'
+import { MINUTE, SECOND } from '../../units.js'
 import { world } from '../../world.js'
-import { MINUTE, SECOND } from '../facts.js'
 import type { Arrival, Call, Facts, Options, Scene } from './facts.js'
 import type { Row } from './options.js'
 import { PATIENCE_MS, RULES } from './rules.js'
@@ -26,25 +26,21 @@ export class ProducerPlay implements Facts {
   readonly arrivals: Arrival[] = []
   readonly warnings: string[] = []
   outageEndsAt = 0
-  readonly #store = simulatedStore()
+  readonly #fleet: Fleet<Link>
   readonly #random: Random
-  readonly #network: Network
 
   constructor(
     readonly row: Row,
     readonly scene: Scene,
     seed: number,
   ) {
-    world.reset()
     this.#random = new Random(seed)
-    this.#network = { ...NETWORK, isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
+    const network = { isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
+    this.#fleet = new Fleet(this.#random, (link) => link, network)
   }
 
   async run(): Promise<Violation[]> {
-    let isOver = false
-    world.after(0, world.outside, () => void this.#direct().then(() => (isOver = true)))
-    await world.play(() => isOver)
-    if (!isOver) throw new Error('the play has run out of events')
+    if (!(await this.#fleet.play(() => this.#direct()))) throw new Error('the play has run out of events')
     return Object.entries(RULES).flatMap(([rule, check]) => {
       try {
         check(this, this.row)
@@ -58,12 +54,12 @@ export class ProducerPlay implements Facts {
   async #direct(): Promise<void> {
     const { outageMs } = this.scene
     const source = await this.#openSource()
-    const link = this.#link()
+    const link = this.#fleet.connect()
     const send = await this.#openProducer(link)
     // The outage may swallow the first request, or its answer.
     setTimeout(
       () => link.strike(this.#random.pick(['cut', 'silence'] as const), outageMs),
-      this.#random.below(2 * this.#network.latencyMs),
+      this.#random.below(2 * link.network.latencyMs),
     )
     this.outageEndsAt = world.now + outageMs
     setTimeout(() => void this.#work(source), this.row.hasLateWorker ? outageMs + 3 * SECOND : 0)
@@ -103,7 +99,7 @@ export class ProducerPlay implements Facts {
 
   async #openSource(): Promise<Queue<string>> {
     const { limits } = this.row
-    const settings = { backend: this.#link(), onWarning() {}, ...(limits && { limits }) }
+    const settings = { backend: this.#fleet.connect(), onWarning() {}, ...(limits && { limits }) }
     if (this.scene.verb === 'publish') return new Topic<string>('jobs', settings).group('workers')
     const queue = new Queue<string>('jobs', settings)
     await queue.size()
@@ -117,9 +113,5 @@ export class ProducerPlay implements Facts {
       this.calls[Number(payload)]?.deliveries.push(arrival)
       await ack(`reply ${payload}`)
     }
-  }
-
-  #link(): Link {
-    return new Link(world.outside, this.#store, this.#network, this.#random.split())
   }
 }

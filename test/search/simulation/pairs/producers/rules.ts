@@ -1,6 +1,6 @@
 /** The promises of each call of a producer in an outage of the store. A rule throws if it is broken. */
 import assert from 'node:assert/strict'
-import { SECOND } from '../facts.js'
+import { SECOND } from '../../units.js'
 import { assertNone } from '../meanings.js'
 import { type Call, type Facts, fulfilledOf } from './facts.js'
 import type { Row } from './options.js'

@@ -1,7 +1,8 @@
 /** What `diagnose()`, the dashboard, the alerts and the scaling rules must say about an incident. */
 import type { Finding } from 'millrace'
 import type { Scrape } from '../../../../../src/http/dashboard/monitor/monitor.js'
-import { capacityOf, MINUTE } from '../load.js'
+import { MINUTE } from '../../units.js'
+import { capacityOf } from '../load.js'
 import { FROM_MS, type Incident, UNTIL_MS } from './draw-incident.js'
 
 /** A finding may come and go so much later than its cause. */

@@ -1,4 +1,4 @@
-/** The result of a handler: whether it counts, where it is stored, and when it causes a warning. */
+/** The result of a handler: whether it counts, and where it is stored. */
 import { getEventListeners } from 'node:events'
 import { runInNewContext } from 'node:vm'
 import { batch, collect, drain, mapBatch, mapParts, merge, mergeMap, mergeMapSettled, run } from 'millrace'
@@ -12,14 +12,6 @@ const batchOf = (size: number) => batch({ size, withinMs: 1 })
 const EMPTY = { until: 'empty' } as const
 const passing = { work: (_, next) => next() }
 
-/** Handles the message a, and returns the texts of the warnings. The flow stops in frame 5. */
-async function warningsOf({ testQueue }, ...steps): Promise<string[]> {
-  const warnings: string[] = []
-  const queue = testQueue('a', undefined, { onWarning: ({ message }) => warnings.push(message) })
-  await run(queue.source().pipe(...steps), { signal: stopAt(5) })
-  expect(queue.inspect().stats.ackedTotal).toBe(1)
-  return warnings
-}
 
 describe('a returned error', () => {
   it.each([
@@ -44,8 +36,11 @@ describe('a returned error', () => {
     ['the null of a batch', [batchOf(1)], () => null],
     ["a member's proxy that refuses instanceof", [batchOf(1), mapBatch(() => [hostile], { concurrency: 1 })], () => {}],
     ['an Observable after an ack by hand', [], ({ ack }) => ack().then(() => rx.of(1))],
-  ])('is not suspected in %s', (_, upstream, work) =>
-    marbles(async (helpers) => expect(await warningsOf(helpers, ...upstream, mergeMap(work, 1))).toEqual([])),
+  ])('fails no message in %s', (_, upstream, work) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      expect(await drain(queue.source().pipe(...upstream, mergeMap(work, 1)))).toMatchObject({ acked: 1 })
+    }),
   )
 })
 

@@ -63,7 +63,7 @@ it.each([
   ['null', () => [null, null]],
   ['a list of errors that has not one for each member', () => [new Error('noted')]],
   ['errors that are its payloads', (all) => all.map(({ payload }) => payload)],
-])('the handler of a batch gets no warning for %s', (_, save) =>
+])('a batch is acked if its handler returns %s', (_, save) =>
   marbles(async (helpers) => {
     const { queue, seen } = await numbers(helpers, 2)
     await drain(
@@ -73,7 +73,7 @@ it.each([
         mergeMap(save, 1),
       ),
     )
-    expect([seen.acks, seen.warnings]).toEqual([['0', '1'], []])
+    expect(seen.acks).toEqual(['0', '1'])
   }),
 )
 

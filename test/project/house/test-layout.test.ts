@@ -1,23 +1,11 @@
 /** Holds `test/` to the layout in `docs/architecture.md`. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { expect, it } from 'vitest'
 import { ROOT } from '../../support/test-files.js'
+import { codeIn, foldersIn } from './files.js'
 
 const BESIDE_THE_MIRROR = ['features', 'marbles', 'project', 'search', 'support']
-
-function entriesOf(folder: string) {
-  return readdirSync(join(ROOT, folder), { withFileTypes: true }).filter(({ name }) => name !== 'node_modules')
-}
-
-function foldersIn(folder: string): string[] {
-  return entriesOf(folder).flatMap((entry) => (entry.isDirectory() ? entry.name : []))
-}
-
-function codeIn(folder: string): string[] {
-  const files = entriesOf(folder).flatMap(({ name }) => (/\.[cm]?[jt]s$/.test(name) ? `${folder}/${name}` : []))
-  return [...files, ...foldersIn(folder).flatMap((name) => codeIn(`${folder}/${name}`))]
-}
 
 /** The folder whose files may import each other. Each feature is one, and so is each part of the project. */
 function homeOf(path: string): string | undefined {

@@ -16,7 +16,7 @@ import {
   untilLater,
 } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
-import { gate, tick } from '../../support/wait.js'
+import { gate } from '../../support/wait.js'
 
 ignoreStalls()
 
@@ -29,13 +29,6 @@ async function makeRoom(server: RedisServer): Promise<void> {
   await server.command('CONFIG', 'SET', 'maxmemory', 0)
 }
 
-function warnings(): Error[] {
-  const seen: Error[] = []
-  const keep = (warning: Error) => void seen.push(warning)
-  process.on('warning', keep)
-  onTestFinished(() => void process.off('warning', keep))
-  return seen
-}
 
 describe('a server whose memory is full', () => {
   it('refuses an enqueue although other messages are due', async () => {
@@ -223,23 +216,18 @@ describe('a server that may evict keys', () => {
     ['it has no bound', ['--maxmemory', '0', '--maxmemory-policy', 'allkeys-lru']],
     ['it evicts only keys that expire', [...args, 'volatile-lru']],
     ['it refuses instead', [...args, 'noeviction']],
-  ])('causes no warning if %s', async (_, given) => {
+  ])('needs no consent if %s', async (_, given) => {
     const server = await freshServer({ args: given })
-    const seen = warnings()
-    await queueOn(backendOn(server.url)).enqueue('x')
-    await tick()
-    expect(seen).toEqual([])
+    expect(await queueOn(backendOn(server.url)).enqueue('x')).toMatchObject({ status: 'enqueued' })
   })
 
-  it('causes no warning and no error if INFO and CONFIG are forbidden', async () => {
+  it('takes messages if INFO and CONFIG are forbidden, and its client prints nothing', async () => {
     const server = await freshServer({ args: [...args, 'allkeys-lru'] })
     await server.command('ACL', 'SETUSER', 'u', 'on', '>p', '~*', '&*', '+@all', '-info', '-config')
-    const seen = warnings()
     const said = vi.spyOn(console, 'warn').mockImplementation(() => {})
     const queue = queueOn(backendOn(`redis://u:p@127.0.0.1:${server.port}`))
     await queue.enqueue('x')
     expect((await queue.receive())?.payload).toBe('x')
-    expect(seen).toEqual([])
     expect(said.mock.calls).toEqual([])
   })
 })

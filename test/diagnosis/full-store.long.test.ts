@@ -73,6 +73,25 @@ it('Redis warns before a history fills it, in code, command and dashboard, and t
   expect(await orders.diagnose()).toEqual([])
 })
 
+it.each([
+  ['wait', 3_600_000],
+  ['are due', 1],
+])('Redis names the queue whose retries fill it with their errors, while they %s', async (_, delayMs) => {
+  const server = await startRedis({ args: ['--maxmemory', '16mb'] })
+  const backend = closedAfterTest(redisBackend(server.url), server)
+  const [mails, orders] = [queueOn(backend, {}, 'mails'), queueOn(backend, {}, 'orders')]
+  const reason = 'x'.repeat(2_000)
+  let priority = 1_000
+  const { sentence } = await fillUntilWarned(orders, async () => {
+    // New messages pass the due retries.
+    priority -= 1
+    await mails.enqueueAll(Array.from({ length: 100 }, () => ({ payload: 1, priority })))
+    const deliveries = await Promise.all(Array.from({ length: 100 }, () => mails.receive()))
+    await Promise.all(deliveries.map((delivery) => delivery.requeue({ reason, delayMs })))
+  })
+  expect(sentence).toMatch(/ MiB in the backlog of queue "mails"\.$/)
+})
+
 it('SQLite warns before max_page_count, names the dead letters, and counts deleted rows as free', async () => {
   const database = new Database(':memory:')
   database.pragma('max_page_count = 500')

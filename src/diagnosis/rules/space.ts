@@ -33,7 +33,7 @@ export function storeNearlyFull(space: StoreSpace, parts: readonly Part[]): Find
     `The store has ${size(Math.max(0, freeBytes))} left of ${limit}, which is ${size(maxBytes)}.`,
     'When it is full, all its queues refuse new messages.',
     named.length > 0 &&
-      `It holds ${named.map((part) => `about ${size(part.bytes)} in ${describe(part)}`).join(', and ')}.`,
+      `It holds ${named.map((part) => `about ${size(Math.min(part.bytes, usedBytes))} in ${describe(part)}`).join(', and ')}.`,
     messageBytes < (maxBytes - freeBytes) / 2 &&
       'Most of the space holds no messages, but other data or stored results.',
   ]

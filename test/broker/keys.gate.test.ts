@@ -44,6 +44,13 @@ function limitedFor(ms: number) {
 }
 
 describe('the key function', () => {
+  inFakeTime('gives each key a lane in a step without a concurrency, because a broker has no perKey', async () => {
+    const done: string[] = []
+    const send = ({ payload }) => pass(payload === 'a' ? 1_000 : 10).then(() => done.push(payload))
+    await consume(keyed(['a', 'b']).source, send, { isolateKeys: true })
+    expect(done).toEqual(['b', 'a'])
+  })
+
   inFakeTime("gets the payload, the headers and the broker's own key", async () => {
     const key = ({ payload, headers, key, id }) => [payload, headers.from, key, id].join()
     const { source } = keyed(['a'], { key }, { key: 'group', headers: { from: 'shop' } })

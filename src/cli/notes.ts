@@ -51,9 +51,9 @@ messages of different priorities that have the same position.
 To tell whether two URLs name one store, the copy may create an empty queue in
 the target, look for it in the source, and remove it.`,
   purge: 'Messages that arrive while the confirmation prompt is open are deleted too.',
-  configure: `The value none removes a limit. If your code passes the same setting to
-new Queue(), the next process that starts overwrites your change. A workflow
-takes --per-key, --rate and --max-running, which then count its runs.`,
+  configure: `The value none removes a limit. Your change outlasts restarts, until a
+deploy gives that setting a new value in new Queue(). A workflow takes
+--per-key, --rate and --max-running, which then count its runs.`,
   'key-limits': `Limits that you leave out stay as they are. The value none gives the key the
 same limit as other keys again. A change applies to all workers and to the
 backlog. --rate-limit takes effect within five seconds, and needs limitsFrom in

@@ -2,7 +2,7 @@
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { onDriver } from '../../../src/diagnosis/open.js'
 
 const rateOf = (limit: number, perMs = 1_000) => ({ rate: { limit, perMs } })
@@ -63,6 +63,71 @@ it('a first maxDeliveries in the code counts as a change, also if it is the defa
   await operator().configure({ maxDeliveries: 3 })
   await operator().configure({ maxDeliveries: 4 })
   expect(await start({ maxDeliveries: 25 })).toMatchObject({ maxDeliveries: 25 })
+})
+
+describe.each([
+  ['limits', { maxLength: 5 }, { whenFull: 'reject' }, { whenFull: 'dropOldest' }],
+  ['limits', {}, { maxPayloadBytes: 1_048_576 }, { maxPayloadBytes: 100 }],
+  ['retention', {}, { outcomesMs: 3_600_000 }, { outcomesMs: 1_000 }],
+  ['retention', {}, { maxDead: null }, { maxDead: 10 }],
+  ['perKey', { concurrency: 1 }, { whenFailed: 'wait' }, { whenFailed: 'pass' }],
+  ['rate', { limit: 1, perMs: 1_000 }, { perKey: false }, { perKey: true }],
+  ['ageing', { stepMs: 1_000 }, { cap: 65_535 }, { cap: 5 }],
+  ['history', {}, { maxMessages: 100_000 }, { maxMessages: 10 }],
+])('%s %o, with the default %o', (name, base, byDefault, byOperator) => {
+  const [unnamed, named, configured] = [{}, byDefault, byOperator].map((fields) => ({ [name]: { ...base, ...fields } }))
+
+  it('a deploy that names the default undoes a configure, and warns', async () => {
+    const { start, operator, onWarning } = setUp()
+    await start(unnamed)
+    await operator().configure(configured)
+    expect(await start(named)).toMatchObject(named)
+    expect(onWarning).toHaveBeenCalledOnce()
+  })
+
+  it.each([
+    ['from the first start', []],
+    ['since a deploy', [unnamed]],
+  ])('a restart keeps a configure, if the code has named the default %s', async (_, earlier) => {
+    const { start, operator } = setUp()
+    for (const options of [...earlier, named]) await start(options)
+    for (const changes of [configured, named, configured]) await operator().configure(changes)
+    await start(unnamed)
+    expect(await start(named)).toMatchObject(configured)
+  })
+
+  it('an upgrade keeps a configure of 0.16.0, which has not recorded what the code names', async () => {
+    const { backend, start } = setUp()
+    const declared = (await start(unnamed))[name]
+    const value = { ...declared, ...byOperator }
+    const changes = { [name]: value, overrides: { [name]: { declared, configured: value } } }
+    await onDriver(backend, 'q', (driver) => driver.configure(changes))
+    for (const _ of ['upgrade', 'restart']) expect(await start(named)).toMatchObject(configured)
+  })
+})
+
+it('an upgrade keeps a rate that a configure of 0.16.0 has removed', async () => {
+  const { backend, start } = setUp()
+  const { rate } = await start(rateOf(10))
+  const changes = { rate: null, overrides: { rate: { declared: rate, configured: null } } }
+  await onDriver(backend, 'q', (driver) => driver.configure(changes))
+  expect(await start({ rate })).toMatchObject({ rate: null })
+})
+
+it("a deploy that names a default keeps the operator's other fields", async () => {
+  const { start, operator } = setUp()
+  await start(rateOf(10))
+  await operator().configure({ ...rateOf(2), limits: { maxLength: 9, whenFull: 'dropOldest' } })
+  const deployed = await start({ rate: { ...rateOf(10).rate, perKey: false }, limits: { whenFull: 'reject' } })
+  expect(deployed).toMatchObject({ ...rateOf(2), limits: { maxLength: 9, whenFull: 'reject' } })
+})
+
+it('a deploy that names the default of an ephemeral queue undoes a configure', async () => {
+  const { start, operator } = setUp()
+  await start({ ephemeral: true })
+  await operator().configure({ limits: { maxLength: 5 } })
+  const limits = { maxLength: 10_000 }
+  expect(await start({ ephemeral: true, limits })).toMatchObject({ limits })
 })
 
 it('an override is void after an earlier release has changed its setting', async () => {

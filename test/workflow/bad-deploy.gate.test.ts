@@ -1,6 +1,8 @@
 /** A bug in new code undoes no run, wherever it stands. */
+import { createHmac } from 'node:crypto'
+import { Queue } from 'millrace'
 import { NonRetryableError } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { DAY, inVirtualTime, range, wait } from '../support/workflow/world.js'
 
 const MINUTE = 60_000
@@ -27,8 +29,8 @@ function openShop(world) {
   }
   return {
     refunds,
-    viaTask(ship, verb) {
-      const task = world.task(undefined, quiet)
+    viaTask(ship, verb, more?) {
+      const task = world.task(undefined, { ...quiet, ...more })
       void task.runWorker(({ payload }) => ship(payload), options)
       return (run, n) => run[verb]('ship', task, verb === 'map' ? [n] : n)
     },
@@ -48,6 +50,13 @@ function openShop(world) {
 const throwing = (error) => () => {
   throw error
 }
+const errorOf = (call) => {
+  try {
+    call()
+  } catch (error) {
+    return error
+  }
+}
 const stateAfter = async (flow, id, timeoutMs) => (await flow.outcome(id, { timeoutMs })).state
 
 describe.each(Object.entries(PLACES))('%s', (_, place) => {
@@ -66,6 +75,7 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
   it.each([
     ['a plain error', new Error('out of stock'), true],
     ['a NonRetryableError that a TypeError has caused', new NonRetryableError('no', { cause: new TypeError() }), true],
+    ["Node's TypeError for a bad URL", errorOf(() => new URL('no address')), true],
     ['a TypeError without an undo', new TypeError('bug'), false],
   ])('%s fails the run within a minute', (_, error, hasUndo) =>
     inVirtualTime(async (world) => {
@@ -73,6 +83,18 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
       const orders = shop.orders(place(shop, throwing(error)), { hasUndo })
       await orders.start(7, { id: 'r' })
       expect([await stateAfter(orders, 'r', MINUTE), shop.refunds]).toEqual(['failed', hasUndo ? [7] : []])
+    }),
+  )
+
+  it.each([
+    ["Node's TypeError for a missing argument", errorOf(() => createHmac('sha256', process.env.NO_SUCH_SECRET))],
+    ['an InvalidOptionError', errorOf(() => new Queue('', {}))],
+  ])('%s waits for a fix', (_, error) =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      await shop.orders(place(shop, throwing(error))).start(7)
+      await wait(2 * MINUTE)
+      expect(shop.refunds).toEqual([])
     }),
   )
 
@@ -88,12 +110,35 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
 })
 
 describe.each(['in a closure', 'in the handler of a message'])('%s', (name) => {
-  it('a TypeError of one order is undone within minutes, while the others succeed', () =>
+  it('a TypeError of some orders waits for its fix, while the others succeed', () =>
     inVirtualTime(async (world) => {
       const shop = openShop(world)
-      const orders = shop.orders(PLACES[name](shop, (n) => (n === 0 ? null : 'Berlin').length))
-      for (const n of range(60)) await orders.start(n, { id: `${n}` }).then(() => wait(10_000))
-      expect([await stateAfter(orders, '0', 0), shop.refunds]).toEqual(['failed', [0]])
+      let abroad: { ship(): void } | undefined
+      const orders = shop.orders(PLACES[name](shop, (n) => n % 10 === 0 && abroad.ship()))
+      for (const n of range(60)) await orders.start(n, { id: `${n}` }).then(() => wait(3_000))
+      for (const n of range(60)) if (n % 10 > 0) expect(await stateAfter(orders, `${n}`, 0)).toBe('done')
+      abroad = { ship() {} }
+      for (const n of range(6)) expect(await stateAfter(orders, `${10 * n}`, 5 * MINUTE)).toBe('done')
+      expect(shop.refunds).toEqual([])
+    }))
+
+  it("fetch's TypeError for one order is still undone within minutes, while the others succeed", () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(PLACES[name](shop, (n) => n === 0 && throwing(new TypeError('fetch failed'))()))
+      for (const n of range(30)) await orders.start(n, { id: `${n}` }).then(() => wait(10_000))
+      expect(shop.refunds).toEqual([0])
+    }))
+
+  it('a step that waits for a fix is called ever more rarely', () =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const ship = vi.fn(throwing(new TypeError('bug')))
+      await shop.orders(PLACES[name](shop, ship)).start(7)
+      await wait(120 * MINUTE)
+      ship.mockClear()
+      await wait(120 * MINUTE)
+      expect(ship.mock.calls.length).toBeLessThanOrEqual(6)
     }))
 
   it('a TypeError that is never fixed is undone after a day', () =>
@@ -104,6 +149,31 @@ describe.each(['in a closure', 'in the handler of a message'])('%s', (name) => {
       expect([await stateAfter(orders, 'r', DAY + 10 * MINUTE), shop.refunds]).toEqual(['failed', [7]])
     }))
 })
+
+it.each(['a task', 'a closure'])('%s with maxDeliveries: 1 runs once, also at a bug', (kind) =>
+  inVirtualTime(async (world) => {
+    const shop = openShop(world)
+    const [ship, once] = [vi.fn(throwing(new TypeError('bug'))), { maxDeliveries: 1 }]
+    const orders = shop.orders(
+      kind === 'a task' ? shop.viaTask(ship, 'step', once) : (run) => run.do('ship', ship, once),
+    )
+    await orders.start(7, { id: 'r' })
+    expect(await stateAfter(orders, 'r', MINUTE)).toBe('failed')
+    expect(ship).toHaveBeenCalledOnce()
+  }),
+)
+
+it('runs with a bad URL do not keep the places of maxRunning', () =>
+  inVirtualTime(async (world) => {
+    const orders = world.flow(undefined, { ...quiet, limits: { maxRunning: 2 } })
+    const order = async (run, url) => {
+      run.undo('refund', () => {})
+      await run.do('notify', () => new URL(url).host)
+    }
+    void orders.runWorker(order, { ...world.quiet, handleSignals: false })
+    for (const url of ['no address', 'none either', 'https://shop.example']) await orders.start(url, { id: url })
+    expect(await stateAfter(orders, 'https://shop.example', MINUTE)).toBe('done')
+  }))
 
 it('a given blockWhen decides alone', () =>
   inVirtualTime(async (world) => {

@@ -51,6 +51,12 @@ describe.each(Object.entries(MOVES))('%s', (_, move) => {
 
 it.each([
   ['toQueue with keepKey: false', (from, to) => toQueue(from.source(EMPTY), to, { keepKey: false }), [undefined, 3]],
+  ['toQueue with priority: 0', (from, to) => toQueue(from.source(EMPTY), to, { priority: 0 }), ['account', 0]],
+  [
+    'toQueue with a list and a priority',
+    (from, to) => toQueue(from.source(EMPTY), [to], { priority: 7 }),
+    ['account', 7],
+  ],
   ['forward with other values', forwardWith({ key: 'other', priority: 0 }), ['other', 0]],
   ['forward with key: undefined', forwardWith({ key: undefined }), [undefined, 3]],
 ])('%s gives the new message what the program asks for', async (_, move, expected) => {
@@ -60,6 +66,11 @@ it.each([
   const { key, priority, ack } = await to.receive()
   await ack()
   expect([key, priority]).toEqual(expected)
+})
+
+it('toQueue refuses a bad priority before it moves a message', async () => {
+  const [{ queue: from }, { queue: to }] = [memoryQueue(), memoryQueue()]
+  await expect(toQueue(from.source(EMPTY), to, { priority: -1 })).rejects.toThrow('toQueue.priority')
 })
 
 function forwardWith(options) {

@@ -58,6 +58,18 @@ describe('a time limit', () => {
       expect(error.cause.message).toMatch(/returned after its signal had aborted.*afterAbort: 'keep'/)
     }))
 
+  it('counts a late return as a timeout, so messages outlast a stream that hangs for ten minutes', () =>
+    marbles(
+      async (helpers) => {
+        const { queue } = await numbers(helpers, 40, { maxDeliveries: 5 })
+        const readStream = ({ signal }) => helpers.scheduler.now() < 600_000 && untilAborted({ signal }).catch(() => {})
+        const flow = queue.source({ until: 'idle' }).pipe(mergeMap(readStream, 8, { timeoutMs: 10_000 }))
+        await run(flow, { ...quiet, outlastOutages: true })
+        expect(queue.inspect().stats).toMatchObject({ ackedTotal: 40, dead: 0 })
+      },
+      { maxFrames: 3_600_000 },
+    ))
+
   it('does not replace the reason of an earlier stop', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)

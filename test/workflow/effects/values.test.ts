@@ -55,6 +55,18 @@ describe('a send', () => {
     expect(seen).toEqual({ result: [0, 'yes'], unused: [] })
   })
 
+  it('goes to the open wait of its name, also if an earlier wait has timed out', async () => {
+    async function remindingOnce(run: Run) {
+      await run.waitFor('approval', { timeoutMs: 1_000 }).catch(() => run.do('remind', () => {}))
+      return run.waitFor('approval')
+    }
+    const seen = await played(remindingOnce, async (flow) => {
+      await untilStep(flow, 'approval#2')
+      await flow.send('r', 'approval', 'yes')
+    })
+    expect(seen).toEqual({ result: 'yes', unused: [] })
+  })
+
   it.each(['remind', 'remind#2'])('during the step %s goes to the next wait, and only once', async (step) => {
     const seen = await played(reminding, async (flow) => {
       await untilStep(flow, step)

@@ -2,8 +2,9 @@ import { BackendError, ClosedError, pipe } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
-import { catchError, config, map, of, Subject, switchMap } from 'rxjs'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { catchError, map, of, Subject, switchMap } from 'rxjs'
+import { describe, expect, it, vi } from 'vitest'
+import { crashes } from '../support/crashes.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { memoryQueue, queueOn } from '../support/queues.js'
 
@@ -14,15 +15,6 @@ async function videos() {
 }
 
 describe('a subscriber without an error callback', () => {
-  /** Collects the errors with which RxJS would end the process. */
-  function crashes() {
-    const errors: unknown[] = []
-    config.onUnhandledError = (error) => errors.push(error)
-    onTestFinished(() => {
-      config.onUnhandledError = null
-    })
-    return errors
-  }
   const forms = {
     'a callback': (watcher, next) => watcher.subscribe(next),
     'an observer': (watcher, next, complete) => watcher.subscribe({ next, complete }),

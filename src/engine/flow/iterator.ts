@@ -137,12 +137,13 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   /**
    * Closes the reader when the flow has ended. Such a loop calls no `return()`, but upstream of `take`, say, the
-   * consumer waits for that call.
+   * consumer waits for that call. A sink throws the error of an interruption itself, after its clean-up.
    */
-  #onDone(): Result<T> {
+  #onDone(): Result<T> | Promise<never> {
+    const { interruption, options } = this.scope
     this.#isDone = true
     void this.#reader?.return()
-    return DONE
+    return interruption && !options.isSink ? interruption.throwLast() : DONE
   }
 
   /**

@@ -1,4 +1,5 @@
 /** A loop without a signal runs beside a worker. The program's clean-up still uses a source that has its own signal. */
+import { catchAbortError } from 'abort-controller-x'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
@@ -15,7 +16,7 @@ async function loop(): Promise<void> {
 
 const cleanedUp = new AbortController()
 const auditing = audit.work(() => cleanedUp.abort(), { signal: cleanedUp.signal })
-await Promise.all([jobs.runWorker(() => {}), loop()])
+await Promise.all([jobs.runWorker(() => {}), loop().catch(catchAbortError)])
 await audit.enqueue('stopped')
 const { ready, claimed } = await events.stats()
 process.send?.(`acked ${(await auditing).acked}, ready ${ready}, claimed ${claimed}`)

@@ -1,0 +1,56 @@
+/** What a real SIGTERM does to the other flows of a process that has a `runWorker`. */
+import { expect, it } from 'vitest'
+import { bundled } from '../support/bundled.js'
+import { Child } from '../support/child.js'
+
+const program = await bundled(new URL('children/beside-worker.ts', import.meta.url))
+const ABORTED = /ended with 1: .*AbortError.*gracefulShutdown\(\)/s
+
+async function terminated(...names: string[]): Promise<Child<string>> {
+  const child = new Child<string>(program, names)
+  for (const name of names) await child.hear((said) => said === `${name} waits`)
+  child.process.kill('SIGTERM')
+  return child
+}
+
+it('drain finishes its queue', async () => {
+  const child = await terminated('drain')
+  await child.end()
+  expect(child.said).toContain('drain goes on: 0 ready, 0 claimed')
+})
+
+it.each(['collect', 'forEach', 'run', 'loop', 'stream'])(
+  'a %s that may have an end of its own does not reach its next statement',
+  async (name) => {
+    const child = await terminated(name)
+    await expect(child.end()).rejects.toThrow(ABORTED)
+    expect(child.said).toEqual([`${name} waits`, 'worker has ended'])
+  },
+)
+
+it('a worker that can only be a service ends quietly, and a subscriber gets its last results', async () => {
+  const names = ['work', 'toQueue', 'workflow', 'subscriber']
+  const child = await terminated(...names)
+  await child.end()
+  for (const name of ['work', 'toQueue', 'subscriber'])
+    expect(child.said).toContain(`${name} goes on: 24 ready, 0 claimed`)
+  expect(child.said).toContain('flushed 6')
+})
+
+it('a loop ends quietly if its program has chosen that end', async () => {
+  const child = await terminated('quietLoop', 'stoppedLoop')
+  await child.end()
+  for (const name of ['quietLoop', 'stoppedLoop']) expect(child.said).toContain(`${name} goes on: 23 ready, 0 claimed`)
+})
+
+it.each(['flush', 'flushLoop'])("a %s that begins at the signal finishes before a loop's error", async (name) => {
+  const child = await terminated('loop', name)
+  await expect(child.end()).rejects.toThrow(ABORTED)
+  expect(child.said).toContain(`${name} goes on: 0 ready, 0 claimed`)
+})
+
+it("a loop's error waits for the stop of another worker, and for its operators", async () => {
+  const child = await terminated('loop', 'slowStop')
+  await expect(child.end()).rejects.toThrow(ABORTED)
+  expect(child.said.slice(-2)).toEqual(['flushed 7', 'slowStop goes on: 23 ready, 0 claimed'])
+})

@@ -1,18 +1,20 @@
 /**
  * Messages and tokens as clients see them.
  */
+import { claimedAtOf } from '../contract/clock.js'
 import { asBuffer, storedJson } from '../contract/codec.js'
 import type { Claim } from '../contract/driver.js'
 import { STEP, wantsReport } from '../contract/names.js'
 import { integer, name } from '../contract/options.js'
-import { isAwaitedMessage } from '../contract/retries.js'
+import { type RetryFacts, retryFactsOf } from '../contract/retries.js'
+import { expiryOfClaim } from '../engine/claims/attempts.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { withValues } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
 
 /** No backend makes a longer token. On etcd a part of it goes into a key. */
 const MAX_TOKEN_LENGTH = 1_024
-/** The flags at the end of a token. */
+/** The flags that follow the attempt in a token. */
 const [REPORTED, AWAITED] = [1, 2]
 
 /** The parts of a claim that a settlement needs. The client keeps them, so the server need not. */
@@ -20,34 +22,47 @@ export type ClaimToken = Pick<Claim, 'id' | 'token' | 'attempt'> & {
   readonly isReported?: true
   /** Something waits for the message. That holds for each reported one. */
   readonly isAwaited?: true
+  /** Only for a message with a time to live or a next slot. */
+  readonly deadline?: Deadline
 }
+
+type Deadline = Omit<RetryFacts, 'isAwaited'> & { readonly claimedAt: number }
 
 export function tokenOf(claim: Claim): ClaimToken {
   const { id, token, attempt } = claim
+  const { isAwaited, nextSlotAt } = retryFactsOf(claim)
   return {
     id,
     token,
     attempt,
     ...(wantsReport(claim) && { isReported: true }),
-    ...(isAwaitedMessage(claim) && { isAwaited: true }),
+    ...(isAwaited && { isAwaited }),
+    ...deadlineOf([claimedAtOf(claim), expiryOfClaim(claim), nextSlotAt]),
   }
 }
 
-export function encodeToken({ id, token, attempt, isReported, isAwaited }: ClaimToken): string {
-  const flag = isReported ? REPORTED : AWAITED
-  return Buffer.from(JSON.stringify([id, token, attempt, ...(isAwaited ? [flag] : [])])).toString('base64url')
+function deadlineOf(instants: readonly unknown[]): Pick<ClaimToken, 'deadline'> {
+  const [claimedAt, expiresAt, nextSlotAt] = instants.map((at) => (Number.isFinite(at) ? (at as number) : undefined))
+  if (claimedAt === undefined || (expiresAt ?? nextSlotAt) === undefined) return {}
+  return { deadline: { claimedAt, expiresAt, nextSlotAt } }
+}
+
+export function encodeToken({ id, token, attempt, isReported, isAwaited, deadline }: ClaimToken): string {
+  const flag = isReported ? REPORTED : isAwaited ? AWAITED : 0
+  const rest = deadline ? [flag, deadline.claimedAt, deadline.expiresAt, deadline.nextSlotAt] : flag ? [flag] : []
+  return Buffer.from(JSON.stringify([id, token, attempt, ...rest])).toString('base64url')
 }
 
 /** Checks only the shape. The store decides whether the claim is live. */
 export function decodeToken(encoded: string, field = 'token'): ClaimToken {
   try {
-    const [id, token, attempt, flag] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
+    const [id, token, attempt, flag, ...instants] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
     name(id, 'id')
     integer(1)(attempt, 'attempt')
     const reported = flag === REPORTED && id.startsWith(STEP) && { isReported: true as const }
     const awaited = (reported || flag === AWAITED) && { isAwaited: true as const }
     if (typeof token === 'string' && token.length <= MAX_TOKEN_LENGTH)
-      return { id, token, attempt, ...reported, ...awaited }
+      return { id, token, attempt, ...reported, ...awaited, ...deadlineOf(instants) }
   } catch {
     // All bad tokens get the same error. It shows none, because a client may have sent its key by mistake.
   }

@@ -136,11 +136,15 @@ describe('actions', () => {
   })
 
   it.each([
-    ['delayed', {}],
-    ['dead', { 'millrace-slot': '0' }],
-  ])('leave a message %s at its fifth failure, with the headers %j', async (state, headers) => {
+    ['delayed', 'no deadline', {}],
+    ['delayed', 'a long ttlMs', { ttlMs: 3_600_000 }],
+    ['dead', 'a ttlMs that ends before its retry', { ttlMs: 12_000 }],
+    ['delayed', 'a distant next slot', { headers: { 'millrace-slot': '0', 'millrace-next-slot': '9000000000000' } }],
+    ['dead', 'a next slot that is due', { headers: { 'millrace-slot': '0', 'millrace-next-slot': '1' } }],
+    ['dead', 'the slot of an earlier release', { headers: { 'millrace-slot': '0' } }],
+  ])('leave a message %s at its fifth failure, with %s', async (state, _, options) => {
     const { queue } = memoryQueue()
-    await queue.enqueue('a', { id: 'm0', headers })
+    await queue.enqueue('a', { id: 'm0', ...options })
     for (let attempt = 1; attempt < 5; attempt += 1) await (await queue.receive()).requeue()
     const { call, receive } = await served(queue)
     await call('fail', { token: (await receive()).token })

@@ -19,7 +19,7 @@ describe('a schedule', () => {
       expect(await world.queue.stats()).toMatchObject({ ready: 1, expiredTotal: 1 })
       expect(await world.queue.tryReceive()).toMatchObject({
         ...{ id, payload: { kind: 'daily' }, priority: 7, key: 'k', enqueuedAt: slotAt },
-        headers: { trace: 't', 'millrace-slot': String(slotAt) },
+        headers: { trace: 't', 'millrace-slot': String(slotAt), 'millrace-next-slot': expect.any(String) },
       })
       expect(world.events.at(-1)).toEqual({ type: 'sent', name: 'report', queue: 'reports', id, slotAt })
       expect(await world.schedules.list()).toEqual([

@@ -41,7 +41,7 @@ export function Settings({ settings, trimmed }: { settings: SharedSettings; trim
 
 function describeKeys({ concurrency, whenFailed }: NonNullable<SharedSettings['perKey']>): string {
   if (concurrency === null) return 'Take turns'
-  return `${count(concurrency)} at once; others ${whenFailed === 'wait' ? 'wait for' : 'pass'} a retry`
+  return `${count(concurrency)} at once; others ${whenFailed === 'wait' && concurrency === 1 ? 'wait for' : 'pass'} a retry`
 }
 
 function describeDead({ maxDead, deadMs }: SharedSettings['retention']): string | undefined {

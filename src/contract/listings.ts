@@ -204,6 +204,8 @@ export type InspectedMessage =
       readonly errors: readonly string[]
       /** The id of a message of its key that blocks this one, because it is claimed, or waits for its retry. */
       readonly blockedBy?: string
+      /** With `features.outageMarks`: the end of its time to live, from which a claim gets its `ttlLeftMs`. */
+      readonly expiresAt?: number
     })
   | (StoredDeadLetter & {
       readonly state: 'dead'

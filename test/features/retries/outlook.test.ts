@@ -1,0 +1,61 @@
+/** A message says how many attempts it has left, or until when, and which rule decides that. */
+import { Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { marbles } from 'millrace/testing'
+import { Schedules } from 'millrace/workflow'
+import { expect, it } from 'vitest'
+import { adviseOnMessage } from '../../../src/diagnosis/advice.js'
+import { quiet, stopAt, wait } from '../../support/pipelines.js'
+import { HOUR, MINUTE } from '../../support/service-outages/kit.js'
+
+it.each([
+  [{}, { rule: 'default', attemptsLeft: 24 }, /^It has 24 attempts left: by default/],
+  [{ maxDeliveries: 2, ttlMs: HOUR }, { rule: 'maxDeliveries', attemptsLeft: 1 }, /^It has 1 attempt left: .*maxDeliv/],
+  [{ limits: { maxLength: 9 }, ttlMs: HOUR }, { rule: 'awaited', attemptsLeft: 4 }, /^It has 4 attempts left: .*room/],
+  [
+    { ttlMs: HOUR },
+    { rule: 'ttlMs', attemptsLeft: 24, deadlineAt: expect.any(Number) },
+    /^It is retried until its ttlMs ends \(in 60 min\)/,
+  ],
+])('with %o, get() and the advice agree after a failure', async (options, retries, note) => {
+  const backend = memoryBackend()
+  await using queue = new Queue('q', { backend, ...options })
+  await queue.enqueue('a', { id: 'a' })
+  await (await queue.receive()).requeue({ delayMs: MINUTE })
+  const why = await adviseOnMessage(backend, 'q', 'a')
+  expect((await queue.get('a'))?.retries).toEqual(retries)
+  expect(why.retries).toEqual(retries)
+  expect(why.advice.notes).toContainEqual(expect.stringMatching(note))
+})
+
+it('does not count the attempt that is under way, and says nothing after the end', async () => {
+  await using queue = new Queue('q', { backend: memoryBackend(), maxDeliveries: 1 })
+  await queue.enqueue('a', { id: 'a' })
+  expect((await queue.get('a'))?.retries?.attemptsLeft).toBe(1)
+  const delivery = await queue.receive()
+  expect((await queue.get('a'))?.retries?.attemptsLeft).toBe(0)
+  await delivery.requeue()
+  expect(await queue.get('a')).not.toHaveProperty('retries')
+})
+
+it.each([
+  ['nextSlot', {}, 2 * HOUR],
+  ['ttlMs', { ttlMs: 10 * MINUTE }, HOUR + 10 * MINUTE],
+])('names the earlier of two deadlines, here %s, and the worker keeps it', (rule, options, deadlineAt) =>
+  marbles(
+    async ({ scheduler }) => {
+      const backend = memoryBackend()
+      const [queue, schedules] = [new Queue('q', { backend, ...options }), new Schedules('s', { backend })]
+      await schedules.set('job', queue, null, { cron: '0 * * * *' })
+      const [signal, calls] = [stopAt(2 * HOUR - 1), [] as { id: string; at: number }[]]
+      const fail = ({ id }) => Promise.reject(new Error(`call ${calls.push({ id, at: scheduler.now() })}`))
+      const working = Promise.all([schedules.runWorker({ signal }), queue.runWorker(fail, { ...quiet, signal })])
+      await wait(HOUR + MINUTE)
+      expect((await queue.get(calls[0].id))?.retries).toMatchObject({ rule, deadlineAt })
+      await working
+      expect(await queue.get(calls[0].id).finally(() => backend.close())).toMatchObject({ state: 'dead' })
+      expect(calls.at(-1).at).toBeLessThan(deadlineAt)
+    },
+    { maxFrames: 3 * HOUR },
+  ),
+)

@@ -4,7 +4,7 @@
 # say how long a finding must last. `max_over_time` bridges a scrape without it, which would start that time anew.
 #
 # Each trouble gives a warning. One that the diagnosis calls an alarm also gives MillraceQueueAlarm, which is critical.
-# The codes `catching-up`, `limited` and `waiting` are notes, and give no alert.
+# The codes `catching-up`, `limited` and `waiting` are notes, and give no alert. Nor do a few messages that wait for their retries.
 #
 # Give each store a job of its own, whose name begins with `millrace`. Several servers of one job then raise one alert.
 groups:

@@ -5,7 +5,7 @@
  */
 import type { Backend, BackendOwner, Paged, QueueDriver, StoredMessage } from './driver.js'
 import { UnsupportedError } from './errors.js'
-import { type RetryPage, waitsForRetry } from './waiting-retries.js'
+import { MAX_SEARCHED_DELAYS, type RetryCount, type RetryPage, waitsForRetry } from './waiting-retries.js'
 
 /** The answers of a store that keeps none of these things. */
 const STAND_INS = {
@@ -54,6 +54,13 @@ export async function readRetries(driver: QueueDriver, page: RetryPage): Promise
   if (driver.retries) return driver.retries(page)
   const delayed = await driver.list('delayed', page)
   return { ...delayed, items: delayed.items.filter(waitsForRetry) }
+}
+
+/** For a driver without that verb, counts one page. */
+export async function countRetries(driver: QueueDriver): Promise<RetryCount> {
+  if (driver.countRetries) return driver.countRetries()
+  const { items, next } = await readRetries(driver, { limit: MAX_SEARCHED_DELAYS, withoutPayloads: true })
+  return { count: items.length, isPartial: next !== undefined }
 }
 
 /** Resolves to whether it has resumed. Without `pausesTotal`, or with a driver that counts no pauses, it ends any pause. */

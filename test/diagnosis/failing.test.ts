@@ -49,7 +49,7 @@ describe('failing', () => {
       expect(sentence).toMatch(/^2 keys fail: "aspen", "maple"\..* Key "maple" has failed for [^.]*\. Cause: HTTP 503$/)
     }))
 
-  it('gives no sample of the retries as their total, and says that a pause protects them', () =>
+  it('gives the total of the retries, and says that a pause protects them', () =>
     scene({}, async ({ queue, send, work }) => {
       await send(1, { delayMs: MINUTE / 2 })
       await send(40)
@@ -57,7 +57,7 @@ describe('failing', () => {
       await frames(SECOND)
       await queue.pause()
       const { sentence, remedy } = (await queue.diagnose()).find(({ code }) => code === 'failing')
-      expect(sentence).toMatch(/^At least 25 messages failed/)
+      expect(sentence).toMatch(/^40 messages failed/)
       expect(remedy.text).toMatch(/^The messages lose no attempt during the pause/)
     }))
 
@@ -69,7 +69,7 @@ describe('failing', () => {
       await frames(5.5 * MINUTE)
       const action = { verb: 'run-retries', queue: 'jobs', error: 'Error: no address for poison-#' }
       const sentence = '1 message failed, and will be tried again. Cause: Error: no address for poison-7'
-      expect(await queue.diagnose()).toMatchObject([{ severity: 'warning', sentence, remedy: { action } }])
+      expect(await queue.diagnose()).toMatchObject([{ severity: 'note', sentence, remedy: { action } }])
     }))
 
   it('names the retries also beside a dead letter with another error', () =>
@@ -90,6 +90,39 @@ describe('failing', () => {
       expect([severity, sentence]).toEqual(['alarm', expect.stringMatching(/^Nearly all calls fail.*no address/)])
       expect([remedy.action.verb, remedy.pauseFirst]).toEqual(['run-retries', undefined])
     }))
+
+  it.each([
+    ['note', 9, 0],
+    ['warning', 10, 0],
+    ['note', 50, 1],
+    ['warning', 96, 1],
+  ])('is a %s for %i old retries beside %i successes a second', (severity, poison, perSecond) =>
+    scene({}, async ({ queue, send, work, sendEvery }) => {
+      await send(poison, { headers: { poison: 'yes' } })
+      work(1, (job) => job.headers.poison && fail(job), { retry: { baseMs: 60 * MINUTE } })
+      await frames(MINUTE)
+      if (perSecond) void sendEvery(SECOND / perSecond)
+      await frames(MINUTE + 1)
+      const sentence = expect.stringMatching(`^${poison} messages failed`)
+      expect(await queue.diagnose()).toMatchObject([{ severity, sentence }])
+    }),
+  )
+
+  it.each([
+    ['of an ordered queue', 1],
+    ['with a limit of its own', 4],
+  ])('names a blocked key %s beside a healthy backlog', (_, concurrency) =>
+    scene({ perKey: { concurrency } }, async ({ queue, send, work }) => {
+      await queue.setKeyLimits('stuck', { concurrency: 1 })
+      await send(1, { id: 'poison', key: 'stuck' })
+      work(1, (job) => (job.id === 'poison' ? fail(job) : frames(SECOND)))
+      await frames(MINUTE)
+      for (let key = 0; key < 40; key += 1) await send(5, { key: `healthy-${key}` })
+      await send(1, { key: 'stuck' })
+      const sentence = expect.stringMatching(/^Key "stuck" keeps its order.*"poison".* It has \d+ attempts left/)
+      expect(await queue.diagnose()).toContainEqual(expect.objectContaining({ code: 'limited', sentence }))
+    }),
+  )
 
   it('says how many of the retries its action runs', () =>
     scene({}, async ({ queue, send, work }) => {

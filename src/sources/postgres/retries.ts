@@ -1,8 +1,14 @@
 /**
- * The verb `retries`. A plain statement finds the ids, so the listing also works in a schema that lacks the index.
+ * The verbs `retries` and `countRetries`. Plain statements find the rows, so both also work in a schema that lacks the index.
  */
 import type { Paged, StoredMessage } from '../../contract/driver.js'
-import type { RetryPage, SeenRetry } from '../../contract/waiting-retries.js'
+import {
+  boundedCount,
+  MAX_COUNTED_RETRIES,
+  type RetryCount,
+  type RetryPage,
+  type SeenRetry,
+} from '../../contract/waiting-retries.js'
 import { startOf } from '../lifecycle/administration.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import { findRetry, pageOfRetries } from '../lifecycle/retries.js'
@@ -14,14 +20,28 @@ interface FoundRetry extends SeenRetry {
   readonly arrival: number
 }
 
-/** One retry more than `limit` shows that another page follows. The search skips the dead entries before `delayed_due_from`. */
+/** The retries of the queue `$1`, without the dead entries before `delayed_due_from`. */
+function retriesIn({ schema }: Database): string {
+  return `${schema}.messages WHERE queue = $1 AND ${WAITS_FOR_RETRY}
+    AND due_at >= (SELECT delayed_due_from FROM ${schema}.queue_states WHERE queue = $1 ORDER BY version DESC LIMIT 1)`
+}
+
+/** The order makes the planner take the index, whatever its statistics say. */
+export async function countRetries(database: Database, queue: string): Promise<RetryCount> {
+  const statement = `
+    SELECT count(*) FROM (SELECT FROM ${retriesIn(database)} ORDER BY due_at, arrival LIMIT ${MAX_COUNTED_RETRIES + 1}) found`
+  const [found] = await database.use((session) =>
+    session.query(statement, [database.target.charset.escape(toText(queue))]),
+  )
+  return boundedCount(Number(found))
+}
+
+/** One retry more than `limit` shows that another page follows. */
 export async function findRetries(database: Database, queue: string, page: RetryPage): Promise<FoundRetry[]> {
-  const { schema, target } = database
+  const { target } = database
   const statement = `
     SELECT json_build_array(id, due_at, arrival)
-    FROM ${schema}.messages
-    WHERE queue = $1 AND ${WAITS_FOR_RETRY} AND (due_at, arrival) > ($2::bigint, $3::bigint)
-      AND due_at >= (SELECT delayed_due_from FROM ${schema}.queue_states WHERE queue = $1 ORDER BY version DESC LIMIT 1)
+    FROM ${retriesIn(database)} AND (due_at, arrival) > ($2::bigint, $3::bigint)
     ORDER BY due_at, arrival
     LIMIT $4::bigint + 1`
   const [dueAt = 0, arrival = 0] = startOf('delayed', page) ?? []

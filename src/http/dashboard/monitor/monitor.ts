@@ -21,6 +21,7 @@ import { ClosedError } from '../../../contract/errors.js'
 import type { Finding } from '../../../contract/finding.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
+import type { RetryCount } from '../../../contract/waiting-retries.js'
 import { type Held, heldByHome, withHeld } from '../../../diagnosis/dead/homes.js'
 import type { Load } from '../../../diagnosis/load.js'
 import { describeSafely, Refusal } from '../../errors.js'
@@ -47,6 +48,7 @@ export interface Scrape {
     readonly isEphemeral: boolean
     readonly reading?: Reading
     readonly load?: Load | undefined
+    readonly retries?: RetryCount | undefined
   }[]
   readonly workflows: readonly (WorkflowSummary & { readonly counts: readonly RunCount[] })[]
   readonly ephemeralTotals: Totals
@@ -122,8 +124,8 @@ export class Monitor {
       await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
       await this.#refresh(true)
     }
-    const queues = this.#queues.map(({ name, isEphemeral, reading, load, error }) => {
-      return { name, isEphemeral, ...(reading && !error && { reading, load }) }
+    const queues = this.#queues.map(({ name, isEphemeral, reading, load, checked, error }) => {
+      return { name, isEphemeral, ...(reading && !error && { reading, load, retries: checked?.details.retryCount }) }
     })
     const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
       summary ? { ...summary, counts } : [],

@@ -1,7 +1,7 @@
 /**
  * The operations of `lua/lifecycle/retries.lua`.
  */
-import type { Paged, RetryEnd, RetryPage, SeenRetry, StoredMessage } from '../../../contract/driver.js'
+import type { Paged, RetryCount, RetryEnd, RetryPage, SeenRetry, StoredMessage } from '../../../contract/driver.js'
 import type { ScriptOperation } from './batcher.js'
 import { pageIn, storedMessage } from './listings.js'
 import { generalOperation, list } from './requests.js'
@@ -20,6 +20,11 @@ export function listRetries(page: RetryPage): ScriptOperation<Paged<StoredMessag
   }
   const more = { since: since && Number(since), isSample, withoutPayloads }
   return { ...list('list_retries', { after: position, limit }, 'delayed', more), decode, messages: limit }
+}
+
+export function countRetries(): ScriptOperation<RetryCount> {
+  const decode = (reply: Reply): RetryCount => ({ count: numberIn(fieldIn(reply, 'count')), isPartial: false })
+  return { ...generalOperation('count_retries', {}), decode }
 }
 
 export function endRetries(seen: readonly SeenRetry[], ending: RetryEnd): ScriptOperation<number> {

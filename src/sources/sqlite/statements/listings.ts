@@ -24,6 +24,9 @@ export const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
 export const RETRIES = `${READ_RECORD} INDEXED BY millrace_retries
   WHERE queue = ? AND state = 1 AND attempt > 1 AND (dueAt, arrival) > (?, ?) ORDER BY dueAt, arrival LIMIT +?`
 
+export const COUNT_RETRIES = `SELECT count(*) FROM (SELECT 1 FROM millrace_messages INDEXED BY millrace_retries
+  WHERE queue = ? AND state = 1 AND attempt > 1 LIMIT +?)`
+
 function listings(readWaiting: string, readAny: string): Readonly<Record<Listed, Listing>> {
   return {
     ready: listing('ready', readWaiting),

@@ -1,5 +1,5 @@
-// The retries of a queue that also holds a million scheduled reminders: their first page, and `runAll` against `requeueAll`.
-// Words choose scenarios: `Redis` or `PostgreSQL`.
+// The retries of a queue that also holds a million scheduled reminders: their first page, and `runAll` against `requeueAll`, and their count.
+// Words choose scenarios: `Redis`, `PostgreSQL` or `count`.
 import { consume, type Delivery, Queue } from 'millrace'
 import { BACKENDS } from './support/backends.js'
 import { installServers } from './support/peers.js'
@@ -11,6 +11,7 @@ import { postgres, redis, type Started } from './support/waking/stores.js'
 const STORES = { Redis: redis, PostgreSQL: postgres }
 const [REMINDERS, FAILED] = [scaled(1_000_000), scaled(10_000)]
 const [PAGE, BATCH] = [Math.min(100, FAILED), 5_000]
+const COUNTS = scaled(300)
 const DAY_MS = 86_400_000
 const PAYLOAD = { text: 'x'.repeat(189) }
 
@@ -22,7 +23,10 @@ class Site {
   #server: Started | undefined
   #queues: readonly [operator: Jobs, producer: Jobs] | undefined
 
-  constructor(readonly store: StoreName) {}
+  constructor(
+    readonly store: StoreName,
+    readonly reminders = REMINDERS,
+  ) {}
 
   async queues(): Promise<readonly [operator: Jobs, producer: Jobs]> {
     if (this.#queues) return this.#queues
@@ -30,7 +34,7 @@ class Site {
     const { url } = this.#server
     const open = (): Jobs => new Queue('jobs', { backend: BACKENDS[this.store](url) })
     this.#queues = [open(), open()]
-    await fill(this.#queues[0], REMINDERS, DAY_MS)
+    await fill(this.#queues[0], this.reminders, DAY_MS)
     return this.#queues
   }
 
@@ -46,8 +50,8 @@ async function fill(queue: Jobs, count: number, delayMs = 0): Promise<void> {
     await queue.enqueueAll(Array.from({ length: Math.min(left, BATCH) }, () => ({ payload: PAYLOAD, delayMs })))
 }
 
-async function settleNew(queue: Jobs, settle: (delivery: Delivery<typeof PAYLOAD>) => unknown): Promise<void> {
-  await fill(queue, FAILED)
+async function settleNew(queue: Jobs, settle: (delivery: Delivery<typeof PAYLOAD>) => unknown, count = FAILED): Promise<void> {
+  await fill(queue, count)
   await consume(queue.source({ until: 'empty' }), settle, { concurrency: 100 })
 }
 
@@ -116,6 +120,27 @@ function scenarioOf(store: StoreName): Scenario {
   }
 }
 
+function counter(name: string, site: Site): Contender {
+  async function run(): Promise<Sample> {
+    const [queue] = await site.queues()
+    if ((await queue.retries.count()).count === 0) await settleNew(queue, (job) => job.requeue({ delayMs: DAY_MS }), PAGE)
+    return timed(COUNTS, async () => {
+      for (let left = COUNTS; left > 0; left -= 1)
+        if ((await queue.retries.count()).count !== PAGE) throw new Error('the count is wrong')
+    })
+  }
+  return { name, run, tearDown: () => site.stop() }
+}
+
+function countScenarioOf(store: StoreName): Scenario {
+  return {
+    title: `${store}: the count of ${PAGE} retries, by the number of reminders`,
+    baseline: 'a thousand',
+    goal: { contender: 'a million', ratio: 0.5 },
+    contenders: [counter('a thousand', new Site(store, scaled(1_000))), counter('a million', new Site(store))],
+  }
+}
+
 installServers()
 await runBench({
   title: 'Listing and running retries',
@@ -124,5 +149,5 @@ await runBench({
   packages: ['millrace'],
   notes: ['The enqueues come from a second connection of the same process, in a run of their own.'],
   rounds: 5,
-  scenarios: chosen([scenarioOf('Redis'), scenarioOf('PostgreSQL')]),
+  scenarios: chosen((['Redis', 'PostgreSQL'] as const).flatMap((store) => [scenarioOf(store), countScenarioOf(store)])),
 })

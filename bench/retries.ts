@@ -50,7 +50,11 @@ async function fill(queue: Jobs, count: number, delayMs = 0): Promise<void> {
     await queue.enqueueAll(Array.from({ length: Math.min(left, BATCH) }, () => ({ payload: PAYLOAD, delayMs })))
 }
 
-async function settleNew(queue: Jobs, settle: (delivery: Delivery<typeof PAYLOAD>) => unknown, count = FAILED): Promise<void> {
+async function settleNew(
+  queue: Jobs,
+  settle: (delivery: Delivery<typeof PAYLOAD>) => unknown,
+  count = FAILED,
+): Promise<void> {
   await fill(queue, count)
   await consume(queue.source({ until: 'empty' }), settle, { concurrency: 100 })
 }
@@ -123,7 +127,8 @@ function scenarioOf(store: StoreName): Scenario {
 function counter(name: string, site: Site): Contender {
   async function run(): Promise<Sample> {
     const [queue] = await site.queues()
-    if ((await queue.retries.count()).count === 0) await settleNew(queue, (job) => job.requeue({ delayMs: DAY_MS }), PAGE)
+    if ((await queue.retries.count()).count === 0)
+      await settleNew(queue, (job) => job.requeue({ delayMs: DAY_MS }), PAGE)
     return timed(COUNTS, async () => {
       for (let left = COUNTS; left > 0; left -= 1)
         if ((await queue.retries.count()).count !== PAGE) throw new Error('the count is wrong')

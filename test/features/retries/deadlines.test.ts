@@ -7,9 +7,10 @@ import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
 import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
 
-const DAY = 24 * HOUR
+/** Long after each deadline of these tests. A worker's idle time is costly to simulate. */
+const LATE_MS = 30 * MINUTE
 const START = Date.parse('2027-01-01T00:00Z')
-const inDays = (test) => marbles(test, { startAt: START, maxFrames: 70 * DAY })
+const inVirtualTime = (test) => marbles(test, { startAt: START, maxFrames: 24 * HOUR })
 const TTL = { ttlMs: 10 * MINUTE }
 
 /** A handler that fails until `fixedAt` after the start. */
@@ -27,28 +28,28 @@ function buggy({ scheduler }, fixedAt = Number.POSITIVE_INFINITY, workMs = 0) {
 }
 
 describe('a message with a ttlMs', () => {
-  it('becomes a dead letter instead of running a day late', () =>
-    inDays(async (helpers) => {
-      const [{ queue }, handler] = [await numbers(helpers, 24, TTL), buggy(helpers, DAY)]
-      await queue.runWorker(handler, { ...quiet, signal: stopAt(2 * DAY) })
+  it('becomes a dead letter instead of running late', () =>
+    inVirtualTime(async (helpers) => {
+      const [{ queue }, handler] = [await numbers(helpers, 24, TTL), buggy(helpers, LATE_MS)]
+      await queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + MINUTE) })
       expect(Math.max(...handler.calls.map(({ at }) => at))).toBeLessThan(TTL.ttlMs)
       expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: 'TypeError: a bug', attempts: 10 })
       expect(queue.inspect().stats.dead).toBe(24)
     }))
 
   it('gets its five attempts, however short that time is', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 1, { ttlMs: SECOND })
-      await queue.runWorker(buggy(helpers), { ...quiet, signal: stopAt(HOUR) })
+      await queue.runWorker(buggy(helpers), { ...quiet, signal: stopAt(LATE_MS) })
       expect(await queue.get('0')).toMatchObject({ state: 'dead', attempts: 5 })
     }))
 
   it('reports its last failure, and goes to the queue for dead letters', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const [{ queue }, to] = [await numbers(helpers, 1, TTL), helpers.testQueue('')]
       const nexts: string[] = []
       const onFailure = ({ next }: Failure) => nexts.push(next)
-      await queue.runWorker(buggy(helpers), { deadLetter: { to }, onFailure, signal: stopAt(HOUR) })
+      await queue.runWorker(buggy(helpers), { deadLetter: { to }, onFailure, signal: stopAt(LATE_MS) })
       expect(nexts).toEqual([...upTo(9).map(() => 'retry'), 'dead-letter'])
       expect(to.inspect().stats.ready).toBe(1)
     }))
@@ -57,20 +58,23 @@ describe('a message with a ttlMs', () => {
     ['runWorker', (queue, handler, options) => queue.runWorker(handler, options)],
     ['consume', (queue, handler, options) => consume(queue.source(), handler, options)],
   ])('uses up none of that time in its handler, under %s', (_, work) =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 1, TTL)
-      await work(queue, buggy(helpers, DAY, 20 * MINUTE), { ...quiet, signal: stopAt(DAY) })
+      await work(queue, buggy(helpers, HOUR, 2 * MINUTE), { ...quiet, signal: stopAt(LATE_MS) })
       expect(await queue.get('0')).toMatchObject({ state: 'dead', attempts: 10 })
     }),
   )
 
   it('does not run after a pause that has outlasted it', () =>
-    inDays(async (helpers) => {
-      const [{ queue }, handler] = [await numbers(helpers, 1, TTL), buggy(helpers, HOUR)]
+    inVirtualTime(async (helpers) => {
+      const [{ queue }, handler] = [await numbers(helpers, 1, TTL), buggy(helpers, 5 * MINUTE)]
       const failures: Failure[] = []
-      const working = queue.runWorker(handler, { onFailure: (each) => failures.push(each), signal: stopAt(2 * DAY) })
+      const working = queue.runWorker(handler, {
+        onFailure: (each) => failures.push(each),
+        signal: stopAt(LATE_MS + MINUTE),
+      })
       await wait(MINUTE).then(() => queue.pause())
-      await wait(DAY).then(() => queue.resume())
+      await wait(LATE_MS).then(() => queue.resume())
       await working
       expect(handler.done).toEqual([])
       expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: expect.stringContaining('deadline') })
@@ -78,47 +82,49 @@ describe('a message with a ttlMs', () => {
     }))
 
   it('runs after such a pause if an operator has given the queue a maxDeliveries', () =>
-    inDays(async (helpers) => {
-      const [backend, handler] = [memoryBackend(), buggy(helpers, HOUR)]
+    inVirtualTime(async (helpers) => {
+      const [backend, handler] = [memoryBackend(), buggy(helpers, 5 * MINUTE)]
       const [queue, operator] = [new Queue('q', { backend, ...TTL }), new Queue('q', { backend })]
       await queue.enqueue(0, { id: 'a' })
-      const working = queue.runWorker(handler, { ...quiet, signal: stopAt(2 * DAY) })
+      const working = queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + MINUTE) })
       await wait(MINUTE).then(() => operator.pause())
-      await wait(DAY).then(() => operator.configure({ maxDeliveries: 25 }))
+      await wait(LATE_MS).then(() => operator.configure({ maxDeliveries: 25 }))
       await operator.resume().then(() => working.then(() => backend.close()))
       expect(handler.done).toEqual(['a'])
     }))
 
   it.each([1, 7])('runs again after a crash in attempt %i, however late', (attempt) =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const [backend, handler] = [memoryBackend(), buggy(helpers, 0)]
       const queue = new Queue('q', { backend, ...TTL })
       await queue.enqueue(0, { id: 'a' })
       for (const _ of upTo(attempt - 1)) await (await queue.receive()).requeue({ delayMs: 0 })
       const token = { session: 'crashed', seq: 1, floor: 1 }
-      await backend.open('q', { async close() {} }).claim({ token, max: 1, leaseMs: HOUR, take: false, consumer: 'x' })
-      await queue.runWorker(handler, { signal: stopAt(DAY) }).then(() => backend.close())
+      await backend
+        .open('q', { async close() {} })
+        .claim({ token, max: 1, leaseMs: 20 * MINUTE, take: false, consumer: 'x' })
+      await queue.runWorker(handler, { signal: stopAt(LATE_MS) }).then(() => backend.close())
       expect(handler.done).toEqual(['a'])
     }),
   )
 
   it('has no deadline once it has a cursor', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 1, { ...TTL, advanceResetsAttempts: false })
       const failHalfDone = ({ advance }) => {
         advance('half')
         throw new TypeError('a bug')
       }
-      await queue.runWorker(failHalfDone, { ...quiet, signal: stopAt(HOUR) })
+      await queue.runWorker(failHalfDone, { ...quiet, signal: stopAt(LATE_MS) })
       expect(await queue.get('0')).toMatchObject({ state: 'delayed' })
     }))
 
   it('still outlasts a short outage after a long attempt has failed', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 1, { ttlMs: MINUTE })
       const errors = [new TypeError('a bug'), new Outage()]
-      const work = () => wait(HOUR).then(() => errors.length > 0 && Promise.reject(errors.shift()))
-      await queue.runWorker(work, { ...quiet, signal: stopAt(DAY) })
+      const work = () => wait(5 * MINUTE).then(() => errors.length > 0 && Promise.reject(errors.shift()))
+      await queue.runWorker(work, { ...quiet, signal: stopAt(LATE_MS) })
       expect(queue.inspect().stats.ackedTotal).toBe(1)
     }))
 })
@@ -136,30 +142,30 @@ describe("a schedule's message", () => {
   }
 
   it('outlasts a bug of two minutes', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const stats = await play({ cron: '1 0 * * *' }, buggy(helpers, 3 * MINUTE), HOUR)
       expect(stats).toMatchObject({ ackedTotal: 1, dead: 0 })
     }))
 
   it('does so after runNow too', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const first = async (schedules: Schedules) => void (await schedules.runNow('job'))
       const stats = await play({ cron: '0 12 * * *' }, buggy(helpers, 2 * MINUTE), HOUR, { first })
       expect(stats).toMatchObject({ ackedTotal: 1, dead: 0 })
     }))
 
   it.each([{}, { maxDeliveries: 15 }])('never follows the next one, with %o', (options) =>
-    inDays(async (helpers) => {
-      const handler = buggy(helpers, 3 * HOUR)
-      await play({ cron: '1 * * * *' }, handler, 5 * HOUR, { options })
+    inVirtualTime(async (helpers) => {
+      const handler = buggy(helpers, 2 * HOUR)
+      await play({ cron: '1 * * * *' }, handler, 3 * HOUR, { options })
       const slots = handler.calls.map(({ slotAt }) => slotAt)
       expect(slots).toEqual(slots.toSorted((a, b) => a - b))
     }),
   )
 
   it('gets five attempts if the next one is due already, so slow ones do not pile up', () =>
-    inDays(async (helpers) => {
-      const handler = buggy(helpers, DAY, 2 * SECOND)
+    inVirtualTime(async (helpers) => {
+      const handler = buggy(helpers, LATE_MS, 2 * SECOND)
       await play({ everyMs: 10 * SECOND }, handler, 5 * MINUTE)
       expect(handler.calls.filter(({ id }) => id === handler.calls[0]?.id)).toHaveLength(5)
     }))
@@ -167,7 +173,7 @@ describe("a schedule's message", () => {
 
 describe('a bug of two minutes', () => {
   it('costs no job of a queue with four places for each key', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 0, { perKey: { concurrency: 4 } })
       await queue.enqueueAll(upTo(120).map((payload) => ({ payload, key: `tenant ${payload % 3}` })))
       await queue.runWorker(buggy(helpers, 2 * MINUTE), { ...quiet, concurrency: 8, signal: stopAt(10 * MINUTE) })
@@ -175,7 +181,7 @@ describe('a bug of two minutes', () => {
     }))
 
   it('costs no job of a loop that requeues', () =>
-    inDays(async (helpers) => {
+    inVirtualTime(async (helpers) => {
       const [{ queue }, handler] = [await numbers(helpers, 120), buggy(helpers, 2 * MINUTE)]
       const source = queue.source()
       void wait(10 * MINUTE).then(() => source.stop())
@@ -188,7 +194,7 @@ it.each([
   ['waits for the backoff from the fifth attempt on', {}, [0, 0, 0, 0, 0, 14_400, 43_200]],
   ['stays prompt with delayMs: 0', { delayMs: 0 }, [0, 0, 0, 0, 0, 0, 0]],
 ])('requeue() %s', (_, options, times) =>
-  inDays(async (helpers) => {
+  inVirtualTime(async (helpers) => {
     const [{ queue }, handler] = [await numbers(helpers, 1), buggy(helpers, 0)]
     const requeue = (delivery) => handler(delivery).then(() => delivery.requeue(options))
     await forEach(queue.source(), requeue, { signal: stopAt(MINUTE) })

@@ -58,7 +58,17 @@ export const TROUBLES: Record<string, Trouble> = {
   'a producer waits for room under maxLength': withRoom({ limits: { maxLength: 10 } }),
   'a producer waits for room under maxBytes': withRoom({ limits: { maxBytes: 1_000 } }),
   'a producer waits for room under perKey.maxLength': withRoom({ perKey: { maxLength: 10 } }),
-  'a key waits for one of its places': withRoom({ perKey: { concurrency: 2 } }),
+
+  'a key needs the places of its bad messages': {
+    options: { perKey: { concurrency: 2 } },
+    maxMs: FIVE_ATTEMPTS_MS,
+    async wait({ queue }) {
+      await queue.enqueueAll([BAD, BAD].map((payload) => ({ payload, key: 'anna' })))
+      await sleep(16 * SECOND)
+      await queue.enqueue(0, { key: 'anna' })
+      await until(async () => (await queue.stats()).ackedTotal > 0)
+    },
+  },
 
   'an ephemeral queue keeps the message': {
     options: { ephemeral: true },
@@ -85,12 +95,12 @@ export const TROUBLES: Record<string, Trouble> = {
   },
 
   'a schedule has its next slot': {
-    maxMs: FIVE_ATTEMPTS_MS,
+    maxMs: 10 * MINUTE,
     async wait({ backend, queue }) {
       const schedules = new Schedules('clock', { backend, ...quiet })
       void schedules.work()
       await schedules.set('report', queue, BAD, { everyMs: 10 * MINUTE })
-      await untilDead(queue)
+      await untilDead(queue, SECOND)
     },
   },
 

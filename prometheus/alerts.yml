@@ -94,7 +94,12 @@ groups:
           severity: warning
         annotations:
           summary: Messages of queue {{ $labels.queue }} fail, or wait out an outage.
-          description: The dashboard and millrace status name the most frequent error.
+          description: >-
+            {{ $of := printf "{job=%q, queue=%q}" $labels.job $labels.queue -}}
+            {{ with query (print "max(millrace_queue_retries" $of ") > 0") -}}
+            Messages that wait for a retry: {{ if query (print "millrace_queue_retries_partial" $of " == 1") }}at least {{ end -}}
+            {{ . | first | value | printf "%.0f" }}. {{ end -}}
+            The dashboard and millrace status name the most frequent error.
 
       - alert: MillraceNearlyFull
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="nearly-full", severity!="note"}[2m]))

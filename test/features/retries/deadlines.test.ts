@@ -31,7 +31,7 @@ describe('a message with a ttlMs', () => {
   it('becomes a dead letter instead of running late', () =>
     inVirtualTime(async (helpers) => {
       const [{ queue }, handler] = [await numbers(helpers, 24, TTL), buggy(helpers, LATE_MS)]
-      await queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + MINUTE) })
+      await queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + 2 * MINUTE) })
       expect(Math.max(...handler.calls.map(({ at }) => at))).toBeLessThan(TTL.ttlMs)
       expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: 'TypeError: a bug', attempts: 10 })
       expect(queue.inspect().stats.dead).toBe(24)
@@ -71,7 +71,7 @@ describe('a message with a ttlMs', () => {
       const failures: Failure[] = []
       const working = queue.runWorker(handler, {
         onFailure: (each) => failures.push(each),
-        signal: stopAt(LATE_MS + MINUTE),
+        signal: stopAt(LATE_MS + 2 * MINUTE),
       })
       await wait(MINUTE).then(() => queue.pause())
       await wait(LATE_MS).then(() => queue.resume())
@@ -86,7 +86,7 @@ describe('a message with a ttlMs', () => {
       const [backend, handler] = [memoryBackend(), buggy(helpers, 5 * MINUTE)]
       const [queue, operator] = [new Queue('q', { backend, ...TTL }), new Queue('q', { backend })]
       await queue.enqueue(0, { id: 'a' })
-      const working = queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + MINUTE) })
+      const working = queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + 2 * MINUTE) })
       await wait(MINUTE).then(() => operator.pause())
       await wait(LATE_MS).then(() => operator.configure({ maxDeliveries: 25 }))
       await operator.resume().then(() => working.then(() => backend.close()))

@@ -106,6 +106,25 @@ it('raises each alert once when its trouble has lasted, and not before or withou
   ])
 })
 
+it.each([
+  [0, 0, ''],
+  [96, 0, 'Messages that wait for a retry: 96. '],
+  [10_000, 1, 'Messages that wait for a retry: at least 10000. '],
+])('tells of %i waiting retries in the alert', (count, partial, words) => {
+  const series = {
+    [finding('failing', 'warning')]: '1+0x6',
+    'millrace_queue_retries{queue="q"}': `${count}+0x6`,
+    'millrace_queue_retries_partial{queue="q"}': `${partial}+0x6`,
+  }
+  const exp_annotations = {
+    summary: 'Messages of queue q fail, or wait out an outage.',
+    description: `${words}The dashboard and millrace status name the most frequent error.`,
+  }
+  const exp_alerts = [{ exp_labels: { job: 'j', queue: 'q', severity: 'warning' }, exp_annotations }]
+  const alert_rule_test = [{ eval_time: '6m', alertname: 'MillraceFailing', exp_alerts }]
+  expectToHold(ALERTS, [{ ...caseOf('retries', series, []), alert_rule_test }])
+})
+
 it('names the job whose metrics are missing, while another job has its own', () => {
   const missing = 'count by (job) (ALERTS{alertname="MillraceMetricsMissing", alertstate="firing"})'
   const besideLiving = (name: string, series: string, values: string, jobs: string[]) => {

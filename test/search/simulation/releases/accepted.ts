@@ -17,7 +17,14 @@ import type { Seen as SeenOfChain } from './play-chains.js'
 import type { Program } from './program.js'
 
 /** For pipelines under `run`, and for services under `runWorker`. */
-const programs: readonly Kind<Program, Seen, Bound>[] = []
+const programs: readonly Kind<Program, Seen, Bound>[] = [
+  {
+    changelog: 'one in a queue with a `perKey.concurrency` above 1 for two days',
+    fields: ['ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreUnfinished', 'longerWaits'],
+    when: ({ perKey, maxDeliveries }, before) =>
+      (perKey?.concurrency ?? 1) > 1 && maxDeliveries === undefined && before.attempts.includes(5),
+  },
+]
 
 const chains: readonly Kind<Plan, SeenOfChain>[] = []
 

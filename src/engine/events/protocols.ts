@@ -106,6 +106,22 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     unclear: [{ code: /^(ER_OPTION_PREVENTS_STATEMENT|ER_LOCK_WAIT_TIMEOUT|PROTOCOL_CONNECTION_LOST)$/ }],
     rejected: [{ sqlState: /^(2[23]|42)/ }],
   },
+  ClickHouse: {
+    // The client drops the HTTP status. `type` is the name of the server's error code.
+    down: [
+      { type: /^(TOO_MANY_SIMULTANEOUS_QUERIES|SERVER_OVERLOADED)$/ },
+      // An insert into too many partitions has this type too, and succeeds in smaller batches.
+      { type: /^TOO_MANY_PARTS$/, message: /^Too many (inactive )?parts / },
+    ],
+    unclear: [
+      { type: /^(MEMORY_LIMIT_EXCEEDED|NOT_ENOUGH_SPACE|CANNOT_SCHEDULE_TASK|TIMEOUT_EXCEEDED|SOCKET_TIMEOUT)$/ },
+      // The server has lost its Keeper, its replicas or its shards.
+      { type: /^(TABLE_IS_READ_ONLY|KEEPER_EXCEPTION|NO_ZOOKEEPER|TOO_FEW_LIVE_REPLICAS|UNKNOWN_STATUS_OF_INSERT)$/ },
+      { type: /^(NETWORK_ERROR|NO_FREE_CONNECTION|ALL_CONNECTION_TRIES_FAILED)$/ },
+    ],
+    rejected: [{ type: /^(CANNOT_PARSE_\w+|INCORRECT_DATA|TYPE_MISMATCH|VIOLATED_CONSTRAINT)$/ }],
+    unclearTexts: [/^Timeout error\.$/],
+  },
   MongoDB: {
     unclear: [
       { code: /^Mongo(Network|ServerSelection)Error$/ },

@@ -23,6 +23,15 @@ it('a crash or an internal error never clears the message, which may have caused
   expect(chosen.filter(({ error }) => symptomOf(error) === 'down').map(titleOf)).toEqual([])
 })
 
+it.each([
+  ['too many parts', 'down'],
+  ['too many queries', 'down'],
+  ['memory limit', 'unclear'],
+])('after "%s" of ClickHouse, the service is %s', (what, expected) => {
+  const entry = CORPUS.find((each) => titleOf(each) === `clickhouse: ${what}`)
+  expect(symptomOf(entry?.error)).toBe(expected)
+})
+
 describe('the words of a payload', () => {
   const WORDS = ['Login timed out', 'connect ECONNREFUSED 10.0.0.1:80', 'HTTP 503', 'LOADING dock', 'Bad Gateway']
 

@@ -47,6 +47,7 @@ export class Box implements Place {
   /** It has emitted a value that is no delivery, but may contain one. */
   #mayWrap = false
   #emitsStreams = false
+  #emitsOnlyArrays = true
   #getsResults = false
 
   ending: Ending | undefined
@@ -98,6 +99,7 @@ export class Box implements Place {
     this.#surplus -= 1
     this.#resultsOwed -= owed
     this.#mayWrap ||= deliveries.length === 0 && !this.inside.handleChain
+    this.#emitsOnlyArrays &&= Array.isArray(value)
     if (!this.#emitsStreams && isObservable(value)) this.#onFirstStream(passing)
     const isResult = passing?.isResult ?? (owed > 0 || deliveries.length > 0 || (!this.#isMixed && this.latestIn > 0))
     this.next?.box.receive(this.next, value, deliveries, isResult, this, this.acked?.onValue(deliveries))
@@ -141,6 +143,12 @@ export class Box implements Place {
     if (!next || this.#emitsStreams || this.inside.hiddenRoots) return false
     if (!this.#isPrompt && (this.#surplus > 0 || this.#wait)) return false
     return !this.#mayWrap || (next.next ? next.hasLostDeliveries : next.#isPrompt && isPlainData(next.#latestResult))
+  }
+
+  get awaitsInput(): boolean {
+    const { handleChain, hiddenRoots } = this.inside
+    const isBuffer = this.#emitsOnlyArrays && !this.#isPrompt && !this.#isMixed && !handleChain && !hiddenRoots
+    return isBuffer && this.next !== undefined && this.isSilent && !this.nextMove
   }
 
   /** This box or a later one has emitted an error. */

@@ -1,7 +1,7 @@
 /** Flows that settle nothing must not stand still in silence. */
 
 import { type Delivery, flatMapPayload, type MillraceWarning, pipe, type QueueSource, run } from 'millrace'
-import { map, type Observable, of, mergeMap as rxMergeMap, toArray, withLatestFrom } from 'rxjs'
+import { buffer, map, NEVER, type Observable, of, mergeMap as rxMergeMap, withLatestFrom } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
@@ -62,7 +62,7 @@ describe('the warning of an unsettled message', () => {
     ['tryReceive()', (queue) => queue.tryReceive(), ['progress()']],
     ['a loop', (queue) => loopOver(queue.source()), ['loop']],
     ['a loop over parts', (queue) => loopOver(queue.source().pipe(flatMapPayload((text) => [text]))), ['loop']],
-    ['an RxJS operator', (queue) => run(queue.source().pipe(toArray())), ['mergeMap']],
+    ['an RxJS operator', (queue) => run(queue.source().pipe(buffer(NEVER))), ['mergeMap']],
   ])('names only the cure for %s', async (_, program, cures) => {
     const [{ message, kind }] = await warningsOf(program)
     expect(['progress()', 'loop', 'mergeMap'].filter((cure) => message.includes(cure))).toEqual(cures)

@@ -83,7 +83,7 @@ describe('a subscription that ends', () => {
 })
 
 it('an operator that waits for a second delivery gets a warning that names the page on RxJS', async () => {
-  const program = (queue) => subscribeFor(45_000, queue.source().pipe(rx.take(2), rx.toArray()))
+  const program = (queue) => subscribeFor(45_000, queue.source().pipe(rx.take(2), rx.buffer(rx.NEVER)))
   expect(await warningsOf(program)).toMatchObject(saying(/docs\/manual\/rxjs\.md/))
 })
 

@@ -106,7 +106,8 @@ describe('flatMapPayload', () => {
         concatMap(down),
       )
       expect(await drain(flow, quiet)).toMatchObject({ requeued: 1 })
-      expect(calls).toBe(2)
+      // 500, 125, 32, 8 and 2 parts, and then the first alone.
+      expect(calls).toBe(6)
     }))
 
   it('lets the handlers begin in its order, also while a lane waits for an ack', () =>

@@ -14,7 +14,16 @@ import type { Bound } from './bounds.js'
 import type { Kind } from './differences.js'
 import type { Seen } from './play.js'
 import type { Seen as SeenOfChain } from './play-chains.js'
-import type { Program } from './program.js'
+import type { Program, Step } from './program.js'
+
+/** Whether a batch can fail with another error than a `RetryAfter`. */
+function hasFailingBatches(steps: readonly Step[]): boolean {
+  return steps.some((step) => {
+    if (step.kind === 'route') return step.branches.some(hasFailingBatches)
+    if (step.kind !== 'mapBatch' && step.kind !== 'batchHandler') return false
+    return step.call.troubles.some(({ kind }) => ['poison', 'broken', 'flaky', 'outage'].includes(kind))
+  })
+}
 
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = [
@@ -23,6 +32,11 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
     fields: ['ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreUnfinished', 'longerWaits'],
     when: ({ perKey, maxDeliveries }, before) =>
       (perKey?.concurrency ?? 1) > 1 && maxDeliveries === undefined && before.attempts.includes(5),
+  },
+  {
+    changelog: 'A failed batch is repeated in quarters',
+    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
+    when: ({ steps }) => hasFailingBatches(steps),
   },
 ]
 

@@ -12,7 +12,6 @@ const batchOf = (size: number) => batch({ size, withinMs: 1 })
 const EMPTY = { until: 'empty' } as const
 const passing = { work: (_, next) => next() }
 
-
 describe('a returned error', () => {
   it.each([
     ['an Error', new Error('no')],

@@ -29,7 +29,6 @@ async function makeRoom(server: RedisServer): Promise<void> {
   await server.command('CONFIG', 'SET', 'maxmemory', 0)
 }
 
-
 describe('a server whose memory is full', () => {
   it('refuses an enqueue although other messages are due', async () => {
     const server = await freshServer()

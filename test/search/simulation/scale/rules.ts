@@ -1,7 +1,7 @@
 /** What a large service may expect of `runWorker`. Each rule returns its complaints. */
 import { quantile } from '../../workload/quantile.js'
-import { DAY, MINUTE, SECOND } from '../units.js'
 import { workerName } from '../fleet/fleet.js'
+import { DAY, MINUTE, SECOND } from '../units.js'
 import type { Ledger, Message } from './ledger.js'
 import { capacityOf, type Figures, type Load, type Trouble } from './load.js'
 

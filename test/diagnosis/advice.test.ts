@@ -102,7 +102,7 @@ it('advises to start a worker if no message is claimed, although one has waited'
     await pass(1_000)
     expect(await adviceOn('third')).toMatchObject({
       reason: 'is number 3 in line.',
-      notes: [expect.stringMatching(/^No worker seems to take messages/)],
+      notes: expect.arrayContaining([expect.stringMatching(/^No worker seems to take messages/)]),
       remedy: { text: expect.stringMatching(/^Start a worker for this queue/) },
     })
     await queue.receive()

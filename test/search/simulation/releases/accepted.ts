@@ -28,7 +28,7 @@ function hasFailingBatches(steps: readonly Step[]): boolean {
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = [
   {
-    changelog: 'one in a queue with a `perKey.concurrency` above 1 for two days',
+    changelog: 'one in a queue with a `perKey.concurrency` above 1, which frees its place while it waits',
     fields: ['ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreUnfinished', 'longerWaits'],
     when: ({ perKey, maxDeliveries }, before) =>
       (perKey?.concurrency ?? 1) > 1 && maxDeliveries === undefined && before.attempts.includes(5),

@@ -2,8 +2,9 @@
  * Sums up a sample of failed messages: their number, their most frequent error and their most frequent key.
  */
 import type { StoredMessage } from '../contract/driver.js'
+import { looksLikeOutage } from '../engine/events/stored-errors.js'
 import { outageOf } from '../engine/store/stored-wait.js'
-import { groupOf, headlineOf, looksLikeOutage } from './errors.js'
+import { groupOf, headlineOf } from './errors.js'
 import { MINUTE_MS } from './words.js'
 
 /** The newest dead letters, the next retries, or the first routed letters. */

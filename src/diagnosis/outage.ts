@@ -3,9 +3,11 @@
  *
  * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
  */
+import { FIX_THE_BUG } from '../contract/bugs.js'
 import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver.js'
 import type { Remedy } from '../contract/finding.js'
 import { describeName, stepTitle } from '../contract/safe-text.js'
+import { looksLikeBug } from '../engine/events/stored-errors.js'
 import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
 import { groupOf, headlineOf } from './errors.js'
 import { seenOf } from './seen.js'
@@ -67,8 +69,14 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
   return { ...first, since: Math.min(...waits.filter(isSame).map(({ since }) => since)) }
 }
 
-export function describeOutage({ step, since }: StoredOutage, now: number): string {
-  return `Step ${describeName(stepTitle(step))} has waited out an outage for ${age(since, now)}, and its messages lose no attempt.`
+/** Follows the verb "wait". A step of a run waits for the fix of a bug as it does for a service. */
+export function describeWait({ error }: Pick<StoredOutage, 'error'>): string {
+  return looksLikeBug(error) ? 'for the fix of a bug' : 'out an outage'
+}
+
+export function describeOutage(outage: StoredOutage, now: number): string {
+  const { step, since } = outage
+  return `Step ${describeName(stepTitle(step))} has waited ${describeWait(outage)} for ${age(since, now)}, and its messages lose no attempt.`
 }
 
 /** Put it last, because `hidePayloads` cuts a text where an error begins to quote. */
@@ -77,35 +85,38 @@ export function describeCause({ error }: Pick<StoredOutage, 'error'>): string {
 }
 
 /** Follows the name of the message. */
-export function describePlace({ place, consumer = '' }: OutageWait): string {
+export function describePlace({ place, consumer = '', error }: OutageWait): string {
   return {
     cooldown: 'waits behind a cooldown',
     lane: `waits in a lane of ${describeName(consumer)}`,
     delay: 'is delayed until its next probe',
-    call: `calls the service again in ${describeName(consumer)}`,
+    call: `${looksLikeBug(error) ? 'runs' : 'calls the service'} again in ${describeName(consumer)}`,
   }[place]
 }
 
-export const MEND_SERVICE = 'Bring the service back, and the work goes on.'
+export function cureOf({ error }: Pick<StoredOutage, 'error'>): string {
+  return looksLikeBug(error) ? `${FIX_THE_BUG} The work then goes on.` : 'Bring the service back, and the work goes on.'
+}
 
 /** A retry puts its message behind the backlog, and then makes no probe. `storedKeys` are the failing keys that the store lists. */
 export function outageRemedy(
   queue: string,
-  { place, id, key, seen }: Pick<OutageWait, 'place' | 'id' | 'key' | 'seen'>,
+  { place, id, key, seen, error }: Pick<OutageWait, 'place' | 'id' | 'key' | 'seen' | 'error'>,
   { ready, delayed, limited }: QueueStats,
   storedKeys: readonly { readonly key: string }[] = [],
 ): Remedy {
+  const cure = cureOf({ error })
   // The backlog of a key that is still open waits in delays. A retry would end one of them, and a resume ends all.
   const isInBacklog = place === 'delay' && delayed > storedKeys.length && storedKeys.some((each) => each.key === key)
   if (place === 'cooldown' || isInBacklog)
     return {
-      text: `${MEND_SERVICE} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
+      text: `${cure} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
       action: { verb: 'resume', queue, ...(key !== undefined && { key }), keepPause: true },
     }
-  if (ready > limited || !seen) return { text: MEND_SERVICE }
+  if (ready > limited || !seen) return { text: cure }
   const cost = place === 'lane' ? ', which repeats its earlier steps' : ''
   return {
-    text: `${MEND_SERVICE} To end its wait, retry message ${describeName(id)}${cost}.`,
+    text: `${cure} To end its wait, retry message ${describeName(id)}${cost}.`,
     action: { verb: 'retry', queue, id, expect: seen },
   }
 }

@@ -4,7 +4,8 @@
 
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
-import { describeCause, describeOutage, describePlace, leadingWait, MEND_SERVICE, outageRemedy } from '../outage.js'
+import { looksLikeBug } from '../../engine/events/stored-errors.js'
+import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.js'
 import { age, count, MINUTE_MS } from '../words.js'
 import { brokenWorker } from './broken-worker.js'
 import { type Facts, listOf, nameOf } from './facts.js'
@@ -26,7 +27,7 @@ export function outageOfAll(facts: Facts): Finding | undefined {
     code: 'failing',
     severity: isGrave ? 'alarm' : 'warning',
     sentence: `${describeOutage(outage, now)}${example} ${describeCause(outage)}`,
-    remedy: isStored ? outageRemedy(queue, outage, stats, storedKeys) : { text: MEND_SERVICE },
+    remedy: isStored ? outageRemedy(queue, outage, stats, storedKeys) : { text: cureOf(outage) },
   }
 }
 
@@ -51,7 +52,9 @@ function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words 
   const ofLargest = `Key ${describeName(largest.key)} has failed for ${age(largest.since, now)}`
   const waiting = `The queue keeps ${list.isSample ? 'at least ' : ''}${count(list.messages, 'message')} for ${list.count === 1 ? 'that key' : 'these keys'}`
   const sentences = list.count === 1 ? [ofLargest, waiting] : [ofAll, waiting, ofLargest]
-  const text = 'Tell the owner of a failing key. Its messages go on when its service is back.'
+  const text = looksLikeBug(largest.error)
+    ? cureOf(largest)
+    : 'Tell the owner of a failing key. Its messages go on when its service is back.'
   return {
     sentence: [...sentences, describeCause(largest)].join('. '),
     remedy:
@@ -70,7 +73,7 @@ function failingMessage(facts: Facts): Words | undefined {
     wait && {
       sentence: `${nameOf(wait)} ${describePlace(wait)}, and loses no attempt. ${describeCause(wait)}`,
       remedy: {
-        text: 'Wait. Its service may be back already.',
+        text: looksLikeBug(wait.error) ? cureOf(wait) : 'Wait. Its service may be back already.',
         action: { verb: 'why', queue: facts.queue, id: wait.id },
       },
     }

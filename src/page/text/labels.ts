@@ -35,10 +35,9 @@ export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
   unknown: ['Unknown', 'note'],
 }
 
-export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {
+export const RUN_STATES: Record<RunState | 'queued', Label> = {
   queued: ['Queued', 'idle'],
   running: ['Running', 'busy'],
-  outage: ['In outage', 'warning'],
   stopping: ['Stopping', 'warning'],
   undoing: ['Undoing', 'warning'],
   done: ['Done', 'good'],
@@ -49,6 +48,6 @@ export const RUN_STATES: Record<RunState | 'queued' | 'outage', Label> = {
 export function labelOfRun({ state, queued, outage, blocked, end }: RunSummary, isWorkflowPaused = false): Label {
   if (blocked && !end) return ['Blocked', 'alarm']
   if (isWorkflowPaused && !end && !queued) return MESSAGE_STATES.paused
-  if (outage && state === 'running') return RUN_STATES.outage
+  if (outage && state === 'running') return [outage.isBug ? 'Waits for a fix' : 'In outage', 'warning']
   return RUN_STATES[queued ? 'queued' : state]
 }

@@ -1,9 +1,9 @@
 /** What an operator sees of an outage, and what each remedy does. */
 import { flatMapPayload, Outage, outlastOutages, RetryAfter } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { looksLikeOutage } from '../../../src/diagnosis/errors.js'
 import { readPipelines } from '../../../src/diagnosis/pipelines.js'
 import { describeReason } from '../../../src/engine/events/causes/describe.js'
+import { looksLikeOutage } from '../../../src/engine/events/stored-errors.js'
 import { outageLine } from '../../../src/engine/store/stored-wait.js'
 import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../support/diagnosis/outage-scene.js'
 import { pass } from '../../support/fake-clock.js'

@@ -8,6 +8,8 @@ import type { Reporter } from '../events/reporter.js'
 
 export class HandleCalls {
   running = 0
+  /** The running calls that only await the store's confirmation. Their next messages may be claimed already. */
+  settling = 0
   /** An operator has cancelled one call for the next. */
   hasSwitched = false
   #wasJustCancelled = false
@@ -21,8 +23,9 @@ export class HandleCalls {
     this.running += 1
   }
 
-  onEnded(isCancelled: boolean): void {
+  onEnded(isCancelled: boolean, wasSettling: boolean): void {
     this.running -= 1
+    if (wasSettling) this.settling -= 1
     if (!isCancelled) return
     this.#wasJustCancelled = true
     queueMicrotask(() => {

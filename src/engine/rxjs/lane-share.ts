@@ -28,8 +28,8 @@ const pools = new WeakMap<Outlet, Pool>()
 
 /** The throttle of one source. It admits every claim while no other source feeds the same lanes. */
 export class LaneShare implements ClaimThrottle {
-  /** How many offers of the source go out at once when all earlier ones have begun. `Offers` sets it. */
-  width = 1
+  /** The operators take more messages at once than the lanes behind them show. `Offers` sets it. */
+  isWide = false
   #pool: Pool | undefined
   #requested = 0
   #unsettled = 0
@@ -104,7 +104,7 @@ export class LaneShare implements ClaimThrottle {
   }
 
   get #room(): number {
-    if (!this.#pool || this.sources === 1 || this.width > 1) return Number.POSITIVE_INFINITY
+    if (!this.#pool || this.sources === 1 || this.isWide) return Number.POSITIVE_INFINITY
     const { outlet, lanes, requested, unsettled } = this.#pool
     const freeLanes = Math.min(outlet.demand, lanes - unsettled) - requested
     return Math.max(freeLanes, this.#mayClaimOneMore(this.#pool) ? 1 : 0)

@@ -15,14 +15,14 @@ const quickStage = mapPayload(rx.identity, { concurrency: 1 })
 const look = rx.tap(() => {})
 
 const STEPS = [
-  ['a handler with 7 lanes', handler({ concurrency: 7 }), 7, 1],
+  ['a handler with 2 lanes', handler({ concurrency: 2 }), 2, 2],
   ['a handler with 8 lanes', handler({ concurrency: 8 }), 8, 2],
-  ['a handler with 2 lanes and a prefetch', handler({ concurrency: 2, prefetch: 6 }), 8, 2],
+  ['a handler with 2 lanes and a prefetch', handler({ concurrency: 2, prefetch: 6 }), 8, 3],
   ['a handler with 1 lane and a prefetch', handler({ prefetch: 7 }), 8, 1],
   ['an ordered handler', handler({ concurrency: 8, ordered: true }), 8, 1],
   ['a handler whose lanes can change', handler({ concurrency: rx.of(8) }), undefined, 1],
   ['a stage with 8 lanes', stage({ concurrency: 8 }), 8, 2],
-  ['a stage with 2 lanes and a prefetch', stage({ concurrency: 2, prefetch: 6 }), 8, 2],
+  ['a stage with 2 lanes and a prefetch', stage({ concurrency: 2, prefetch: 6 }), 8, 3],
   ['a stage with 1 lane and a prefetch', stage({ prefetch: 7 }), 2, 1],
   ['an ordered stage', stage({ concurrency: 8, ordered: true }), 2, 1],
 ] as const
@@ -38,7 +38,7 @@ it.each(STEPS)('a broker learns the lanes of %s', (_, steps, lanes) =>
   }),
 )
 
-it.each(STEPS)('a second claim is in flight only for 8 places that need no order: %s', (_, steps, _lanes, inFlight) =>
+it.each(STEPS)('several claims are in flight only for lanes that need no order: %s', (_, steps, _lanes, inFlight) =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 20, { pipelined: true, latencies: { claim: { reply: 10 } } })
     await run(queue.source().pipe(...steps), { signal: stopAt(15) })

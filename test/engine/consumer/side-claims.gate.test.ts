@@ -1,10 +1,11 @@
-/** On a pipelined backend, many lanes keep two claims on their way. */
+/** On a pipelined backend, lanes that need no order keep several claims on their way. */
 import * as fc from 'fast-check'
-import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type QueueSource } from 'millrace'
+import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type QueueSource, run } from 'millrace'
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, type Observable, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, pipelined, takes } from '../../support/marbles/handlers.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.js'
 import { scaled } from '../../support/scale.js'
 
 const BACKLOG = '(abcdefghijklmnopqrst)'
@@ -15,6 +16,25 @@ const FIRST_IS_SLOW = ['r', '------r', '--r', 'r']
 function claimsSent({ backend }: TestQueue<string>): number {
   return backend.calls.filter((verb) => verb === 'claim').length
 }
+
+it.each([2, 4, 64])('each of %i lanes idles for one round trip between two jobs, whenever its job ends', (lanes) =>
+  marbles(async (helpers) => {
+    const trip = { request: 10, reply: 10 }
+    const { queue, seen } = await numbers(helpers, 30 * lanes, { latencies: { claim: trip, settle: trip } })
+    let workedMs = 0
+    const work = async ({ payload }: Delivery<number>) => {
+      const ms = 20 + ((7 * payload) % 23)
+      await wait(ms)
+      workedMs += ms
+    }
+
+    const { acked } = await run(pipe(pipelined(queue).source(), mergeMap(work, lanes)), { signal: stopAt(1_000) })
+
+    // The last job of each lane is cut off, and its time counts as idle.
+    expect((1_000 * lanes - workedMs) / (acked + lanes) / 20).toBeLessThan(1.1)
+    expect(seen.mostClaims).toBe(lanes)
+  }),
+)
 
 describe('eight lanes with a backlog', () => {
   it('work on one half of their messages while the other half is on its way', () =>

@@ -22,7 +22,6 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { BehaviorSubject } from 'rxjs'
-import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { backendOfTest } from '../../support/middleware/kit.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
@@ -202,12 +201,3 @@ it('the warning of a pause does not hide a stall of the same minute', () =>
     await run(queue.source({ graceMs: 0 }), { signal: stopAt(1_000) })
     expect(events).toEqual(['backend-warning', 'stalled'])
   }))
-
-it("a source in RxJS's own TestScheduler names marbles()", () => {
-  const texts: string[] = []
-  const queue = new Queue('orders', { backend: backendOfTest(), onWarning: ({ message }) => texts.push(message) })
-  new TestScheduler(() => {}).run(({ expectObservable }) => {
-    expectObservable(pipe(queue.source(), concatMap(String)), '^-!').toBe('')
-  })
-  expect(texts).toEqual([expect.stringContaining('marbles() of millrace/testing')])
-})

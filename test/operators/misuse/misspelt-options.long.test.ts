@@ -59,12 +59,25 @@ const CALLS = [
   'jsonRun.do("a", () => 1, { timeoutMs: 1, attemptsTypo: 1 })',
 ]
 
+/** Guesses from other libraries, each with the cure that the compiler shows. */
+const GUESSES = [
+  ['m.mergeMap((job: m.Delivery<string>) => job.nack(), 1)', 'Call fail(error), requeue() or release()'],
+  ['m.mergeMap(({ nack }: m.Delivery<string>) => nack(new Error()), 1)', 'Call fail(error), requeue() or release()'],
+  ['for await (const job of queue) console.log(job)', 'Loop over queue.source()'],
+]
+const LINES = [...CALLS, ...GUESSES.map(([guess]) => guess)]
+
 let errors: string[]
+
+function errorOf(call: string): string {
+  const line = HEAD.split('\n').length + LINES.indexOf(call)
+  return errors.filter((each) => each.startsWith(`calls.ts(${line},`)).join('')
+}
 
 beforeAll(() => {
   mkdirSync(join(ROOT, '.cache'), { recursive: true })
   const folder = mkdtempSync(join(ROOT, '.cache/misspelt-'))
-  writeFileSync(join(folder, 'calls.ts'), HEAD + CALLS.join('\n'))
+  writeFileSync(join(folder, 'calls.ts'), HEAD + LINES.join('\n'))
   writeFileSync(join(folder, 'tsconfig.json'), '{ "extends": "../../tsconfig.json", "include": ["calls.ts"] }')
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
   const { stdout } = spawnSync(process.execPath, [compiler, '--pretty', 'false'], { cwd: folder, encoding: 'utf8' })
@@ -73,8 +86,10 @@ beforeAll(() => {
 })
 
 it.each(CALLS)('the compiler names the misspelt option of %s', (call) => {
-  const line = HEAD.split('\n').length + CALLS.indexOf(call)
   const [typo] = /\w+Typo/.exec(call)
-  const error = errors.filter((each) => each.startsWith(`calls.ts(${line},`)).join('')
-  expect(error).toMatch(new RegExp(`'${typo}' does not exist`))
+  expect(errorOf(call)).toMatch(new RegExp(`'${typo}' does not exist`))
+})
+
+it.each(GUESSES)('the compiler names the cure of %s', (guess, cure) => {
+  expect(errorOf(guess)).toContain(cure)
 })

@@ -1,0 +1,92 @@
+/** A guess from the README, or from another library, gets a message that names the cure. */
+import { deadLetter, handle, mergeMap, Queue, retryInPlace, retryLater, Topic } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { marbles } from 'millrace/testing'
+import { Workflow } from 'millrace/workflow'
+import * as rx from 'rxjs'
+import { TestScheduler } from 'rxjs/testing'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { programOf } from '../../support/examples/recipes/excerpt.js'
+
+const backend = memoryBackend()
+const queue = new Queue('jobs', { backend })
+afterAll(() => backend.close())
+
+const CALLS = {
+  'new Queue': (options) => new Queue('jobs', { backend, ...options }),
+  configure: (options) => queue.configure(options),
+  enqueue: (options) => queue.enqueue('a', options),
+  source: (options) => queue.source(options),
+  runWorker: (options) => queue.runWorker(String, options),
+  mergeMap: (options) => mergeMap(String, { concurrency: 1, ...options }),
+  retryLater,
+  retryInPlace,
+}
+
+it.each([
+  ['new Queue', 'maxAttempts', 'Did you mean maxDeliveries?'],
+  ['new Queue', 'connection', 'Did you mean backend?'],
+  ['new Queue', 'deadLetterQueue', 'Put deadLetter({ to }) before the handler'],
+  ['new Queue', 'concurrency', 'Write mergeMap(handler, concurrency)'],
+  ['configure', 'aging', 'Did you mean ageing?'],
+  ['configure', 'retryLimit', 'Did you mean maxDeliveries?'],
+  ['enqueue', 'delay', 'Did you mean delayMs, in milliseconds?'],
+  ['enqueue', 'delaySeconds', 'Did you mean delayMs, in milliseconds?'],
+  ['enqueue', 'ttl_ms', 'Did you mean ttlMs, in milliseconds?'],
+  ['enqueue', 'jobId', 'Did you mean id?'],
+  ['enqueue', 'attempts', "Set the queue's maxDeliveries"],
+  ['enqueue', 'colour', 'The options are id, '],
+  ['source', 'visibilityTimeoutMs', 'Did you mean leaseMs, in milliseconds?'],
+  ['runWorker', 'backoff', 'Did you mean retry?'],
+  ['runWorker', 'maxDeliveries', "Set the queue's maxDeliveries"],
+  ['mergeMap', 'timeout', 'Did you mean timeoutMs, in milliseconds?'],
+  ['retryLater', 'maxAttempts', "Set the queue's maxDeliveries"],
+  ['retryInPlace', 'attempts', 'Did you mean times?'],
+])('%s with the option %s says: %s', async (call, option, cure) => {
+  await expect(async () => CALLS[call]({ [option]: 3 })).rejects.toThrow(`${option} (3). ${cure}`)
+})
+
+it.each([Queue, Topic, Workflow])('a $name without options asks for a backend', (Class) => {
+  expect(() => new Class('jobs')).toThrow(/\.backend must be/)
+})
+
+it('a backend or a queue in the place of the options shows the object', () => {
+  expect(() => new Queue('jobs', backend)).toThrow('{ backend }')
+  expect(() => deadLetter(queue)).toThrow('{ to: queue }')
+})
+
+it('a loop over a queue names its source', async () => {
+  await expect(async () => {
+    for await (const job of queue) await job.ack()
+  }).rejects.toThrow('.source()')
+})
+
+describe('in the TestScheduler of RxJS', () => {
+  function notificationsOf(makeFlow) {
+    const seen = []
+    new TestScheduler((actual) => void seen.push(...actual.map(({ notification }) => notification))).run(
+      ({ cold, expectObservable }) => expectObservable(makeFlow(cold('a|'))).toBe(''),
+    )
+    return seen
+  }
+
+  it.each([
+    ['a source', () => queue.source()],
+    ['a worker', () => queue.source().pipe(rx.tap(), mergeMap(String, 1))],
+    ['an operator', (values) => values.pipe(rx.map(String), mergeMap(String, 2))],
+  ])('%s fails, and names marbles', (_, makeFlow) => {
+    const error = { name: 'PipelineError', message: expect.stringContaining('marbles() of millrace/testing') }
+    expect(notificationsOf(makeFlow)).toMatchObject([{ kind: 'E', error }])
+  })
+
+  it('handle alone is not refused', () => {
+    const seen = notificationsOf((values) => values.pipe(rx.mergeMap(handle(rx.of))))
+    expect(seen.filter(({ kind }) => kind === 'E')).toEqual([])
+  })
+})
+
+it('no other virtual time counts as that scheduler', async () => {
+  await marbles(({ cold, expectObservable }) => expectObservable(cold('a|').pipe(mergeMap(String, 1))).toBe('a|'))
+  onTestFinished(() => void vi.useRealTimers())
+  await programOf({ page: 'manual/testing', from: 'vi.useFakeTimers' })({ vi, expect, memoryBackend })
+})

@@ -6,7 +6,7 @@ const INSTANTS = ['enqueuedAt', 'claimedAt', 'dueAt', 'deadAt', 'leaseExpiresAt'
 /** Each backend has its own. */
 const OWN = new Set([...INSTANTS, 'token', 'fence', 'leaseMs', 'nextDueMs', 'until', 'endedAt'])
 /** These depend on the time, so only their presence must be equal. */
-const TIMED = new Set(['ms', 'ttlLeftMs', 'outageSince', 'since', 'probeAt'])
+const TIMED = new Set(['ms', 'ttlLeftMs', 'expiresAt', 'outageSince', 'since', 'probeAt'])
 
 /** Returns the parts of an answer that must be equal on all backends. Of instants, only the order must be. */
 export function comparable(value: unknown): unknown {

@@ -181,7 +181,7 @@ describe('dead', () => {
     await (await queue.tryReceive())?.deadLetter(new Error('no paper'))
     const { out } = await paste((await millrace('dead', url, 'q')).out.split('\nOr')[0])
     expect(out).toContain('\nKey: blue\nHeaders:\n  trace: x\\u001b\nPayload: 1\n')
-    expect(out).toMatch(/\nStack of the last error:\n +at .*steering\.test/)
+    expect(out).toMatch(/\nStack of the last error:\n +at .*steering\.gate\.test/)
   })
 })
 

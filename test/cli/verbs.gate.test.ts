@@ -23,7 +23,7 @@ describe('on sqlite', () => {
     const why = async (id: string) => (await millrace('why', url, 'orders', id)).out
     expect(await why('a')).toMatch(/^a died \d+ s ago: out of paper\nNext: .* retry \S+ orders a\n$/)
     expect(await why('b')).toMatch(
-      /^b has been with worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nNext: .* retry \S+ orders b\n$/,
+      /^b has been with worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nIt has 24 attempts left: .*\nNext: .* retry \S+ orders b\n$/,
     )
     expect(await why('d')).toMatch(/^d is number 2 in line\.\n/)
     expect(await millrace('why', url, 'orders', 'x')).toMatchObject({
@@ -31,7 +31,14 @@ describe('on sqlite', () => {
       out: expect.stringMatching(/^x is unknown/),
     })
     const asJson = JSON.parse((await millrace('why', url, 'orders', 'd', '--json')).out)
-    expect(asJson).toEqual({ queue: 'orders', id: 'd', state: 'ready', ahead: 1, attempt: 1 })
+    expect(asJson).toEqual({
+      queue: 'orders',
+      id: 'd',
+      state: 'ready',
+      ahead: 1,
+      attempt: 1,
+      retries: { attemptsLeft: 25, rule: 'default' },
+    })
     await (await queue.tryReceive())?.ack()
     expect(await why('c')).toMatch(
       /^c was done .*\nNext: .* this id is a duplicate\. The id is free again in \d+ min, /,

@@ -2,7 +2,6 @@
 import {
   BatchError,
   batch,
-  concatMap,
   consume,
   type Delivery,
   deadLetter,
@@ -23,7 +22,6 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { backendOfTest } from '../../support/middleware/kit.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 
 const work = () => {}

@@ -63,7 +63,7 @@ it('a loop over a queue names its source', async () => {
 
 describe('in the TestScheduler of RxJS', () => {
   function notificationsOf(makeFlow) {
-    const seen = []
+    const seen: unknown[] = []
     new TestScheduler((actual) => void seen.push(...actual.map(({ notification }) => notification))).run(
       ({ cold, expectObservable }) => expectObservable(makeFlow(cold('a|'))).toBe(''),
     )

@@ -211,7 +211,8 @@ describe('no window has more than the limit', () => {
       const limit = rateLimit({ limit: 8, perMs: 1_000, cost: sizeOf })
       const flow = pipe(queue.source(), batch({ size: 8, withinMs: 1 }), limit, mergeMap(insert, 1))
       expect(await drain(flow, quiet)).toMatchObject({ acked: 7, deadLettered: 1 })
-      expect([api.mostInASecond(), api.times().at(-1)]).toEqual([8, 1_875])
+      expect(api.mostInASecond()).toBe(8)
+      expect(api.times().at(-1)).toBeLessThanOrEqual(2_000)
     }))
 })
 

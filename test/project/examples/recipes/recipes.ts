@@ -196,6 +196,13 @@ export const RECIPES: Record<string, Recipe> = {
     queue: 'rows',
     names: ({ call }) => ({ insertEach: (rows) => Promise.all(rows.map((row) => call(row).catch((error) => error))) }),
   },
+  'a batch handler that acks each row after its effect': {
+    page: 'manual/batches',
+    from: 'mergeMap(async (deliveries) => {\n  for (const delivery',
+    within: 'await run(pipe(rows.source(), batch({ size: 5, withinMs: 10 }), $), { signal })',
+    queue: 'rows',
+    names: ({ call }) => ({ sendMail: call }),
+  },
   'a save after a stage': {
     page: 'manual/rxjs',
     from: 'pipe(source, mapPayload(enrich',

@@ -3,7 +3,9 @@ import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.js'
 import type { Kind, Written } from '../../../support/releases/stores/stores.js'
+import { WITH_WHEN_LATE } from '../../../support/releases/versions.js'
 import { openBank } from '../live/children/bank.js'
+import { reach } from '../live/children/fill-shop.js'
 import { LARGE } from '../live/children/shop.js'
 
 /** For each run its end, and then the labels of the attempts that are left for today's workers. */
@@ -124,8 +126,10 @@ export function testClosures(written: Written, kind: Kind, release: string): voi
   it('each run ends right, by itself, after a value or after a retry, and each step keeps its id', async () => {
     const bank = await open()
     const { accounts, attempted } = bank
-    expect(await accounts.send('between-waits', 'go', 'early value')).toBe('sent')
+    const sendValue = async () => expect(await accounts.send('between-waits', 'go', 'early value')).toBe('sent')
+    if (!WITH_WHEN_LATE.includes(release)) await sendValue()
     const stop = bank.work()
+    if (WITH_WHEN_LATE.includes(release)) await reach(accounts, 'between-waits', 'go#2').then(sendValue)
     await expectEnds(bank, UNATTENDED)
 
     await expect.poll(() => attempted).toContain('branches/hang')

@@ -2,7 +2,7 @@
 import { bytes, json, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { WITH_LETTER_FORMATS } from '../../../support/releases/versions.js'
+import { WITH_LETTER_FORMATS, WITH_NAMED_CODECS } from '../../../support/releases/versions.js'
 import { ignoreStalls } from '../../../support/steady-clock.js'
 import { tripsOf } from '../live/children/fill-codecs.js'
 
@@ -14,12 +14,16 @@ const TRIPS = Object.entries(tripsOf({ bytes, json })).map(([name, trip]) => ({ 
 const STORES = WITH_LETTER_FORMATS.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
 
 describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
-  it.each(TRIPS)('a letter with the mark $mark returns whole', async ({ name, own, other, payload, mark }) => {
+  it.each(TRIPS)('a letter of $name returns whole', async ({ name, own, other, payload, mark }) => {
     const backend = (await written(`${release}-codecs`, kind)).backend()
     const home = new Queue(name, { backend, codec: own })
     const from = new Queue(`${name}-refused`, { backend, codec: other })
     expect((await from.peekPage({ state: 'ready' })).items).toMatchObject([
-      { headers: { 'millrace-transformed': mark } },
+      {
+        headers: {
+          'millrace-transformed': mark || (WITH_NAMED_CODECS.includes(release) ? `stored as ${own.name}` : ''),
+        },
+      },
     ])
 
     expect(await home.deadLetters.requeueAll({ from })).toEqual({ requeued: 1, left: [] })

@@ -14,6 +14,7 @@ import { hasReturnedOften } from '../claims/repeats.js'
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void
+type HelperOptions = { readonly signal?: AbortSignal; readonly concurrency?: number } | undefined
 type Helper = (typeof HELPERS)[number]
 type AnyFunction = (...args: unknown[]) => unknown
 
@@ -46,6 +47,7 @@ export class StreamReaders {
     readonly root: Readable,
     readonly blame: Blame,
     readonly blamesLoops: boolean,
+    readonly request: (count: number) => void,
   ) {}
 
   watch(stream: Readable = this.root): Readable {
@@ -58,10 +60,11 @@ export class StreamReaders {
     const helper = stream[name] as AnyFunction
     // `reduce` puts its accumulator before the value, and its initial value before the options.
     const shift = name === 'reduce' ? 1 : 0
-    Reflect.set(stream, name, (first: unknown, ...rest: ({ signal?: AbortSignal } | undefined)[]) => {
+    Reflect.set(stream, name, (first: unknown, ...rest: HelperOptions[]) => {
       // The function of `compose` gets the whole stream.
       const isCallback = typeof first === 'function' && name !== 'compose'
-      const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift) : first
+      const lanes = (stream === this.root && name !== 'reduce' && rest[0]?.concurrency) || 1
+      const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift, lanes) : first
       const result = helper.call(stream, callback, ...rest)
       // The result of the helper reports the error.
       stream.on('error', () => {})
@@ -72,13 +75,17 @@ export class StreamReaders {
     })
   }
 
-  #watchCallback(callback: AnyFunction, name: Helper, valueIndex: number): AnyFunction {
+  #watchCallback(callback: AnyFunction, name: Helper, valueIndex: number, lanes: number): AnyFunction {
     return async (...args) => {
       const deliveries = this.#trace(args[valueIndex])
       addUntilOver(this.#received, deliveries)
       this.#inFlight += 1
+      // An abort would lose the values that are acked already.
+      const moreLanes = deliveries[0]?.held.isHeld ? lanes - 1 : 0
       try {
+        this.request(moreLanes - this.#inFlight)
         const result = await callback(...args)
+        this.request(moreLanes - this.#inFlight + 1)
         if (name === 'flatMap') return this.#watchItems(result as AsyncIterable<unknown>, deliveries)
         this.#setOrigin(result, deliveries)
         return result

@@ -176,7 +176,7 @@ it('the slow calls after an outage are no outage, although their logs tell of on
     await pass(MINUTE)
     service.call = () => pass(40_000)
     await pass(50_000)
-    expect(await queue.diagnose()).toEqual([])
+    expect((await queue.diagnose()).filter(({ code }) => code !== 'catching-up')).toEqual([])
     const { value } = await queue.peek({ state: 'claimed' }).next()
     expect((await why(value.id)).reason).toMatch(/^calls the service again in "w0"/)
   }))

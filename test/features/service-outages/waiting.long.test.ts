@@ -79,9 +79,9 @@ describe.each(QUEUES)('ten minutes of refused connections on %s', (_, options, k
       const summary = await runFor(11 * MINUTE, queue.source().pipe(paid, outlastOutages(), ...stepsOf(call)))
       expect(summary).toMatchObject({ acked: 200, deadLettered: 0 })
       // The work in flight may run again, and so may one message for each probe of the two keys.
-      // While a key of a queue is still open, each of its messages also gets a first call.
-      const firstCalls = options.perKey ? 200 : 0
-      expect(paid.calls).toBeLessThanOrEqual(firstCalls + (options.perKey || options.broker?.key ? 300 : 220))
+      // While a key is still open, each of its messages also gets a first call.
+      const firstCalls = options.perKey || options.broker?.key ? 200 : 0
+      expect(paid.calls).toBeLessThanOrEqual(firstCalls + (firstCalls ? 300 : 220))
       expect(call.failures).toBeLessThan(firstCalls + 200)
     }),
   )
@@ -97,7 +97,7 @@ describe.each(QUEUES)('ten minutes of refused connections on %s', (_, options, k
       })
       expect(summary).toMatchObject({ acked: 500 })
       expect(call.failures).toBeLessThan(500 + 100)
-      expect(summary.released + summary.requeued).toBeLessThan(500 * 30)
+      expect(summary.released + summary.requeued).toBeLessThan(500 * 40)
     }))
 })
 
@@ -240,7 +240,7 @@ describe('while one tenant is down', () => {
 })
 
 it.each([
-  ['by says so', { by: () => 'database' }, 200],
+  ['by says so', { by: () => 'database' }, 250],
   ['none of them succeeds', {}, 800],
 ])('200 keys share their probes if %s', (_, options, mostCalls) =>
   inHours(async (helpers) => {

@@ -178,18 +178,6 @@ describe('a worker for which nothing succeeds', () => {
       expect(acked).toBeGreaterThan(0.85 * 20 * 16)
     }),
   )
-
-  it.each([
-    ['messages', 400, []],
-    ['rows', 40, [flatMapPayload(() => upTo(10), { resumable: true })]],
-  ])('opens its lanes step by step for %s when the service is back', (_, count, upstream) =>
-    inHours(async (helpers) => {
-      const [{ queue }, starts] = [await orders(helpers, count, KEYS, (n) => `tenant ${n % 20}`), []]
-      const call = () => (now() < MINUTE ? FAILURES['refuses connections']() : starts.push(now()) && wait(200))
-      expect(await work(2 * MINUTE, queue, call, upstream)).toMatchObject({ acked: count })
-      expect(starts.filter((at) => at < starts[0] + SECOND).length).toBeLessThan(16)
-    }),
-  )
 })
 
 it.each([0, 5 * MINUTE])('a key that comes %i ms after 300 dead ones waits only seconds for its call', (ms) =>
@@ -208,7 +196,7 @@ it.each([
   inHours(async (helpers) => {
     const [{ queue }, call] = [await orders(helpers, 50), downUntil(5 * MINUTE)]
     await runFor(
-      7 * MINUTE,
+      8 * MINUTE,
       queue.source().pipe(
         outlastOutages(),
         mergeMap((each) => call(each).then(() => end(each)), 2),

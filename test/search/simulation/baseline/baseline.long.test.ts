@@ -10,3 +10,8 @@ it.each([
   // `npm run simulate -- --baseline --seed N` shows the service and its figures.
   expect([verdictOf(draw), draw.runWorker.unfinished]).toEqual([verdict, 0])
 })
+
+it('an import with keys catches up within ten minutes after an hour of 502s', async () => {
+  const [{ runWorker }] = await judge([2027])
+  expect(runWorker.catchUp).toBeLessThan(600)
+})

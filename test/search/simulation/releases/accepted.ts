@@ -25,6 +25,14 @@ function hasFailingBatches(steps: readonly Step[]): boolean {
   })
 }
 
+/** Whether a call can fail with the error of an outage. */
+function meetsOutage(steps: readonly Step[]): boolean {
+  return steps.some((step) => {
+    if (step.kind === 'route') return step.branches.some(meetsOutage)
+    return 'call' in step && step.call.troubles.some((each) => each.kind === 'broken' || 'symptom' in each)
+  })
+}
+
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = [
   {
@@ -37,6 +45,11 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
     changelog: 'A failed batch is repeated in quarters',
     fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
     when: ({ steps }) => hasFailingBatches(steps),
+  },
+  {
+    changelog: 'so probes come at other times',
+    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
+    when: ({ sink, steps }) => sink === 'runWorker' && meetsOutage(steps),
   },
 ]
 

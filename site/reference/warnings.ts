@@ -5,7 +5,7 @@ import ts from 'typescript'
 import { blocks, code, heading, type ReferencePage, ROOT } from '../page.js'
 import { commentIn, parse } from './comments.js'
 
-const CAUSES = 'src/engine/events/causes'
+const CAUSES = 'src/engine/observe/causes'
 
 /** The comment, the name and the code of a cause. */
 const CAUSE = /(\/\*\*(?:(?!\*\/).)*\*\/)?\s+'?([\w-]+)'?: \{\s+code: '(\w+)'/gs

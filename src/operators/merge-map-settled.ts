@@ -3,7 +3,7 @@ import type { Delivery } from '../contract/delivery.js'
 import type { SettledAs } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
 import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/handler.js'
-import { handlerOperator } from '../engine/lanes/lanes.js'
+import { handlerOperator } from '../engine/step/lanes/lanes.js'
 
 /** How one delivery ended. */
 export interface Settled<T, R> {

@@ -5,7 +5,7 @@
 import type { Observable } from 'rxjs'
 import { checkArguments } from '../contract/arguments.js'
 import type { Flow } from '../contract/flow.js'
-import { beforeHandler, handoverFlow } from '../engine/stages/stage.js'
+import { beforeHandler, handoverFlow } from '../engine/step/stages/stage.js'
 import { GeneratorStage } from './through/generator-stage.js'
 import type { DeliveriesBeforeTheHandler } from './transform/transform.js'
 

@@ -19,9 +19,9 @@ import { cooldownMsOf } from '../contract/checks.js'
 import { claimedAtOf } from '../contract/clock.js'
 import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
-import type { DeliveryHandle } from '../engine/claims/delivery.js'
-import type { HeldClaim } from '../engine/claims/held-claim.js'
-import { failedPartOf } from '../engine/claims/place.js'
+import type { DeliveryHandle } from '../engine/claim/delivery.js'
+import type { HeldClaim } from '../engine/claim/held-claim.js'
+import { failedPartOf } from '../engine/claim/place.js'
 import {
   attributesOf,
   describeSpan,

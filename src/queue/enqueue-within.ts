@@ -7,7 +7,7 @@
 
 import type { NewMessage, SqlTransaction } from '../contract/driver.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
-import { asyncVerbsOf } from '../engine/claims/own-transaction.js'
+import { asyncVerbsOf } from '../engine/claim/own-transaction.js'
 import { prepareAll } from '../engine/store/batches.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import type { HookedQueue } from '../engine/store/hooks.js'

@@ -1,7 +1,7 @@
 import { InvalidOptionError } from '../contract/errors.js'
 import type { MillraceWarning } from '../contract/events.js'
 import { callable } from '../contract/options.js'
-import { emitWarning } from '../engine/events/events.js'
+import { emitWarning } from '../engine/observe/events.js'
 
 /**
  * Says that the warnings with these codes are intended. Returns an `onWarning` that drops them, and passes all others to `onOthers`,

@@ -1,8 +1,8 @@
 import type { SinkOptions } from '../contract/flow.js'
 import { checkOptions } from '../contract/options.js'
 import { stopBounds } from '../contract/rules.js'
-import { OF_SERVICE, SERVICE_STOP } from '../engine/claims/context.js'
-import { DEFAULT_DRAIN } from '../engine/consumer/default-drain.js'
+import { OF_SERVICE, SERVICE_STOP } from '../engine/claim/context.js'
+import { DEFAULT_DRAIN } from '../engine/source/default-drain.js'
 import { ProcessSignals } from './shutdown/process-signals.js'
 
 /**

@@ -7,7 +7,7 @@
  */
 import { Encoded } from '../contract/codec.js'
 import type { QueueSource } from '../contract/source.js'
-import { MAX_UNSETTLED } from '../engine/consumer/loop-credit.js'
+import { MAX_UNSETTLED } from '../engine/source/loop-credit.js'
 import type { TestQueue } from './test-queue.js'
 import type { VirtualTime } from './virtual-time.js'
 

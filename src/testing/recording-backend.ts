@@ -14,7 +14,7 @@ import type {
   SettleResult,
 } from '../contract/driver.js'
 import { BackendUnavailableError } from '../contract/errors.js'
-import { endOf } from '../engine/claims/commands.js'
+import { endOf } from '../engine/claim/commands.js'
 import type { MemoryBackend } from '../sources/memory/backend.js'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.js'
 import { type CallTiming, type Latencies, timingOf } from './latency.js'

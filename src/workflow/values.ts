@@ -5,7 +5,7 @@
 import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codec.js'
 import { encodeBy } from '../contract/codec-calls.js'
 import { InvalidOptionError } from '../contract/errors.js'
-import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claims/report.js'
+import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claim/report.js'
 import { type EncodedValue, type StoredValue, unwrapEncoded, wrapEncoded } from '../engine/store/stored-result.js'
 import { tooLarge } from './records.js'
 

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { Outcomes } from '../../src/engine/events/outcomes.js'
+import { Outcomes } from '../../src/engine/observe/outcomes.js'
 import { hang, type Plan, refuse, taking, withDeployment } from '../support/diagnosis/deployment.js'
 import { upTo, wait } from '../support/pipelines.js'
 

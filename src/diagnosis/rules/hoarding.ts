@@ -2,7 +2,7 @@
  * One worker holds the backlog, while the others find no message: `limited`.
  */
 import type { Finding } from '../../contract/finding.js'
-import { largestHoard, MIN_HOARD } from '../../engine/events/hoard.js'
+import { largestHoard, MIN_HOARD } from '../../engine/observe/hoard.js'
 import { amount } from '../words.js'
 import type { Facts } from './facts.js'
 

@@ -3,7 +3,7 @@
  * messages, so an operator must decide.
  */
 import type { QueueStats } from '../../contract/driver.js'
-import { type Counts, healthOf } from '../../engine/reports/health.js'
+import { type Counts, healthOf } from '../../engine/observe/reports/health.js'
 import type { Failures } from '../failures.js'
 import { countIs, MINUTE_MS } from '../words.js'
 import { type Facts, FEW, MOST, successesOf } from './facts.js'

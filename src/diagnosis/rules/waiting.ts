@@ -4,7 +4,7 @@
 
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
-import { looksLikeBug } from '../../engine/events/stored-errors.js'
+import { looksLikeBug } from '../../engine/failure/symptoms/stored-errors.js'
 import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.js'
 import { age, count, MINUTE_MS } from '../words.js'
 import { brokenWorker } from './broken-worker.js'

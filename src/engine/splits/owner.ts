@@ -8,9 +8,9 @@
  *
  * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
  */
-import type { OpenSplit } from '../claims/cursor.js'
-import type { AnyDelivery } from '../claims/delivery.js'
-import type { SplitCode } from '../consumer/scope.js'
+import type { OpenSplit } from '../claim/cursor.js'
+import type { AnyDelivery } from '../claim/delivery.js'
+import type { SplitCode } from '../source/scope.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
 
 export type Owner = OpenSplit['owner']

@@ -6,10 +6,10 @@
 import { CEILINGS } from '../../contract/ceilings.js'
 import type { Claim } from '../../contract/driver.js'
 import { LimitError } from '../../contract/errors.js'
-import { ackWithoutResult, ackWithResult, isAwaited } from '../claims/ack-with.js'
-import { ACK } from '../claims/commands.js'
-import type { HeldClaim } from '../claims/held-claim.js'
-import type { PartClaim } from '../claims/part-claim.js'
+import { ackWithoutResult, ackWithResult, isAwaited } from '../claim/ack-with.js'
+import { ACK } from '../claim/commands.js'
+import type { HeldClaim } from '../claim/held-claim.js'
+import type { PartClaim } from '../claim/part-claim.js'
 import { weigh } from '../store/stored-result.js'
 
 const WANTED = { isWanted: true }

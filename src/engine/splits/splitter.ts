@@ -3,11 +3,11 @@
  */
 import type { Clock } from '../../contract/clock.js'
 import { isThenable } from '../async/deferred.js'
-import type { DeliveryHandle } from '../claims/delivery.js'
-import type { TimeToLive } from '../claims/time-to-live.js'
-import type { SplitTurns } from '../consumer/split-turns.js'
-import type { LaneTimer } from '../events/meter.js'
-import type { TimeLimit } from '../work/time-limit.js'
+import type { DeliveryHandle } from '../claim/delivery.js'
+import type { TimeToLive } from '../claim/time-to-live.js'
+import type { LaneTimer } from '../observe/meter.js'
+import type { SplitTurns } from '../source/split-turns.js'
+import type { TimeLimit } from '../step/time-limit.js'
 import type { ItemReader } from './items.js'
 import type { Parts } from './parts.js'
 

@@ -12,7 +12,7 @@ import type { Delivery } from '../../contract/delivery.js'
 import type { ServerAddress } from '../../contract/driver.js'
 import type { Concurrency } from '../../contract/handler.js'
 import type { Middleware } from '../../contract/middleware.js'
-import type { Warnings } from '../events/warnings.js'
+import type { Warnings } from '../observe/warnings.js'
 
 export interface Hook<K extends keyof Middleware> {
   /** For error messages. */

@@ -7,9 +7,9 @@
 
 import { stringify } from '../../contract/codec.js'
 import type { Claim } from '../../contract/driver.js'
-import { consumerOptions } from '../../engine/claims/context.js'
-import { Consumer } from '../../engine/consumer/consumer.js'
-import { isSuspect } from '../../engine/consumer/quarantine.js'
+import { consumerOptions } from '../../engine/claim/context.js'
+import { Consumer } from '../../engine/source/consumer.js'
+import { isSuspect } from '../../engine/source/quarantine.js'
 import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from '../claims.js'
 import type { Context } from '../http-call.js'
 import { showDelivery } from '../wire.js'

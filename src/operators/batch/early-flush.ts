@@ -6,8 +6,8 @@
  */
 import { hasKeyQueues } from '../../contract/checks.js'
 import { type Clock, claimedAtOf, type Timer } from '../../contract/clock.js'
-import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import { areEnding, areExhausted, type Claimant } from '../../engine/consumer/throttles.js'
+import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import { areEnding, areExhausted, type Claimant } from '../../engine/source/throttles.js'
 
 const FIRST_PAUSE_MS = 20
 const GROWTH = 4

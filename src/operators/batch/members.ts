@@ -7,7 +7,7 @@ import { isolate } from '../../contract/background.js'
 import type { Delivery } from '../../contract/delivery.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { isThenable } from '../../engine/async/deferred.js'
-import type { DeliveryHandle } from '../../engine/claims/delivery.js'
+import type { DeliveryHandle } from '../../engine/claim/delivery.js'
 import { weigh } from '../../engine/store/stored-result.js'
 import { comparable } from '../keys/key.js'
 

@@ -1,9 +1,10 @@
 /**
  * One subscription of `bulkhead`. It promises no order, so one message's release or retry changes nothing for the others.
  */
-import type { Scope } from '../../engine/consumer/scope.js'
-import type { BaseFlow } from '../../engine/flow/flow.js'
-import { type Bounds, LookAhead } from '../../engine/shares/look-ahead.js'
+
+import type { BaseFlow } from '../../engine/border/flow.js'
+import type { Scope } from '../../engine/source/scope.js'
+import { type Bounds, LookAhead } from '../../engine/step/shares/look-ahead.js'
 import { KeyQueues, type Place, type QueuePlan } from './key-queues.js'
 
 export class Bulkhead extends KeyQueues {

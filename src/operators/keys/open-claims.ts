@@ -2,8 +2,8 @@
  * Knows the claims that are on their way to a `oneAtATime`. It is a throttle that admits everything.
  */
 import { type Deferred, deferred } from '../../engine/async/deferred.js'
-import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
+import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
 
 export class OpenClaims implements ClaimThrottle {
   readonly #answers = new Map<Claimant, Deferred<void>>()

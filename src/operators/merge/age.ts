@@ -3,8 +3,8 @@
  * older than its last. Claims to look at would not help: a window of claimed messages would fill with bulk, and then reorder nothing.
  */
 import { claimedAtOf } from '../../contract/clock.js'
-import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import { hasReturnedOften } from '../../engine/claims/repeats.js'
+import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import { hasReturnedOften } from '../../engine/claim/repeats.js'
 
 export class Age {
   #since: number | undefined

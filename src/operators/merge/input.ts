@@ -6,9 +6,9 @@
  */
 import type { Timer } from '../../contract/clock.js'
 import type { Reader } from '../../engine/async/reader.js'
-import type { DeliveryHandle } from '../../engine/claims/delivery.js'
-import type { HeldClaim } from '../../engine/claims/held-claim.js'
-import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
+import type { DeliveryHandle } from '../../engine/claim/delivery.js'
+import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
 import { Age } from './age.js'
 
 /** How long lanes wait for a source whose claim is on its way. A store that hangs must not hold up the other sources. */

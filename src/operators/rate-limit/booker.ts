@@ -3,7 +3,7 @@
  * waits, so an idle worker holds no share of the limit. The spent permits and a new cooldown travel with the next request.
  */
 import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/bookings.js'
-import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/work/rate-window.js'
+import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.js'
 import type { Answer, LimitStore } from './limit-store.js'
 
 /** How soon a worker notices that an operator has ended a cooldown, or that room was given back. It must stay below `MAX_FULL_MS`. */

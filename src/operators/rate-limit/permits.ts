@@ -5,7 +5,7 @@
  */
 import type { Wish } from '../../contract/bookings.js'
 import type { Timer } from '../../contract/clock.js'
-import { msOf, type Terms } from '../../engine/work/rate-window.js'
+import { msOf, type Terms } from '../../engine/step/rates/rate-window.js'
 import type { Booker } from './booker.js'
 import type { Answer, LimitStore } from './limit-store.js'
 import type { SharedValidity } from './shared-validity.js'

@@ -5,8 +5,8 @@
  * which is booked just in time and ends soon. So a frozen or dead worker can neither exceed the limit nor block it.
  */
 import type { Wish } from '../../contract/bookings.js'
-import type { Quota } from '../../engine/work/rate-charges.js'
-import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/work/rate-window.js'
+import type { Quota } from '../../engine/step/rates/rate-charges.js'
+import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/step/rates/rate-window.js'
 import { Booker } from './booker.js'
 import type { LimitStore } from './limit-store.js'
 import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.js'

@@ -7,13 +7,13 @@ import type { Delivery } from '../../contract/delivery.js'
 import { PipelineError } from '../../contract/errors.js'
 import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
-import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claims/delivery.js'
-import type { Policies } from '../../engine/claims/policies.js'
-import type { Scope } from '../../engine/consumer/scope.js'
-import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/flow/flow.js'
+import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/border/flow.js'
+import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claim/delivery.js'
+import type { Policies } from '../../engine/failure/policies.js'
+import type { Scope } from '../../engine/source/scope.js'
+import { type Apply, type Compute, LoneStep } from '../../engine/step/stages/lone-call.js'
 import { InputOrder } from '../keys/input-order.js'
 import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
-import { type Apply, type Compute, LoneStep } from './lone-call.js'
 
 /** The values that failure policies accept. The results of a handler are none of these, and the compiler shows this name in its error. */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]

@@ -4,11 +4,11 @@
 import type { Settlement } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { ForwardTarget } from '../../contract/queue.js'
-import { ACK, type Command } from '../../engine/claims/commands.js'
-import { type StoreCopy, storeAlone } from '../../engine/claims/copies.js'
-import type { DeliveryHandle } from '../../engine/claims/delivery.js'
-import { endedWithClaim, isEndedWithClaim } from '../../engine/claims/end-signal.js'
-import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/claims/forward.js'
+import { ACK, type Command } from '../../engine/claim/commands.js'
+import type { DeliveryHandle } from '../../engine/claim/delivery.js'
+import { endedWithClaim, isEndedWithClaim } from '../../engine/claim/end-signal.js'
+import { type StoreCopy, storeAlone } from '../../engine/letters/copies.js'
+import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/letters/forward.js'
 import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.js'
 
 type Handle = DeliveryHandle<unknown>

@@ -5,7 +5,7 @@ import type { Claim, ClaimReply } from '../../contract/driver.js'
 import { SettlementUnknownError } from '../../contract/errors.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
-import { ACK, type Command, RELEASE } from '../../engine/claims/commands.js'
+import { ACK, type Command, RELEASE } from '../../engine/claim/commands.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 
 interface QueueBrokerOptions {

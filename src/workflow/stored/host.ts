@@ -2,8 +2,8 @@
  * The surroundings of an activation: its workflow, and its claim.
  */
 import type { Codec } from '../../contract/codec.js'
-import { DeliveryHandle } from '../../engine/claims/delivery.js'
-import { Passage } from '../../engine/claims/passage.js'
+import { DeliveryHandle } from '../../engine/claim/delivery.js'
+import { Passage } from '../../engine/claim/passage.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
 import type { Turns } from '../turns.js'

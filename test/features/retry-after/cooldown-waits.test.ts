@@ -4,7 +4,7 @@ import { type Delivery, drain, mergeMap, pipe, RetryAfter, retryInPlace } from '
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
 import { deferred } from '../../../src/engine/async/deferred.js'
-import { CooldownWaits } from '../../../src/engine/cooldowns/cooldown-waits.js'
+import { CooldownWaits } from '../../../src/engine/failure/cooldowns/cooldown-waits.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { quiet, wait } from '../../support/pipelines.js'
 

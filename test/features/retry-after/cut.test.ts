@@ -2,7 +2,7 @@
 import { broadcast, filter, flatMapPayload, mapPayload, mergeMap, pipe, RetryAfter } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { RELEASE } from '../../../src/engine/claims/commands.js'
+import { RELEASE } from '../../../src/engine/claim/commands.js'
 import { Cut } from '../../../src/engine/splits/cut.js'
 import { upTo, wait } from '../../support/pipelines.js'
 import { fileOf } from '../../support/splits/kit.js'

@@ -1,7 +1,7 @@
 /** The throttle of one merged source. Each test plays both the claim loop and the merge that assigns the lanes. */
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { Claimant } from '../../../src/engine/consumer/throttles.js'
+import { Claimant } from '../../../src/engine/source/throttles.js'
 import { MergeInput, type Share } from '../../../src/operators/merge/input.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { numbers, wait } from '../../support/pipelines.js'

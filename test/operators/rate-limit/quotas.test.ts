@@ -1,6 +1,6 @@
 /** The quota of one key, on a clock that the test moves. The test also answers each request of a shared quota. */
 import { describe, expect, it, vi } from 'vitest'
-import { Turn, UNTIL_WOKEN } from '../../../src/engine/work/rate-window.js'
+import { Turn, UNTIL_WOKEN } from '../../../src/engine/step/rates/rate-window.js'
 import { BookingLine } from '../../../src/operators/rate-limit/booking-line.js'
 import { Limit } from '../../../src/operators/rate-limit/limit.js'
 import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.js'

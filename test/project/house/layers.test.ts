@@ -27,7 +27,7 @@ it('the table of layers names only paths that exist', () => {
 it.each([
   ['contract/driver.ts', "import { Queue } from '../queue.js'"],
   ['engine/store/hints.ts', "import type { HeldClaim } from '../claims/held-claim.js'"],
-  ['engine/flow/flow.ts', "import { x } from '../../diagnosis/words.js'"],
+  ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.js'"],
   ['operators/batch.ts', "import { x } from '../repair/retry-step.js'"],
   ['sources/lifecycle/gate.ts', "import { x } from '../backend/base-backend.js'"],
   ['sources/redis/backend.ts', "import {\n  x,\n} from '../sqlite/database.js'"],

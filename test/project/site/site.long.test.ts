@@ -216,7 +216,7 @@ it('links a name in backticks to the reference, and a signature to its types', a
 
 it.each([
   ['examples/', '01-worker.ts', 'examples/01-worker.ts'],
-  ['docs/contributing/guarantees.html', 'src/engine/consumer/stopping.ts', 'src/engine/consumer/stopping.ts'],
+  ['docs/contributing/guarantees.html', 'src/engine/source/stopping.ts', 'src/engine/source/stopping.ts'],
 ])('shows the file that %s points at', async (path, link, file) => {
   const page = await open(path)
   await page.getByRole('link', { name: link }).first().click()

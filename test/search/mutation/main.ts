@@ -20,13 +20,13 @@ import { Worker } from './worker.js'
 const FOLDERS = [
   'operators',
   'sinks',
-  'engine/lanes',
-  'engine/stages',
+  'engine/step/lanes',
+  'engine/step/stages',
   'engine/splits',
-  'engine/work',
-  'engine/cooldowns',
-  'engine/outages',
-  'engine/shares',
+  'engine/step',
+  'engine/failure/cooldowns',
+  'engine/failure/outages',
+  'engine/step/shares',
   'engine/adaptive',
 ]
 /** Failed tests leave timers and memory behind. */

@@ -22,7 +22,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   ...OUTAGE_FAULTS,
   ...WORKER_FAULTS,
   'cancel-in-outage': {
-    file: 'src/engine/consumer/inbox.ts',
+    file: 'src/engine/source/inbox.ts',
     changes: { 'this.#hasMissedHints ||= wasDown': '' },
     rule: 'a cancel reaches its handler',
     from: 1_403,
@@ -34,7 +34,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     from: 165,
   },
   'restored-without-failure': {
-    file: 'src/engine/claims/renewals.ts',
+    file: 'src/engine/claim/renewals.ts',
     changes: {
       'held.filter((claim) => this.#failing.delete(claim) && claim.isHeld)': 'this.#failing.delete(this) ? held : []',
       'for (const claim of held) this.#failing.add(claim)': 'this.#failing.add(this)',
@@ -49,20 +49,20 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     from: 38,
   },
   'late-claim': {
-    file: 'src/engine/consumer/stopping.ts',
+    file: 'src/engine/source/stopping.ts',
     changes: { 'if (this.calls.isBusy) await': 'if (workload.hasClaims) await' },
     rule: 'a stop leaves no claim that it does not report',
     from: 17,
   },
   'counted-release': {
-    file: 'src/engine/claims/held-claim.ts',
+    file: 'src/engine/claim/held-claim.ts',
     changes: {
       "{ kind: 'release', delivered: this.isSeen }": "{ kind: 'requeue', delayMs: 0, countAttempt: this.isSeen }",
     },
     rule: 'only a failure counts an attempt',
   },
   'release-without-cursor': {
-    file: 'src/engine/claims/commands.ts',
+    file: 'src/engine/claim/commands.ts',
     changes: { "command.kind !== 'ack' &&": "command.kind === 'requeue' &&" },
     rule: 'a job goes on from its last cursor',
     from: 35,
@@ -77,13 +77,13 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     from: 20,
   },
   'lease-from-reply': {
-    file: 'src/engine/consumer/claim-calls.ts',
+    file: 'src/engine/source/claim-calls.ts',
     changes: { 'this.inbox.hold(claim, sentAt)': 'this.inbox.hold(claim, queue.clock.now())' },
     rule: 'a signal aborts before its lease ends',
     from: 38,
   },
   'endless-stop': {
-    file: 'src/engine/consumer/claim-calls.ts',
+    file: 'src/engine/source/claim-calls.ts',
     changes: { 'Math.min(Math.max(0, leaseEndsInMs), boundMs)': 'Math.max(0, leaseEndsInMs)' },
     rule: 'a stop, a request and a wait for an outcome end in time',
     from: 11,
@@ -100,7 +100,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     from: 471,
   },
   'prefetch-in-pause': {
-    file: 'src/engine/lanes/recheck.ts',
+    file: 'src/engine/step/lanes/recheck.ts',
     changes: { 'haveChanged || pauses?.isQueuePaused': 'haveChanged' },
     rule: 'a prefetched message does not start in a pause that has lasted a second',
     from: 12,
@@ -178,7 +178,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   },
   'half-result-of-handler': {
     family: 'programs',
-    file: 'src/engine/work/after-abort.ts',
+    file: 'src/engine/step/after-abort.ts',
     changes: { "afterAbort !== 'discard' && !deliveries.some(mayBeUnfinished)": 'true' },
     rule: 'a result goes to the call that made it',
     from: 452,

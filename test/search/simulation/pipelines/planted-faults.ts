@@ -19,21 +19,21 @@ export const PIPELINE_FAULTS = {
   },
   'router-without-bound': {
     family,
-    file: 'src/engine/stages/router.ts',
+    file: 'src/engine/step/stages/router.ts',
     changes: { 'room += inlet?.room ?? 0': 'room += Math.max(0, inlet?.room ?? 0)' },
     rule: 'a flow claims no more than its capacity',
     from: 4,
   },
   'stage-out-of-order': {
     family,
-    file: 'src/engine/stages/stage.ts',
+    file: 'src/engine/step/stages/stage.ts',
     changes: { 'if (this.#ordered) this.#lastTurn =': 'if (!this.#ordered) this.#lastTurn =' },
     rule: 'an ordered stage keeps the order',
     from: 77,
   },
   'silent-cut': {
     family,
-    file: 'src/engine/consumer/tail.ts',
+    file: 'src/engine/source/tail.ts',
     changes: { "to?.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
     from: 122,
@@ -47,14 +47,14 @@ export const PIPELINE_FAULTS = {
   },
   'silent-repeats': {
     family,
-    file: 'src/engine/claims/repeats.ts',
+    file: 'src/engine/claim/repeats.ts',
     changes: { 'if (loss) held.reporter.warn(...loss)': '' },
     rule: 'each message ends, or a warning says why not',
     from: 1_253,
   },
   'part-does-not-wait': {
     family,
-    file: 'src/engine/cooldowns/step-cooldowns.ts',
+    file: 'src/engine/failure/cooldowns/step-cooldowns.ts',
     changes: { 'if (!stay || !mayRepeat()) return undefined': 'return undefined' },
     rule: 'no finished part repeats without a fault or a stop',
     from: 34,
@@ -74,7 +74,7 @@ export const PIPELINE_FAULTS = {
   },
   'calls-pay-no-charge': {
     family,
-    file: 'src/engine/work/rate-charges.ts',
+    file: 'src/engine/step/rates/rate-charges.ts',
     changes: { 'return charges && new RateCharges(charges)': 'return undefined' },
     rule: 'no step begins more calls than its rateLimit allows',
   },
@@ -98,7 +98,7 @@ export const PIPELINE_FAULTS = {
   },
   'held-up-counts-as-work': {
     family: 'chains',
-    file: 'src/engine/reports/readings.ts',
+    file: 'src/engine/observe/reports/readings.ts',
     changes: { 'step.working * fill + step.limited': 'step.working * fill + step.limited + step.heldUp' },
     rule: 'a report names the slowest step',
   },
@@ -138,7 +138,7 @@ export const PIPELINE_FAULTS = {
   },
   'bulkhead-without-look-ahead': {
     family: 'isolation',
-    file: 'src/engine/shares/look-ahead.ts',
+    file: 'src/engine/step/shares/look-ahead.ts',
     changes: { 'this.#messages - lookAhead': 'this.#messages' },
     rule: 'a troubled key delays no other',
   },

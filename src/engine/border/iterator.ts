@@ -1,0 +1,205 @@
+import { isAbortError } from 'abort-controller-x'
+import { PipelineError, UnsettledError } from '../../contract/errors.js'
+import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
+import { YoungSet } from '../async/young-set.js'
+import { noteHoldUp } from '../claim/attempts.js'
+import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../claim/delivery.js'
+import { releaseNewestFirst } from '../source/inbox.js'
+import type { Scope } from '../source/scope.js'
+import type { Caller } from './callers.js'
+
+/**
+ * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled
+ * have failed. A stream reads ahead, so only one delivery fails: the one that `blame` has named, or else the oldest,
+ * and none at an abort. The others are released.
+ */
+export class FlowIterator<T> implements AsyncIterator<T, undefined> {
+  /** The deliveries that the loop has received and not settled. */
+  readonly #inFlight = new YoungSet<DeliveryHandle<unknown>>()
+  #reader: Reader<T> | undefined
+  #isLeft = false
+  #isDone = false
+  /**
+   * Where the loop settles its deliveries. `'body'` means that each pass has settled only its own, so an unsettled
+   * delivery was probably skipped.
+   */
+  #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
+  #blamed: { readonly deliveries: Deliveries; readonly error: unknown } | undefined
+
+  constructor(
+    readonly read: (scope: Scope) => Reader<T>,
+    readonly scope: Scope,
+    readonly caller: Caller = 'loop',
+  ) {}
+
+  async next(): Promise<Result<T>> {
+    if (this.#isLeft) return DONE
+
+    this.#forgetSettled()
+    this.scope.demand.loop?.onNext(this.#inFlight.size)
+    this.#reader ??= this.#open()
+
+    for (;;) {
+      let result: Result<T>
+      try {
+        result = await this.#reader.next()
+      } catch (error) {
+        return await this.#onError(error)
+      }
+
+      if (result.done) return this.#onDone()
+      if (this.#isLeft) return this.#release(result.value)
+      if (this.caller === 'pipeline' && deliveriesOf(result.value).length > 0) return await this.#refuse(result.value)
+      const delivered = tryDeliverAll(result.value)
+      if (!delivered) continue
+      for (const delivery of delivered.deliveries) this.#deliver(delivery)
+      return { done: false, value: delivered.value }
+    }
+  }
+
+  /**
+   * Leaves the loop or the stream, gives its unsettled deliveries back, and stops the consumers. A Web Stream passes
+   * the reason of its cancel.
+   */
+  async return(reason?: unknown): Promise<Result<T>> {
+    if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
+    this.#leave()
+    for (const { held } of this.#inFlight) noteHoldUp(held)
+    // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
+    await Promise.all([...this.#inFlight].map((delivery) => delivery[Symbol.asyncDispose]()))
+    await this.#reader?.return()
+    await this.scope.closed()
+    return DONE
+  }
+
+  /**
+   * Gives the unsettled deliveries back, and rethrows the error. `Readable.from` calls this when its stream is
+   * destroyed with an error.
+   */
+  async throw(error: unknown): Promise<Result<T>> {
+    await this.#releaseInFlight(isAbortError(error) ? undefined : () => error)
+    throw error
+  }
+
+  /** Records the deliveries at which a reader of the stream has failed. One of them fails when the stream ends. */
+  blame(deliveries: Deliveries, error: unknown): void {
+    this.#blamed ??= { deliveries, error }
+  }
+
+  #open(): Reader<T> {
+    const { reader, subscribeInputs } = this.scope.open(this.read)
+    subscribeInputs()
+    return reader
+  }
+
+  #deliver(delivery: DeliveryHandle<unknown>): void {
+    delivery.held.setInLoop(true)
+    this.#inFlight.add(delivery)
+    if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
+  }
+
+  async #endStream(reason: unknown): Promise<Result<T>> {
+    // After the last value, the writer still works on its buffer. The stop of the consumer bounds that work.
+    if (reason === undefined && this.#isDone) await this.scope.closed()
+    else if (reason === undefined) await this.#releaseInFlight((id) => new UnsettledError(id))
+    // Only a signal has a reason such as 'SIGTERM'.
+    else await this.#releaseInFlight(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
+    return DONE
+  }
+
+  /** Releases the unsettled deliveries. With `errorOf` or after `blame`, one fails instead. */
+  async #releaseInFlight(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
+    const unsettled = [...this.#inFlight].filter(({ settled }) => !settled)
+    const blamed = this.#blamed
+    const culprit = blamed ? unsettled.find((each) => blamed.deliveries.includes(each)) : errorOf && unsettled[0]
+    if (culprit) noteHoldUp(culprit.held)
+    const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
+    this.#leave()
+    // A stop would release the message before its policies have decided.
+    if (culprit?.held.isHeld) await deciding
+    const others = unsettled.filter((delivery) => delivery !== culprit).map(({ held }) => held)
+    if (this.#reader) await stopAndRelease(this.#reader, () => releaseNewestFirst(others))
+    await this.scope.closed()
+  }
+
+  /**
+   * Restarts the stall timers after a stream has settled a delivery, because the other deliveries move up in its
+   * buffers.
+   */
+  #onWritten(): void {
+    for (const { held } of this.#inFlight) held.reporter.onMoved()
+  }
+
+  #leave(): void {
+    this.#isLeft = true
+    this.scope.demand.loop?.close()
+  }
+
+  /**
+   * Closes the reader when the flow has ended. Such a loop calls no `return()`, but upstream of `take`, say, the
+   * consumer waits for that call. A sink throws the error of an interruption itself, after its clean-up.
+   */
+  #onDone(): Result<T> | Promise<never> {
+    const { interruption, options } = this.scope
+    this.#isDone = true
+    void this.#reader?.return()
+    return interruption && !options.isSink ? interruption.throwLast() : DONE
+  }
+
+  /**
+   * Rethrows the error of the flow. After an abort, first waits until the other sources of a `merge` have released
+   * their messages, unless the loop holds deliveries that its `catch` may settle.
+   */
+  async #onError(error: unknown): Promise<never> {
+    if (isAbortError(error) && [...this.#inFlight].every(({ settled }) => settled)) {
+      await this.#reader?.return()
+      await this.scope.closed()
+    }
+    throw error
+  }
+
+  async #refuse(value: T): Promise<never> {
+    this.#release(value)
+    await this.#releaseInFlight(undefined)
+    throw new PipelineError(
+      'stream.pipeline() does not tell a waiting flow of an abort or a failed writer, so messages would stay claimed. ' +
+        'Pass toReadable(flow) instead of the flow',
+    )
+  }
+
+  /** Releases a value that came after the loop was left. */
+  #release(value: T): Result<T> {
+    for (const { held } of deliveriesOf(value)) held.release()
+    return DONE
+  }
+
+  #forgetSettled(): void {
+    for (const delivery of this.#inFlight) {
+      // The body of a loop is done with this delivery. After a stop, the loop would never settle the delivery.
+      if (delivery.held.isStopping && this.caller === 'loop') delivery.held.release()
+      delivery.root.ackWatch?.finishLater()
+      if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)
+      else {
+        delivery.held.setInLoop(false)
+        if (this.caller === 'loop') this.scope.expectSettlement()
+      }
+    }
+    const [oldest] = this.#inFlight
+    if (oldest && this.caller === 'loop' && this.#settlesIn === 'body' && !this.#reader?.hasCredit)
+      this.scope.expectSettlement(oldest.held)
+  }
+
+  #forget(delivery: DeliveryHandle<unknown>): void {
+    this.#inFlight.delete(delivery)
+    if (this.#settlesIn === 'background') return
+    this.#settlesIn = delivery.held.isInLoop ? 'body' : 'background'
+  }
+}
+
+/** Fails a delivery. If its policies decide within this turn, fulfils without waiting for the store. Never rejects. */
+async function failUntilDecided(delivery: DeliveryHandle<unknown>, error: unknown): Promise<void> {
+  const { held } = delivery
+  const failed = delivery.fail(error).catch(() => {})
+  if (held.isHeld) await Promise.race([failed, held.queue.clock.yieldToEventLoop()])
+  if (held.isHeld) await failed
+}

@@ -1,0 +1,120 @@
+/**
+ * Shares the lanes behind an RxJS operator among the sources before it, such as those of its `merge`.
+ *
+ * Each source requests a message for each free lane, because the other queues may be empty. It cannot take a request back. So
+ * this throttle lets the sources together claim as many messages as there are lanes. Each may claim one more whenever all its
+ * messages have begun. Otherwise a busy source would starve the others.
+ */
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { Outlet } from '../../source/border.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+
+/** The counts of all sources before one outlet. */
+interface Pool {
+  readonly outlet: Outlet
+  readonly shares: Set<LaneShare>
+  /** The sources that hold a message, or wait for the answer to a claim. */
+  readonly holders: Set<LaneShare>
+  /** The most values that the readers have requested at once. */
+  lanes: number
+  /** How many messages the unanswered claims may still grant. */
+  requested: number
+  unsettled: number
+  /** The unsettled messages that no reader has begun. */
+  notBegun: number
+}
+
+const pools = new WeakMap<Outlet, Pool>()
+
+/** The throttle of one source. It admits every claim while no other source feeds the same lanes. */
+export class LaneShare implements ClaimThrottle {
+  /** The operators take more messages at once than the lanes behind them show. `Offers` sets it. */
+  isWide = false
+  #pool: Pool | undefined
+  #requested = 0
+  #unsettled = 0
+  #isAutoAck = false
+  readonly #notBegun = new Set<HeldClaim>()
+  readonly #blocked = new BlockedClaimants()
+
+  /** How many sources share the lanes. */
+  get sources(): number {
+    return this.#pool?.outlet.isOpen ? this.#pool.shares.size : 1
+  }
+
+  join(outlet: Outlet): void {
+    const counts = { lanes: 1, requested: 0, unsettled: 0, notBegun: 0 }
+    this.#pool = pools.get(outlet) ?? { outlet, shares: new Set(), holders: new Set(), ...counts }
+    this.#pool.shares.add(this)
+    pools.set(outlet, this.#pool)
+  }
+
+  leave(): void {
+    this.#pool?.shares.delete(this)
+    this.#updateAll()
+  }
+
+  admit(claimant: Claimant, wanted: number): number {
+    return this.#blocked.admit(claimant, wanted, this.#room)
+  }
+
+  onClaim(requested: number): void {
+    if (!this.#pool) return
+    this.#requested += requested
+    this.#pool.requested += requested
+    this.#pool.holders.add(this)
+  }
+
+  onAnswer(requested: number, granted: readonly HeldClaim[]): void {
+    const pool = this.#pool
+    if (!pool) return
+    this.#requested -= requested
+    pool.requested -= requested
+    this.#unsettled += granted.length
+    pool.unsettled += granted.length
+    pool.notBegun += granted.length
+    for (const held of granted) {
+      this.#isAutoAck ||= held.options.autoAck
+      this.#notBegun.add(held)
+      void held.whenOver().then(() => {
+        if (this.#notBegun.delete(held)) pool.notBegun -= 1
+        this.#unsettled -= 1
+        pool.unsettled -= 1
+        this.#updateAll()
+      })
+    }
+    this.#updateAll()
+  }
+
+  onBegan(claims: readonly HeldClaim[]): void {
+    if (!this.#pool) return
+    for (const held of claims) if (this.#notBegun.delete(held)) this.#pool.notBegun -= 1
+    this.#updateAll()
+  }
+
+  /** Resumes the claim loops if they have room now. */
+  update(): void {
+    if (this.#pool) this.#pool.lanes = Math.max(this.#pool.lanes, this.#pool.outlet.demand)
+    if (!this.#blocked.isEmpty && this.#room > 0) this.#blocked.resume()
+  }
+
+  #updateAll(): void {
+    if (this.#requested + this.#unsettled === 0) this.#pool?.holders.delete(this)
+    for (const share of this.#pool?.shares ?? []) share.update()
+  }
+
+  get #room(): number {
+    if (!this.#pool || this.sources === 1 || this.isWide) return Number.POSITIVE_INFINITY
+    const { outlet, lanes, requested, unsettled } = this.#pool
+    const freeLanes = Math.min(outlet.demand, lanes - unsettled) - requested
+    return Math.max(freeLanes, this.#mayClaimOneMore(this.#pool) ? 1 : 0)
+  }
+
+  /** Whether this source may claim one message although no lane is free. That message waits for the next free lane. */
+  #mayClaimOneMore({ outlet, holders, requested, notBegun }: Pool): boolean {
+    // With `autoAck`, a message that is settled may still wait for a lane.
+    if (this.#requested + this.#notBegun.size > 0 || (this.#isAutoAck && outlet.hasValues)) return false
+    // Leaves the free lanes to the claims that are on their way. Otherwise a quick source would take them all, one by one.
+    return !holders.has(this) || requested + notBegun < outlet.demand + holders.size
+  }
+}

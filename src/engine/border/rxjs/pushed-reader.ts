@@ -1,0 +1,133 @@
+/**
+ * Turns an Observable into a reader. The pushed values wait in a buffer until a lane or a loop calls `next()`. As an `Outlet`, the
+ * reader shows the waiting calls to the sources before the Observable, so that they claim no more than that.
+ */
+
+import { isObservable, Subscriber, Subscription } from 'rxjs'
+import { Channel } from '../../async/channel.js'
+import type { Reader, Result } from '../../async/reader.js'
+import { deliveriesOf, refuseOtherCopy } from '../../claim/delivery.js'
+import type { Outlet } from '../../source/border.js'
+import { releaseNewestFirst } from '../../source/inbox.js'
+import type { Scope } from '../../source/scope.js'
+import type { Box } from './box.js'
+import { beginOffers } from './offer.js'
+import { warnIfTooLate } from './offers.js'
+import { unsubscribeIn } from './strays.js'
+import { openSection } from './subscribing.js'
+import { Unread } from './unread.js'
+
+export class PushedReader<T> implements Reader<T>, Outlet {
+  readonly #reading = new Subscription()
+  readonly #values = new Channel<T>()
+  readonly #unread = new Unread()
+  #mayPause = true
+  readonly #watchers = new Set<() => void>()
+  #box: Box | undefined
+
+  constructor(
+    readonly scope: Scope,
+    readonly subscribe: (subscriber: Subscriber<T>) => Subscription,
+  ) {
+    scope.inputs?.push(this)
+  }
+
+  get isOpen(): boolean {
+    return !this.#reading.closed
+  }
+
+  /** A loop that is busy with the values of another stream still wants one result. */
+  get demand(): number {
+    return this.#values.demand || (this.#unread.size > 0 && !this.hasValues ? 1 : 0)
+  }
+
+  get hasValues(): boolean {
+    return this.#unread.hasResults
+  }
+
+  isBehind(lanes: number): boolean {
+    return this.#unread.isBehind(lanes) && this.#mayPause && this.isOpen
+  }
+
+  get hasLanes(): boolean {
+    return this.scope.demand.lanes !== undefined
+  }
+
+  watch(onChange: () => void): () => void {
+    this.#watchers.add(onChange)
+    return () => this.#watchers.delete(onChange)
+  }
+
+  next(): Promise<Result<T>> {
+    const hadValues = this.#values.hasValues
+    const result = this.#values.next()
+    if (hadValues) void result.then(({ value }) => this.#onRead(value))
+    this.subscribeNow()
+    this.#notify()
+    return result
+  }
+
+  subscribeNow(): void {
+    if (!this.#box) this.#subscribe(this, (value) => this.#buffer(value))
+  }
+
+  /** Passes each value straight on. This reader is then no outlet, so the sources see the demand of the next one. */
+  async each(observer: (value: T) => void): Promise<void> {
+    const end = this.#values.next()
+    this.#subscribe(this.scope.border.outlet, observer)
+    await end
+  }
+
+  async return(): Promise<void> {
+    this.#reading.unsubscribe()
+    unsubscribeIn(this.scope, () => this.#box?.output.unsubscribe(), this.scope.wasStopped)
+    // No reader will take these deliveries, so the stop need not wait for them.
+    releaseNewestFirst(this.#values.values.flatMap(deliveriesOf).map(({ held }) => held))
+    this.#values.end()
+    this.#notify()
+  }
+
+  #buffer(value: T): void {
+    const isRequested = this.#values.demand > 0
+    const isResult = this.hasLanes || this.#box?.section.passing?.isResult
+    this.#unread.add(deliveriesOf(value).length > 0 ? 'delivery' : isResult ? 'result' : 'other')
+    this.#values.push(value)
+    if (isRequested) this.#onRead(value)
+    // The loop's body may wait for the end of an earlier group or window, which needs further results.
+    else if (isObservable(value)) this.#mayPause = false
+  }
+
+  #onRead(value: unknown): void {
+    const deliveries = deliveriesOf(value)
+    this.#unread.onRead()
+    if (deliveries.length === 0 && this.hasLanes) this.#box?.acked?.takeOne()
+    beginOffers(value, deliveries)
+    this.#notify()
+  }
+
+  #notify(): void {
+    for (const onChange of this.#watchers) onChange()
+  }
+
+  #subscribe(outlet: Outlet | undefined, next: (value: T) => void): void {
+    if (!this.isOpen) return
+    const { scope } = this
+    const exit: Subscriber<T> = new Subscriber<T>({
+      next: (value: T) => {
+        const deliveries = deliveriesOf(value)
+        // A source cannot refuse a stage that begins later, as in a group.
+        const error = refuseOtherCopy(value) ?? scope.refuseAutoAck(deliveries[0]?.held.options)
+        if (error) return exit.error(error)
+        if (deliveries.length === 0 && this.#box?.section.passing?.isResult) scope.expectSettlement()
+        warnIfTooLate(deliveries)
+        for (const { held } of deliveries) held.onPassedBack(this.#reading)
+        next(value)
+      },
+      error: (error: unknown) => this.#values.end({ error }),
+      complete: () => this.#values.end(),
+    })
+    const buffersForLanes = outlet === this && this.hasLanes
+    this.#box = openSection(scope, exit, { outlet, reading: this.#reading, buffersForLanes })
+    this.subscribe(exit)
+  }
+}

@@ -1,0 +1,36 @@
+/**
+ * Ends a flow whose RxJS operator waits for more messages than it will get, as `bufferCount` and `toArray` do. Decision 0056 says why
+ * the source does not send more.
+ */
+import type { Timer } from '../../../contract/clock.js'
+import { PipelineError } from '../../../contract/errors.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+
+const STARVED =
+  'an RxJS operator such as bufferCount or toArray holds deliveries, and waits for more than its source will send. ' +
+  'Use batch({ size, withinMs }) of millrace instead. If your code acks in the background, give the source a credit'
+
+/** An unsubscribe, a stop or a `takeUntil` that is due anyway comes first. */
+const PATIENCE_MS = 1_000
+
+export function starvedError(): PipelineError {
+  return new PipelineError(STARVED)
+}
+
+export class StarvedBuffer {
+  #timer: Timer | undefined
+
+  /** `findStarved` returns a message of the operator, for as long as nothing can move. */
+  constructor(
+    readonly findStarved: () => HeldClaim | undefined,
+    readonly refuse: (error: PipelineError) => void,
+  ) {}
+
+  /** Call it after each change. */
+  update(): void {
+    this.#timer?.stop()
+    this.#timer = this.findStarved()?.queue.clock.after(PATIENCE_MS, () => {
+      if (this.findStarved()) this.refuse(starvedError())
+    })
+  }
+}

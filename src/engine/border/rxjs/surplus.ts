@@ -1,0 +1,65 @@
+/**
+ * The messages that a source has claimed for the width of an RxJS operator, and has not offered yet. They go back to the queue
+ * if the operator turns out to be full.
+ *
+ * A request cannot be taken back, so this is also the throttle that keeps the source from claiming them again.
+ */
+import { Fifo } from '../../async/fifo.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { Context } from '../../claim/store-claim.js'
+import { releaseNewestFirst } from '../../source/inbox.js'
+import { addThrottle, BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+
+export class Surplus<T> implements ClaimThrottle {
+  readonly values = new Fifo<T>()
+  readonly #blocked = new BlockedClaimants()
+  /** No claim goes out before these releases are confirmed, or later messages would overtake theirs. */
+  #releases = 0
+  /** The same holds for the messages of a claim that was already on its way. */
+  #isClaimOutdated = false
+
+  /** `room` returns how many messages the operator may get now. */
+  constructor(
+    readonly workload: Context['workload'],
+    readonly room: () => number,
+  ) {
+    addThrottle(workload, this)
+  }
+
+  admit(claimant: Claimant, wanted: number): number {
+    return this.#blocked.admit(claimant, wanted, this.#room)
+  }
+
+  onClaim(): void {
+    this.#isClaimOutdated = false
+  }
+
+  onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
+    if (this.#isClaimOutdated) this.#release(granted)
+  }
+
+  /** Resumes the claim loop if it has room now. */
+  update(): void {
+    if (!this.#blocked.isEmpty && this.#room > 0) this.#blocked.resume()
+  }
+
+  /** Releases all messages that were not offered, also those that are still being decoded. */
+  giveBack(): void {
+    while (this.values.size > 0) this.values.shift()
+    this.#isClaimOutdated = true
+    this.#release(this.workload.claims.filter(({ isHeld, offer }) => isHeld && !offer))
+  }
+
+  get #room(): number {
+    return this.#releases > 0 ? 0 : this.room()
+  }
+
+  #release(claims: readonly HeldClaim[]): void {
+    this.#releases += 1
+    releaseNewestFirst(claims)
+    void Promise.all(claims.map((held) => held.whenOver())).then(() => {
+      this.#releases -= 1
+      this.update()
+    })
+  }
+}

@@ -1,0 +1,233 @@
+/**
+ * Tells a flow why the readers of its Node stream have left.
+ *
+ * When a loop or a helper such as `forEach` fails, Node destroys the stream with an `AbortError`, as it does at a shutdown. No attempt
+ * would count, so a poison message would never end. And the stream that `map` returns notices its own end only at the next message.
+ */
+import { Readable } from 'node:stream'
+import { isAbortError } from 'abort-controller-x'
+import { waitAtMost } from '../../contract/clock.js'
+import { UnsettledError } from '../../contract/errors.js'
+import { cancelled, onAbort } from '../async/signals.js'
+import { type AnyDelivery, type Deliveries, deliveriesOf } from '../claim/delivery.js'
+import { hasReturnedOften } from '../claim/repeats.js'
+
+/** Names the deliveries at which a reader has failed. */
+type Blame = (deliveries: Deliveries, error: unknown) => void
+type HelperOptions = { readonly signal?: AbortSignal; readonly concurrency?: number } | undefined
+type Helper = (typeof HELPERS)[number]
+type AnyFunction = (...args: unknown[]) => unknown
+
+const HELPERS = [
+  'map',
+  'filter',
+  'flatMap',
+  'take',
+  'drop',
+  'compose',
+  'forEach',
+  'some',
+  'every',
+  'find',
+  'reduce',
+] as const
+
+/** Watches the stream of a flow, which is the *root*, and all streams that helpers derive from the root. */
+export class StreamReaders {
+  /** The deliveries from which a callback has made an object, such as `{ delivery, row }`. */
+  readonly #origins = new WeakMap<object, Deliveries>()
+  /** The deliveries that callbacks have received. */
+  readonly #received = new Set<AnyDelivery>()
+  #inFlight = 0
+  /** `'left'`: a reader has left without an error, as with `find` or a `break`. */
+  #state: 'reading' | 'left' | 'ending' = 'reading'
+  #aborted: AbortSignal | undefined
+
+  constructor(
+    readonly root: Readable,
+    readonly blame: Blame,
+    readonly blamesLoops: boolean,
+    readonly request: (count: number) => void,
+  ) {}
+
+  watch(stream: Readable = this.root): Readable {
+    for (const name of HELPERS) if (name in stream) this.#watchHelper(stream, name)
+    this.#watchLoops(stream)
+    return stream
+  }
+
+  #watchHelper(stream: Readable, name: Helper): void {
+    const helper = stream[name] as AnyFunction
+    // `reduce` puts its accumulator before the value, and its initial value before the options.
+    const shift = name === 'reduce' ? 1 : 0
+    Reflect.set(stream, name, (first: unknown, ...rest: HelperOptions[]) => {
+      // The function of `compose` gets the whole stream.
+      const isCallback = typeof first === 'function' && name !== 'compose'
+      const lanes = (stream === this.root && name !== 'reduce' && rest[0]?.concurrency) || 1
+      const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift, lanes) : first
+      const result = helper.call(stream, callback, ...rest)
+      // The result of the helper reports the error.
+      stream.on('error', () => {})
+      const signal = rest[shift]?.signal
+      const forgetSignal = onAbort(signal, () => this.#end(signal))
+      stream.once('close', forgetSignal)
+      return result instanceof Readable ? this.#watchDerived(result, name) : this.#endAfter(result as Promise<unknown>)
+    })
+  }
+
+  #watchCallback(callback: AnyFunction, name: Helper, valueIndex: number, lanes: number): AnyFunction {
+    return async (...args) => {
+      const deliveries = this.#trace(args[valueIndex])
+      addUntilOver(this.#received, deliveries)
+      this.#inFlight += 1
+      // An abort would lose the values that are acked already.
+      const moreLanes = deliveries[0]?.held.isHeld ? lanes - 1 : 0
+      try {
+        this.request(moreLanes - this.#inFlight)
+        const result = await callback(...args)
+        this.request(moreLanes - this.#inFlight + 1)
+        if (name === 'flatMap') return this.#watchItems(result as AsyncIterable<unknown>, deliveries)
+        this.#setOrigin(result, deliveries)
+        return result
+      } catch (error) {
+        this.#onThrown(deliveries, error)
+        throw error
+      } finally {
+        this.#inFlight -= 1
+        if (this.#state === 'ending') this.#end()
+      }
+    }
+  }
+
+  /** The generator that a callback of `flatMap` returns does its work after that callback. */
+  #watchItems(items: AsyncIterable<unknown>, deliveries: Deliveries): AsyncGenerator<unknown> {
+    const iterator = passOn(items)
+    const { next } = iterator
+    iterator.next = async () => {
+      try {
+        const result = await next.call(iterator)
+        this.#setOrigin(result.value, deliveries)
+        return result
+      } catch (error) {
+        this.#onThrown(deliveries, error)
+        throw error
+      }
+    }
+    return iterator
+  }
+
+  /** A writer that fails destroys this stream. It has worked on the oldest unsettled delivery that the stream has emitted. */
+  #watchDerived(stream: Readable, name: Helper): Readable {
+    const emitted = new Set<AnyDelivery>()
+    const { push, _destroy: destroy } = stream
+    stream.push = (value) => {
+      if (name === 'compose' && this.#trace(value).length === 0) this.#setOrigin(value, deliveriesIn(value))
+      addUntilOver(emitted, this.#trace(value))
+      return push.call(stream, value)
+    }
+    stream._destroy = (error: NodeJS.ErrnoException | null, done) => {
+      if (error && error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
+        // The values of a composed stream may not show their deliveries. Then the oldest one fails, as it does for a Transform.
+        if (name === 'compose' && emitted.size === 0 && !isAbortError(error)) this.root.destroy(error)
+        this.#onError([...emitted], error)
+      }
+      if (this.#state !== 'left' || (error && !isAbortError(error))) this.#end()
+      destroy.call(stream, error, done)
+    }
+    return this.watch(stream)
+  }
+
+  /** A loop cannot tell its iterator whether its body has thrown. So with `blamesLoops`, a `break` fails its unsettled delivery too. */
+  #watchLoops(stream: Readable): void {
+    const iterate = stream[Symbol.asyncIterator]
+    stream[Symbol.asyncIterator] = () => {
+      const iterator = iterate.call(stream)
+      const { next, return: leave } = iterator
+      let latest: unknown
+      if (this.blamesLoops)
+        iterator.next = async () => {
+          latest = undefined
+          const result = await next.call(iterator)
+          latest = result.value
+          return result
+        }
+      iterator.return = async (value) => {
+        const left = this.#trace(latest).find(({ settled }) => !settled)
+        if (left && !stream.destroyed) this.#onError([left], new UnsettledError(left.id))
+        if (stream !== this.root) void this.#onLeft()
+        return leave?.call(iterator, value) ?? { done: true, value: undefined }
+      }
+      return iterator
+    }
+  }
+
+  #setOrigin(value: unknown, deliveries: Deliveries): void {
+    if (typeof value === 'object' && value !== null) this.#origins.set(value, deliveries)
+  }
+
+  #trace(value: unknown): Deliveries {
+    const deliveries = deliveriesOf(value)
+    return deliveries.length > 0 ? deliveries : (this.#origins.get(value as object) ?? [])
+  }
+
+  /** After an abort, the error may be the reason of the signal, which can be any value. */
+  #onError(deliveries: Deliveries, error: unknown): void {
+    if (this.#state !== 'ending' && !isAbortError(error)) this.blame(deliveries, error)
+  }
+
+  /**
+   * A callback may obey a shutdown signal that the stream has not got. That signal may be a deadline. So an `AbortError` is a failure only
+   * if a message keeps coming back and times out, or with `blamesLoops`, where a program must give its signal to the stream.
+   */
+  #onThrown(deliveries: Deliveries, error: unknown): void {
+    if (!isAbortError(error)) return this.#onError(deliveries, error)
+    const isShutdown = this.#state === 'ending' || deliveries.some(({ held }) => held.abortReason)
+    const isTimeout = (error.cause as Error | undefined)?.name === 'TimeoutError'
+    const isPoison = isTimeout && deliveries.some(({ held }) => hasReturnedOften(held))
+    if (!isShutdown && (isPoison || this.blamesLoops)) this.blame(deliveries, error)
+  }
+
+  async #endAfter(reading: Promise<unknown>): Promise<unknown> {
+    try {
+      const result = await reading
+      void this.#onLeft()
+      return result
+    } catch (error) {
+      this.#end()
+      throw error
+    }
+  }
+
+  /** The reader may have taken deliveries along, such as the result of `find`. It has the grace to settle them. */
+  async #onLeft(): Promise<void> {
+    if (this.#state !== 'reading') return
+    this.#state = 'left'
+    const claims = this.blamesLoops ? [] : [...this.#received].map(({ held }) => held)
+    await Promise.all(claims.map((held) => waitAtMost(held.queue.clock, held.options.graceMs, held.whenOver())))
+    this.#end()
+  }
+
+  /** Waits for the callbacks in flight, so that they can still ack. Node itself may destroy the root sooner, if another message comes. */
+  #end(signal?: AbortSignal): void {
+    this.#state = 'ending'
+    this.#aborted ??= signal
+    if (this.#inFlight === 0) this.root.destroy(cancelled(this.#aborted))
+  }
+}
+
+async function* passOn(items: AsyncIterable<unknown>): AsyncGenerator<unknown> {
+  yield* items
+}
+
+/** The deliveries among the fields of a plain object, such as `{ delivery, row }`. Calls no getter. */
+function deliveriesIn(value: unknown): Deliveries {
+  if (value?.constructor !== Object) return []
+  return Object.values(Object.getOwnPropertyDescriptors(value)).flatMap((field) => deliveriesOf(field.value))
+}
+
+function addUntilOver(set: Set<AnyDelivery>, deliveries: Deliveries): void {
+  for (const delivery of deliveries) {
+    set.add(delivery)
+    void delivery.held.whenOver().then(() => set.delete(delivery))
+  }
+}

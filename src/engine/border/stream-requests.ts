@@ -1,0 +1,39 @@
+/**
+ * Node reads a stream one value at a time, so each message would take a round trip of its own. This reader requests values for
+ * the free lanes of a helper such as `forEach` at once, and hands them to Node one by one.
+ */
+import { type Reader, type Result, stopAndRelease } from '../async/reader.js'
+import { deliveriesOf } from '../claim/delivery.js'
+import { MAX_UNSETTLED } from '../source/loop-credit.js'
+
+export class StreamRequests<T> implements Reader<T> {
+  readonly #requests: Promise<Result<T>>[] = []
+  #isLeft = false
+
+  constructor(readonly source: Reader<T>) {}
+
+  /** Makes sure that so many values are requested, beside the one that Node reads. */
+  request(count: number): void {
+    while (!this.#isLeft && this.#requests.length < Math.min(count, MAX_UNSETTLED)) {
+      const request = this.source.next()
+      // Node gets the error when it reads that far.
+      request.catch(() => {})
+      this.#requests.push(request)
+    }
+  }
+
+  next(): Promise<Result<T>> {
+    return this.#requests.shift() ?? this.source.next()
+  }
+
+  return(): Promise<unknown> {
+    this.#isLeft = true
+    return stopAndRelease(this.source, () => {
+      for (const request of this.#requests.splice(0).reverse()) request.then(release, () => {})
+    })
+  }
+}
+
+function release({ value }: Result<unknown>): void {
+  for (const { held } of deliveriesOf(value)) held.release()
+}

@@ -1,0 +1,112 @@
+/**
+ * Enqueues and acks inside the caller's own transaction.
+ */
+
+import type { Settlement } from '../../contract/delivery.js'
+import type {
+  AsyncTransactions,
+  NewMessage,
+  OwnTransaction,
+  PendingAck,
+  QueueDriver,
+  SettleCommand,
+  SqlTransaction,
+} from '../../contract/driver.js'
+import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors.js'
+import type { Enqueued, Entry } from '../../contract/queue.js'
+import { fail } from '../failure/decide.js'
+import type { FailedDelivery } from '../failure/policies.js'
+import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
+import { prepare } from '../store/messages.js'
+import type { OpenQueue } from '../store/open-queue.js'
+import { encodeResultBy } from '../store/stored-result.js'
+import { AckWatch } from './ack-watch.js'
+import { ackCommand } from './ack-with.js'
+import { ACK, forClaim, withNotes } from './commands.js'
+import type { AnyQueue } from './context.js'
+import type { StoreClaim } from './store-claim.js'
+
+export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  if (!queue.isReady) queue.adoptSettings(verbs.settings(connection, queue.proposedSettings))
+  const message = prepare(queue, entry)
+  if (message instanceof Promise) {
+    message.catch(() => {})
+    throw notAtOnce(queue.options)
+  }
+  const store = (messages: NewMessage[]): Enqueued => {
+    const [status = 'enqueued'] = verbs.enqueue(connection, messages)
+    return { id: message.id, status }
+  }
+  if (!queue.hooks.enqueue) return store([message])
+  return passAtOnce(queue, entry, (passed) => store(withHeaders([message], passed)))
+}
+
+export function ackIn(held: StoreClaim, connection: object, value: unknown): Settlement {
+  const { claim, queue } = held
+  const result = value === undefined ? undefined : encodeResultBy(queue, value)
+  if (result instanceof Promise) {
+    result.catch(() => {})
+    throw new InvalidOptionError('QueueOptions.resultCodec', queue.codecOfResults, 'a codec that encodes at once')
+  }
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim)
+  return held.settleInTransaction(() => verbs.settle(connection, withNotes(command, held.lease)))
+}
+
+export async function ackWithin(
+  held: StoreClaim,
+  delivery: FailedDelivery,
+  transaction: SqlTransaction,
+  result: unknown,
+): Promise<Settlement> {
+  const verbs = asyncVerbsOf(held.queue, transaction)
+  const ack = result === undefined ? ACK : ackCommand(held, result)
+  const send = async (): Promise<PendingAck | undefined> => {
+    const command = forClaim(typeof ack === 'function' ? await ack() : ack, held.claim)
+    return verbs.ack(transaction, withNotes(command, held.lease) as SettleCommand & { kind: 'ack' })
+  }
+  const failAttempt = (): Promise<Settlement> =>
+    fail(delivery, new UnsettledError(delivery.id, 'the transaction of its ackWithin() was rolled back'))
+  if (held.ackWatch?.isOpen) await held.ackWatch.checkVia(transaction)
+  return held.settleWithin(() => new AckWatch(held, send(), failAttempt))
+}
+
+export function asyncVerbsOf(
+  { driver, backend }: Pick<AnyQueue, 'driver' | 'backend'>,
+  transaction: SqlTransaction,
+): AsyncTransactions {
+  if (!driver.asyncTransactions) throw unsupported(driver, backend.name, 'asyncTransactions')
+  if (typeof transaction?.query === 'function') return driver.asyncTransactions
+  const expected =
+    'a client of pg, or the result of fromDrizzle, fromKnex, fromKysely or fromPrisma of millrace/postgres'
+  throw new InvalidOptionError('transaction', transaction, expected)
+}
+
+/** Names the methods of the other kind of transaction, if the backend has that kind. */
+function unsupported(driver: QueueDriver, backend: string, feature: string): UnsupportedError {
+  const others = driver.ownTransaction
+    ? 'enqueueIn() and ackIn()'
+    : driver.asyncTransactions && 'enqueueWithin() and ackWithin()'
+  return new UnsupportedError(
+    backend,
+    feature,
+    others && `the ${backend} backend does not support ${feature}: it has ${others}`,
+  )
+}
+
+function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly codec?: unknown }): InvalidOptionError {
+  if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
+  return new InvalidOptionError(
+    'QueueOptions.schema',
+    schema,
+    `a schema that validates at once${codec ? ', as must the codec' : ''}`,
+  )
+}
+
+function verbsOf(driver: QueueDriver, backend: string, connection: object): OwnTransaction {
+  if (driver.ownTransaction === undefined) throw unsupported(driver, backend, 'ownTransactions')
+  if (typeof connection !== 'object' || connection === null)
+    throw new InvalidOptionError('connection', connection, 'a connection of the backend')
+  return driver.ownTransaction
+}

@@ -1,0 +1,36 @@
+/**
+ * Refuses a flow in which two handlers work on one message. The first would ack, and a failure of the second would then lose the message.
+ *
+ * A refusal ends the flow at the next call of any of its handlers, and releases the messages of that call.
+ */
+import { PipelineError } from '../../contract/errors.js'
+import type { Reporter } from '../observe/reporter.js'
+import type { HeldClaim } from './held-claim.js'
+
+const REASONS = {
+  'in-a-row':
+    'a handler follows a handler, so a failure of the second would lose the message. Make the first a stage: ' +
+    'mapPayload(work, { concurrency }). If the early ack is intended, make it mergeMapSettled',
+  shared:
+    'two handlers get the same delivery, and the first to end would ack it for both. Use broadcast instead of share',
+}
+
+/** Each consumer has its own reporter. */
+const refusals = new WeakMap<Reporter, PipelineError>()
+
+export function refuseHandlers({ reporter }: Pick<HeldClaim, 'reporter'>, why: keyof typeof REASONS): void {
+  refusals.set(reporter, new PipelineError(REASONS[why]))
+}
+
+export function refusalOf({ reporter }: HeldClaim): PipelineError | undefined {
+  return refusals.get(reporter)
+}
+
+/** Call this before a handler or a stage begins. If the message is acked by now, a refusal would lose its remaining work. */
+export function checkNotTaken(held: HeldClaim): void {
+  if (!held.handlers.isTaken || held.abortReason || held.options.autoAck) return
+  if (!held.isHeld) return held.reporter.emit({ type: 'acks-early', why: 'second-handler' })
+  refuseHandlers(held, 'shared')
+  // The parts of a split must still reach their handler, which reports the refusal.
+  if (!held.isSplit) held.release()
+}

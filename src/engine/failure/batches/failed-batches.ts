@@ -1,0 +1,76 @@
+/**
+ * What one step remembers of its failed batches, so that a member that comes back does not start its search over.
+ *
+ * - Once a member has failed alone, retries get calls apart from new members. Otherwise a bad member would spoil a new batch at each
+ *   of its attempts.
+ * - Members that went back in the middle of a search, as after a `RetryAfter`, run in groups of half the size. Otherwise a search under
+ *   a tight quota would never end.
+ */
+import { RecentMap } from '../../async/recent-map.js'
+import { type DeliveryHandle, without } from '../../claim/delivery.js'
+import { indexesOf } from '../../claim/place.js'
+
+type Member = DeliveryHandle<unknown>
+
+export class FailedBatches {
+  /** The size of the largest group in which each member may run. */
+  readonly #sizes = new RecentMap<string, number>()
+  #keepsRetriesApart = false
+
+  onFailedAlone(): void {
+    this.#keepsRetriesApart = true
+  }
+
+  /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
+  add(members: readonly Member[]): void {
+    const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
+    const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
+    for (const member of members) this.#sizes.set(nameOf(member), maxSize)
+  }
+
+  forget(members: readonly Member[]): void {
+    if (this.#sizes.size > 0) for (const member of members) this.#sizes.delete(nameOf(member))
+  }
+
+  forgetFinished(members: readonly Member[]): void {
+    this.forget(members.filter(({ held }) => held.endedAs !== 'released' && held.endedAs !== 'requeued'))
+  }
+
+  hasAny(members: readonly Member[]): boolean {
+    return this.#sizes.size > 0 && members.some((member) => this.#sizes.has(nameOf(member)))
+  }
+
+  /** Returns the groups in which a batch must run, or `undefined` if it runs whole. */
+  divide(members: readonly Member[]): Member[][] | undefined {
+    const retries = this.#keepsRetriesApart ? members.filter(({ held }) => held.claim.attempt > 1) : []
+    // A stop lets only one call begin.
+    const isMixed = retries.length > 0 && retries.length < members.length && !members.some(isStopping)
+    if (isMixed) return [retries, without(members, retries)].flatMap((each) => this.groupsOf(each))
+    return this.hasAny(members) ? this.groupsOf(members) : undefined
+  }
+
+  /** Cuts a batch into groups, and keeps its order. */
+  groupsOf(members: readonly Member[]): Member[][] {
+    const groups: Member[][] = []
+    let maxSize = 0
+    for (const member of members) {
+      const own = this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY
+      const group = groups.at(-1)
+      maxSize = Math.min(maxSize, own)
+      if (group && group.length < maxSize) group.push(member)
+      else {
+        groups.push([member])
+        maxSize = own
+      }
+    }
+    return groups
+  }
+}
+
+function isStopping({ held }: Member): boolean {
+  return held.isStopping
+}
+
+function nameOf({ queue, id, held }: Member): string {
+  return JSON.stringify([queue, id, indexesOf(held)])
+}

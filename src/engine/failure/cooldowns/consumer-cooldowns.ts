@@ -1,0 +1,83 @@
+/**
+ * All that one consumer does about `RetryAfter`. Its claims report here, and know none of the rules.
+ *
+ *   claim-groups.ts   blocks the messages that were claimed before the store knew of the cooldown
+ *   followers.ts      releases later messages too, where the pipeline keeps order
+ *   lane-waits.ts     lets a stop end the waits that would outlast its drain
+ *   resumes.ts        ends the cooldown of a `rateLimit` together with that of the queue
+ */
+import type { Clock } from '../../../contract/clock.js'
+import { type Deferred, deferred } from '../../async/deferred.js'
+import type { Command } from '../../claim/commands.js'
+import { wouldRepeatParts } from '../../claim/lost-work.js'
+import type { Context, StoreClaim } from '../../claim/store-claim.js'
+import type { ClaimHooks } from '../../source/workload.js'
+import { ClaimGroups } from './claim-groups.js'
+import { Followers } from './followers.js'
+import { LaneWaits } from './lane-waits.js'
+import { Resumes } from './resumes.js'
+
+export class ConsumerCooldowns implements ClaimHooks<StoreClaim> {
+  readonly groups: ClaimGroups
+  readonly followers = new Followers()
+  readonly laneWaits = new LaneWaits()
+  readonly resumes = new Resumes()
+  #nextArrival: Deferred<void> | undefined
+
+  constructor(claims: Iterable<StoreClaim>) {
+    this.groups = new ClaimGroups(claims)
+  }
+
+  whenOneArrives(): Promise<void> {
+    this.#nextArrival ??= deferred()
+    return this.#nextArrival.promise
+  }
+
+  beforeClaim(): Promise<void> | undefined {
+    return this.followers.beforeClaim()
+  }
+
+  onStop(): void {
+    this.resumes.stop()
+  }
+
+  onDrain(endsAt: number, clock: Clock): void {
+    this.laneWaits.onDrain(endsAt, clock)
+  }
+
+  onGranted(held: StoreClaim): void {
+    this.groups.onArrived(held)
+  }
+
+  onDecoded(held: StoreClaim): void {
+    this.groups.onArrived(held)
+    this.followers.onArrived(held, this.groups)
+    this.#nextArrival?.resolve()
+    this.#nextArrival = undefined
+  }
+
+  onReturning(held: StoreClaim, command: Command): void {
+    if (command.kind === 'requeue' && command.isWait) this.groups.onDelayed(held, command.delayMs)
+    if (command.kind !== 'release' || command.restMs === undefined) return
+    this.followers.follow(held, this.groups.begin(held, command.restMs), command.restMs)
+    this.resumes.onCooling(held, command.restMs)
+  }
+
+  onEnded(held: StoreClaim): void {
+    this.followers.onClaimEnded(held)
+    this.groups.onClaimEnded(held)
+  }
+
+  holdsBack(held: StoreClaim): boolean {
+    return (this.groups.holdBack(held) && !wouldRepeatParts(held)) || this.mustFollow(held)
+  }
+
+  mustFollow(held: StoreClaim): boolean {
+    return this.followers.has(held)
+  }
+}
+
+/** `Consumer` gives each workload these hooks. The workload cannot name their class, because `../../claim` must not import this folder. */
+export function cooldownsOf({ workload }: Pick<Context, 'workload'>): ConsumerCooldowns {
+  return workload.hooks as ConsumerCooldowns
+}

@@ -1,0 +1,95 @@
+/**
+ * The facts of a failed call, and the steps that the recovery of one message and the search of a batch share.
+ */
+import { abortable } from 'abort-controller-x'
+import { isBatchError } from '../../contract/batch-error.js'
+import { deferred } from '../async/deferred.js'
+import { type AnyDelivery, type Deliveries, without } from '../claim/delivery.js'
+import { wouldRepeatParts } from '../claim/lost-work.js'
+import { noteRetry } from '../claim/repeats.js'
+import { release, type Settle } from '../step/endings.js'
+import type { Repeat } from '../step/payloads/inputs.js'
+import type { Step } from '../step/step.js'
+import { meetRefusal, releaseOf } from './cooldowns/refusal.js'
+import type { RefusedCall } from './cooldowns/rules.js'
+import { fail } from './decide.js'
+import type { Decision } from './policies.js'
+
+/** The `Work` of `work.ts`. `callNumber` counts the calls under one claim for `retryInPlace`, from 1. */
+export interface Caller {
+  readonly step: Step
+  readonly deliveries: Deliveries
+  attempt(members: Deliveries, callNumber: number, repeat?: Repeat): unknown
+  recover(members: Deliveries, thrown: unknown, callNumber: number): Promise<void>
+  tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined
+  settle(members: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
+  fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined
+}
+
+export class FailedCall {
+  /** What the function has thrown, or the cause of its `BatchError`. */
+  readonly error: unknown
+  /** Set if the error is a `RetryAfter`. */
+  readonly refusal: RefusedCall | undefined
+  readonly unsettled: Deliveries
+  /** The members that are settled or aborted. */
+  readonly others: Deliveries
+
+  constructor(
+    readonly caller: Caller,
+    readonly members: Deliveries,
+    readonly thrown: unknown,
+    readonly number: number,
+  ) {
+    this.error = isBatchError(thrown) ? thrown.cause : thrown
+    this.refusal = meetRefusal(members, this.error, { isFromLane: true })
+    this.unsettled = members.filter(({ held }) => held.isHeld && !held.abortReason)
+    this.others = without(members, this.unsettled)
+  }
+
+  /** Ends a member that does not run again. After a `RetryAfter`, that costs no attempt. */
+  readonly end: Settle = (member) => fail(member, this.error, this.refusal && releaseOf(member, this.refusal))
+
+  /** Repeats the call after its `RetryAfter`, or sends the members back to their queue. `onGoBack` runs before they leave. */
+  async waitOut(refusal: RefusedCall, onGoBack?: () => void): Promise<unknown> {
+    const { caller, unsettled, number } = this
+    if (unsettled.length === 0) return undefined
+    if (refusal.inPlace === undefined) caller.step.interruptedRetries.onRefused(unsettled, number, refusal.queueMs)
+    const repeat = caller.tryStay(unsettled, refusal, number > 1 || refusal.inPlace)
+    if (repeat) return caller.attempt(unsettled, number, repeat)
+    onGoBack?.()
+    return caller.settle(unsettled, this.end, this.error)
+  }
+}
+
+/** Runs the function again. Releases a message instead whose work was stopped or held back meanwhile. */
+export async function runAgain(
+  caller: Caller,
+  members: Deliveries,
+  callNumber: number,
+  repeat?: Repeat,
+): Promise<void> {
+  const wanted = members.filter(isWanted)
+  const unwanted = without(members, wanted)
+  caller.step.interruptedRetries.keep(unwanted, callNumber)
+  await Promise.all([
+    unwanted.length > 0 && caller.settle(unwanted, release),
+    wanted.length > 0 && caller.attempt(wanted, callNumber, repeat),
+  ])
+}
+
+/** During `drainMs` a part still runs, because its release would repeat other work on its message. */
+function isWanted({ held, isHeldBack }: AnyDelivery): boolean {
+  return (!held.isStopping || wouldRepeatParts(held)) && !held.abortReason && !isHeldBack
+}
+
+/** Waits for the delay of `retryInPlace`. A cancel ends the wait. */
+export async function waitForRetry(caller: Caller, members: Deliveries, delayMs: number): Promise<void> {
+  for (const { held } of members) noteRetry(held)
+  for (const { root } of caller.deliveries) root.lease.allowUntil(root.queue.clock.now() + delayMs)
+  if (delayMs <= 0 || members.some(({ isHeldBack }) => isHeldBack)) return
+  const { held } = members[0] as AnyDelivery
+  const due = deferred()
+  const timer = held.queue.clock.after(delayMs, due.resolve)
+  await abortable(held.signal, due.promise).catch(() => timer.stop())
+}

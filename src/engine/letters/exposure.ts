@@ -1,0 +1,31 @@
+/**
+ * Keeps a payload from leaving its codec by accident. The codec may encrypt, and a new queue without one stores readable JSON.
+ */
+import { ownCodec } from '../../contract/codec.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors.js'
+import type { AnyQueue } from '../claim/context.js'
+import type { Policies } from '../failure/policies.js'
+import { openQueueOf } from '../store/open-queue.js'
+
+type Home = Pick<AnyQueue, 'name' | 'options'>
+
+/** The error for a queue `to` that names no codec, although `home` has one of its own. */
+export function exposureOf(home: Home, to: object | undefined, field: string): Error | undefined {
+  const [own, target] = [ownCodec(home.options.codec), to && openQueueOf(to)]
+  if (!own || !target || target.options.codec) return undefined
+  const message =
+    `${field} names no codec, but queue ${describeValue(home.name)} has the codec ${describeValue(own.name)}. ` +
+    `Give queue ${describeValue(target.name)} that codec too, or codec: json() to store its messages readable. ` +
+    'A queue keeps its first codec, so if that one exists already as JSON, only a queue with a new name can encrypt'
+  return new InvalidOptionError(field, target.name, 'a queue with a codec', message)
+}
+
+/** Throws at the start of a consumer, for each queue that its pipeline is known to move messages to. */
+export function refuseExposure(home: Home, policies: Policies, asideTo: readonly object[]): void {
+  const { exhaustedTo, allTo, deadLetters = [] } = policies
+  const [exposure] = [
+    ...[exhaustedTo, allTo, ...deadLetters.map(({ to }) => to)].map((to) => exposureOf(home, to, 'deadLetter.to')),
+    ...asideTo.map((to) => exposureOf(home, to, 'setAside.to')),
+  ].filter(Boolean)
+  if (exposure) throw exposure
+}

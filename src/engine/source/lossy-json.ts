@@ -1,0 +1,15 @@
+/**
+ * Warns when a handler gets another payload than its producer has stored. A refusal would make dead letters for a field that the
+ * handler may never read.
+ */
+import { JSON_CODEC, LOOSE_JSON_CODEC } from '../../contract/codec.js'
+import { changeIn } from '../../contract/json-changes.js'
+import type { HeldClaim } from '../claim/held-claim.js'
+
+export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): void {
+  const { codec } = queue
+  // A client of the HTTP server gets the stored bytes.
+  if ((codec !== JSON_CODEC && codec !== LOOSE_JSON_CODEC) || options.leavesProcess) return
+  const change = changeIn(claim.bytes)
+  if (change) reporter.warn('long-number', { id: claim.id, field: change.name })
+}

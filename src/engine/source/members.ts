@@ -1,0 +1,64 @@
+/**
+ * The consumers of one scope. `repeat` and `switchMap` start one in each round, so a closed consumer leaves only its counts behind.
+ */
+import type { Summary } from '../../contract/events.js'
+import { addUp, NOTHING_DONE } from '../observe/reporter.js'
+import { WeakList } from '../store/weak-list.js'
+import type { Consumer } from './consumer.js'
+
+type Member = Pick<
+  Consumer<never>,
+  'stop' | 'closed' | 'summary' | 'context' | 'stalls' | 'isStopping' | 'wasStopped' | 'graceEndsAt' | 'graceEndOf'
+>
+
+export class Members {
+  readonly #open = new Set<Member>()
+  /** An operator may still hold one of their acked messages, and a cancel must reach the work on that message. */
+  readonly #closed = new WeakList<Member>()
+  #ofClosed = { summary: NOTHING_DONE, graceEndsAt: 0, wasStopped: false, hasSettled: false }
+
+  get open(): Member[] {
+    return [...this.#open]
+  }
+
+  /** Also the closed consumers that something still refers to. */
+  get all(): Member[] {
+    return [...this.#closed, ...this.#open]
+  }
+
+  get summary(): Summary {
+    return addUp(
+      this.#ofClosed.summary,
+      this.open.map(({ summary }) => summary),
+    )
+  }
+
+  get wasStopped(): boolean {
+    return this.#ofClosed.wasStopped || this.open.some(({ wasStopped }) => wasStopped)
+  }
+
+  get hasSettled(): boolean {
+    return this.#ofClosed.hasSettled || this.open.some(({ context }) => context.reporter.hasSettled)
+  }
+
+  get graceEndsAt(): number {
+    return this.all.reduce((last, { graceEndsAt = 0 }) => Math.max(last, graceEndsAt), this.#ofClosed.graceEndsAt)
+  }
+
+  add(member: Member): void {
+    this.#open.add(member)
+    void member.closed.then(() => this.#onClosed(member))
+  }
+
+  #onClosed(member: Member): void {
+    const before = this.#ofClosed
+    this.#open.delete(member)
+    this.#closed.add(member)
+    this.#ofClosed = {
+      summary: addUp(before.summary, [member.summary]),
+      graceEndsAt: Math.max(before.graceEndsAt, member.graceEndsAt ?? 0),
+      wasStopped: before.wasStopped || member.wasStopped,
+      hasSettled: before.hasSettled || member.context.reporter.hasSettled,
+    }
+  }
+}

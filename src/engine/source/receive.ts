@@ -1,0 +1,124 @@
+/**
+ * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
+ */
+import type { Clock } from '../../contract/clock.js'
+import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors.js'
+import type { SourceEvent } from '../../contract/events.js'
+import type { ReceiveOptions } from '../../contract/queue.js'
+import { deferred } from '../async/deferred.js'
+import { onAbort } from '../async/signals.js'
+import { consumerOptions } from '../claim/context.js'
+import type { DeliveryHandle } from '../claim/delivery.js'
+import { describeReason } from '../observe/causes/describe.js'
+import type { OpenQueue } from '../store/open-queue.js'
+import { Consumer } from './consumer.js'
+
+/** How long `tryReceive()` waits for the backend. */
+const ANSWER_BOUND_MS = 10_000
+/** How much longer than `timeoutMs` a backend has for its first answer. */
+export const FIRST_ANSWER_MS = 1_000
+
+const lastTurns = new WeakMap<AbortSignal, Promise<void>>()
+
+interface Wait extends ReceiveOptions {
+  readonly take: boolean
+  readonly leavesProcess?: boolean
+  /** Ends after one answer of the store, also when that grants nothing. */
+  readonly triesOnce?: boolean
+}
+
+/** Fulfils with a delivery, or with `undefined` when the queue was empty until the time was up. */
+export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<DeliveryHandle<T> | undefined> {
+  const { signal, timeoutMs, take, leavesProcess = false, triesOnce = timeoutMs === 0 } = wait
+  queue.assertUsable()
+  if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
+  let down: unknown
+  let codecOutage: unknown
+  const timeUp = deferred<never>()
+  const events = {
+    isObserved: false,
+    emit: (event: SourceEvent) => {
+      if (event.type === 'reconnecting') down = event.error
+      else if (event.type === 'reconnected') down = undefined
+      else if (event.type === 'codec-unavailable') {
+        codecOutage = event.error
+        if (triesOnce) void consumer.stop({})
+      }
+      // A worker waits out a refusal that may pass, such as a full disk. For a single try it is the answer.
+      const cause = (down as Error | undefined)?.cause
+      if (triesOnce && event.type === 'reconnecting' && cause instanceof BackendError) {
+        timeUp.reject(cause)
+        void consumer.stop({})
+      }
+      // The caller gets these errors, so the process need not warn.
+      return (event.type === 'reconnecting' && timeoutMs !== undefined) || event.type === 'error'
+    },
+  }
+  const options = {
+    ...consumerOptions(queue, { autoAck: take, ...(signal && { signal }) }),
+    leavesProcess,
+    isSingle: true,
+  }
+  const consumer = new Consumer<T>(queue, options, events, { triesOnce })
+  const unreachable = () => {
+    // The consumer has heard nothing of an outage that began before it.
+    const cause = down ?? queue.hints.outage
+    const why = cause === undefined ? 'it has not answered yet' : describeReason(cause)
+    return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause })
+  }
+  const assertNoneMissed = (): void => {
+    if (consumer.summary.abandoned > 0) throw unreachable()
+    if (codecOutage) throw undecoded(codecOutage)
+  }
+  const onTime = () => {
+    // Rejects at once when the backend is down. The consumer still releases what a late answer grants.
+    if (down !== undefined) timeUp.reject(unreachable())
+    void consumer.stop({})
+  }
+  const timer = timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs || ANSWER_BOUND_MS, onTime)
+  const forgetTimer = onAbort(signal, () => timer?.stop())
+  try {
+    const { done, value } = await Promise.race([consumer.next(), timeUp.promise])
+    if (done) {
+      assertNoneMissed()
+      if (consumer.wasAnswered) return undefined
+      if (triesOnce) throw unreachable()
+      // The backend has not answered in time. It may still be connecting, or be busy, which is no outage.
+      return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })
+    }
+    timer?.stop()
+    if (signal && !leavesProcess) await awaitTurn(signal, queue.clock)
+    // The caller gets a message whose cancel has met the claim, with an aborted signal.
+    if (!value.tryReceive()) {
+      if (signal?.aborted) {
+        await consumer.closed
+        throw new CancelledError('claiming', { cause: signal.reason })
+      }
+      // The message was purged, or its lease has ended, before the caller could get it. Waits for the next one.
+      return await receiveOne(queue, wait)
+    }
+    void value.held.whenOver().then(() => consumer.stop({}))
+    return value
+  } finally {
+    timer?.stop()
+    forgetTimer()
+    // An abort from now on must not affect a delivery that the caller has received.
+    consumer.forgetSignal()
+  }
+}
+
+/**
+ * Lets the calls with one signal fulfil one by one, each in a task of its own.
+ *
+ * A race aborts its signal some ticks after the winner has fulfilled, and drops all later results. A call that fulfilled within
+ * those ticks would leave a claim that the caller cannot settle.
+ */
+function awaitTurn(signal: AbortSignal, clock: Clock): Promise<void> {
+  const turn = Promise.resolve(lastTurns.get(signal)).then(() => clock.yieldToEventLoop())
+  lastTurns.set(signal, turn)
+  return turn
+}
+
+function undecoded(cause: unknown): BackendUnavailableError {
+  return new BackendUnavailableError(`the codec or the schema was unavailable: ${describeReason(cause)}`, { cause })
+}

@@ -1,0 +1,54 @@
+/**
+ * The keys that the claims of one consumer skip: the full keys of all steps downstream.
+ *
+ * The store sends no hint when such a key gets room, so this list resumes the claim loop.
+ */
+import { MAX_SKIP_KEYS } from '../../contract/ceilings.js'
+import type { Context } from '../claim/store-claim.js'
+import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.js'
+import type { Claimant } from './throttles.js'
+
+export class SkipList implements RoomListener {
+  /** The skipped keys for which the claim loop waits. */
+  #awaited: readonly string[] = []
+  #keys: ReadonlySet<string> = new Set()
+
+  constructor(
+    readonly context: Context,
+    readonly steps: readonly FullKeys[],
+    readonly claimant: Claimant,
+  ) {}
+
+  /** The `skipKeys` of the next claim. */
+  next(): readonly string[] | undefined {
+    if ((this.#keys.size === 0 && this.steps.every(isEmpty)) || !canSkipKeys(this.context.queue)) return undefined
+    const keys = new Set<string>()
+    for (const step of this.steps) for (const key of step) if (keys.size < MAX_SKIP_KEYS) keys.add(key)
+    for (const step of this.steps) step.onListed(keys)
+    this.#keys = keys
+    return keys.size > 0 ? [...keys] : undefined
+  }
+
+  /** The end of a call will resume the claim loop, so a flush would only shrink the batches. */
+  get awaitsLane(): boolean {
+    return this.#awaited.some((key) => this.steps.some((step) => step.lacksLane(key)))
+  }
+
+  isFull(key: string): boolean {
+    return this.steps.some((step) => step.has(key))
+  }
+
+  /** While `wait` is pending, room for one of the keys resumes the claim loop. */
+  async watch(keys: readonly string[], wait: Promise<void>): Promise<void> {
+    this.#awaited = keys
+    for (const step of this.steps) step.listen(this)
+    await wait
+    for (const step of this.steps) step.unlisten(this)
+  }
+
+  onRoom(key: string): void {
+    if (!this.#awaited.includes(key) || this.isFull(key) || !this.context.workload.isOpen) return
+    this.claimant.setSupply('open')
+    this.claimant.resume()
+  }
+}

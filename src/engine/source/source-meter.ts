@@ -1,0 +1,81 @@
+/**
+ * Tells the meter of a source what its consumer does.
+ *
+ * A queue counts as empty or limited from a short reply until a full one, also while no lane wants a message. Otherwise a handler
+ * that is always busy with small batches would look too slow.
+ */
+import type { ClaimReply } from '../../contract/driver.js'
+import type { Context } from '../claim/store-claim.js'
+import { cooldownsOf } from '../failure/cooldowns/consumer-cooldowns.js'
+import type { Limit, Meter } from '../observe/meter.js'
+import { obstacleOf } from './prefetch-obstacle.js'
+
+export class SourceMeter {
+  #queue: 'backlog' | 'empty' | 'limited' = 'backlog'
+  #claims = 0
+
+  constructor(
+    readonly meter: Meter,
+    readonly context: Context,
+  ) {
+    this.#update()
+  }
+
+  onClaim(): void {
+    this.#claims += 1
+    this.#update()
+  }
+
+  /** The claim is a long poll, and has found no message yet. */
+  onWait(): void {
+    if (this.#queue === 'backlog') this.#queue = 'empty'
+    this.#update()
+  }
+
+  onReply(reply: ClaimReply, max: number): void {
+    const { claims, limited, paused, skipped } = reply
+    const { meter } = this
+    meter.prefetchOff = obstacleOf(this.context)
+    meter.onFinished(claims.length)
+    if (claims.length > 0)
+      meter.outcomes.onCall(claims.length, claims.filter(({ deliveryCount }) => deliveryCount > 1).length)
+    if (claims.length >= max || skipped) this.#queue = 'backlog'
+    else this.#queue = limited || paused ? 'limited' : 'empty'
+    if (this.#queue === 'limited') meter.limits = this.#causesOf(reply)
+    else if (this.#reachesMaxClaimed(claims.length)) meter.limits = ['maxClaimed']
+  }
+
+  onClaimEnded(): void {
+    this.#claims -= 1
+    this.#update()
+  }
+
+  /** If the lanes want just as many messages as the queue allows, the store never has to refuse one. */
+  #reachesMaxClaimed(granted: number): boolean {
+    const { queue, workload } = this.context
+    const room = (queue.settings?.limits.maxClaimed ?? Number.POSITIVE_INFINITY) - granted
+    return workload.size >= room && workload.claims.filter(({ isHeld }) => isHeld).length >= room
+  }
+
+  /** The store does not say which limit holds. But the settings rule out most, and a cooldown is the only one that needs none. */
+  #causesOf({ paused, nextDueMs = Number.POSITIVE_INFINITY }: ClaimReply): Limit[] {
+    if (paused) return ['pause']
+    const { rate, perKey, limits } = this.context.queue.settings ?? {}
+    const causes: Limit[] = []
+    if (rate && nextDueMs <= rate.perMs + 1) causes.push('rate')
+    if (Number.isFinite(limits?.maxClaimed)) causes.push('maxClaimed')
+    if (Number.isFinite(perKey?.concurrency)) causes.push('perKey')
+    return causes.length > 0 ? causes : ['retryAfter']
+  }
+
+  #update(): void {
+    if (this.#isDelaying) this.meter.limits = ['retryAfter']
+    if (this.#queue === 'backlog') this.meter.enter(this.#claims > 0 ? 'working' : 'heldUp')
+    else this.meter.enter(this.#queue === 'limited' || this.#isDelaying ? 'limited' : undefined)
+  }
+
+  /** A broker looks empty while its messages wait out a `RetryAfter`. */
+  get #isDelaying(): boolean {
+    return this.context.queue.clock.now() < cooldownsOf(this.context).groups.delayedUntil
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Stops a consumer. Each phase ends early when it has nothing left to wait for:
+ *
+ *     draining ──drainMs──▶ grace ──graceMs──▶ releasing ──the store has answered──▶ closed
+ *
+ * While draining, handlers continue undisturbed. Then their signals abort, and during the grace they may still settle. Then the
+ * engine releases the other messages, and late settlements answer `'stale'`.
+ *
+ * The work on a settled message has other rules, and `../claim/settled-work.ts` ends it.
+ *
+ * The whole stop has one deadline: 5 s after its drain and its grace. A claim may be answered just before that. The release of its
+ * messages then gets only the time that is left.
+ */
+
+import { type Clock, type Timer, waitAtMost } from '../../contract/clock.js'
+import type { CancelledError } from '../../contract/errors.js'
+import { deferred } from '../async/deferred.js'
+import type { Context } from '../claim/store-claim.js'
+import { SETTLE_BOUND_MS } from '../store/settlements.js'
+import type { ClaimCalls } from './claim-calls.js'
+import { releaseNewestFirst } from './inbox.js'
+
+export interface StopOptions {
+  readonly drainMs?: number | undefined
+  readonly graceMs?: number | undefined
+  /** Why the consumer stops. It becomes the `cause` of the error that signals abort with. */
+  readonly reason?: unknown
+  /** The flow needs no more messages: its queue is empty, or its readers have left. Each other stop is a cancel. */
+  readonly isEnd?: boolean
+  /** Makes the error that waiting readers get. Default: they get the end of the stream. */
+  readonly error?: ((cancelled: Error) => unknown) | undefined
+}
+
+const runningStops = new WeakMap<Clock, Set<Promise<unknown>>>()
+
+export function noteStop(clock: Clock, closed: Promise<unknown>): void {
+  const stops = (runningStops.get(clock) ?? new Set()).add(closed)
+  runningStops.set(clock, stops)
+  void closed.then(() => stops.delete(closed))
+}
+
+/** Resolves when each consumer of the process that a cancel has stopped so far is closed. */
+export function whenStopsHaveEnded(clock: Clock): Promise<unknown> {
+  return Promise.all(runningStops.get(clock) ?? [])
+}
+
+type Phase = 'drainMs' | 'graceMs'
+
+export class Stopping {
+  readonly #bounds: Record<Phase, number>
+  #deadline = Number.POSITIVE_INFINITY
+  #phase: Phase | undefined
+  #phaseBeganAt = 0
+  #timer: Timer | undefined
+  #endWait: (() => void) | undefined
+
+  constructor(
+    readonly context: Context,
+    readonly calls: ClaimCalls,
+    { drainMs = context.options.drainMs, graceMs = context.options.graceMs }: StopOptions,
+  ) {
+    this.#bounds = { drainMs, graceMs }
+    this.#shortenDeadline()
+  }
+
+  get graceMs(): number {
+    return this.#bounds.graceMs
+  }
+
+  /** Calls `onReleased` when every message is settled or released, or counted as abandoned. */
+  async run(cancelled: CancelledError, onReleased: () => void): Promise<void> {
+    const { workload } = this.context
+    workload.enter('stopping')
+    workload.stopReason = cancelled
+    workload.hooks.onStop()
+    workload.settled.onStop(workload.claims.filter(({ handlers }) => handlers.isAtWork))
+    releaseNewestFirst(workload.claims.filter(({ mayGoBack, stagesPassed }) => mayGoBack && stagesPassed === 0))
+    for (const claim of workload.claims) claim.onStop()
+
+    // Drain: running handlers continue undisturbed. A phase without work awaits nothing, or an abort would come a tick late.
+    if (this.#hasOpenWork && this.#bounds.drainMs > 0) await this.#wait('drainMs')
+
+    // Grace: their signals abort, and they may still settle.
+    for (const claim of workload.claims) if (claim.isHeld) claim.abort(cancelled)
+    if (this.#hasOpenWork && this.#bounds.graceMs > 0) await this.#wait('graceMs')
+
+    // Release: each claim that is left goes back to its queue.
+    workload.enter('releasing')
+    const overdue = workload.claims.filter(({ handlers }) => handlers.isAtWork && handlers.abortReason)
+    // A blocked event loop may have used up the time. The store must get a chance to answer all the same.
+    this.#deadline = Math.max(this.#deadline, this.#now + SETTLE_BOUND_MS)
+    workload.settleBoundMs = () => this.#settleBoundMs
+    releaseNewestFirst(workload.claims)
+    if (this.calls.isBusy) await this.#wait(undefined)
+
+    const { driver, clock, backend } = this.context.queue
+    const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
+    if (driver.leave) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
+    for (const claim of overdue) workload.settled.giveUp(claim)
+    onReleased()
+  }
+
+  /** A second stop can only end sooner than the first. */
+  shorten({ drainMs, graceMs }: StopOptions): void {
+    const bounds = this.#bounds
+    bounds.drainMs = Math.min(bounds.drainMs, drainMs ?? bounds.drainMs)
+    bounds.graceMs = Math.min(bounds.graceMs, graceMs ?? bounds.graceMs)
+    this.#shortenDeadline()
+    if (this.#phase) this.#arm(this.#phase)
+  }
+
+  /** A message was settled, a handler has ended, or a claim was answered. */
+  onProgress(): void {
+    if (!(this.#phase ? this.#hasOpenWork : this.calls.isBusy)) this.#endWait?.()
+  }
+
+  get #now(): number {
+    return this.context.queue.clock.now()
+  }
+
+  /** Rounded to 10 ms, so that the releases of one tick have the same bound, and share one call. */
+  get #settleBoundMs(): number {
+    return Math.min(SETTLE_BOUND_MS, Math.max(0, 10 * Math.ceil((this.#deadline - this.#now) / 10)))
+  }
+
+  #shortenDeadline(): void {
+    const { drainMs, graceMs } = this.#bounds
+    this.#deadline = Math.min(this.#deadline, this.#now + drainMs + graceMs + SETTLE_BOUND_MS)
+  }
+
+  /** A handler or a clean-up has not ended, or user code holds a message that it can still settle. */
+  get #hasOpenWork(): boolean {
+    const { workload } = this.context
+    return workload.hasHandlers || workload.hasCleanUps || workload.claims.some(({ isHeld }) => isHeld)
+  }
+
+  async #wait(phase: Phase | undefined): Promise<void> {
+    const over = deferred()
+    this.#endWait = over.resolve
+    this.#phase = phase
+    this.#phaseBeganAt = this.#now
+    if (phase) this.#arm(phase)
+    await over.promise
+    this.#timer?.stop()
+    this.#endWait = undefined
+    this.#phase = undefined
+  }
+
+  #arm(phase: Phase): void {
+    const { clock } = this.context.queue
+    const leftMs = this.#phaseBeganAt + this.#bounds[phase] - clock.now()
+    this.#timer?.stop()
+    if (leftMs <= 0) this.#endWait?.()
+    else this.#timer = clock.after(leftMs, () => this.#endWait?.())
+    if (phase === 'drainMs') this.context.workload.hooks.onDrain(clock.now() + leftMs, clock)
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * Lets a claim loop sleep until it has a reason to claim again.
+ *
+ * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
+ */
+import type { Clock, Timer } from '../../contract/clock.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { AnyQueue } from '../claim/context.js'
+
+export class Waiter {
+  #resumed: Deferred<void> | undefined
+  #hasUnusedHint = false
+  #timer: Timer | undefined
+
+  constructor(readonly queue: AnyQueue) {}
+
+  get clock(): Clock {
+    return this.queue.clock
+  }
+
+  /** Messages may be ready. */
+  wake(): void {
+    this.#hasUnusedHint = true
+    this.resume()
+  }
+
+  resume(): void {
+    this.#resumed?.resolve()
+  }
+
+  /** A claim was answered, or has ended without an answer. */
+  onClaimEnded(hasRead: boolean): void {
+    this.#hasUnusedHint = !hasRead
+  }
+
+  passHintOn(): void {
+    if (this.#hasUnusedHint) this.queue.hints.wakeNext()
+    this.#hasUnusedHint = false
+  }
+
+  untilThrottleOpens(): Promise<void> {
+    // A consumer without this throttle may have room for the message.
+    this.passHintOn()
+    this.#resumed = deferred()
+    return this.#resumed.promise
+  }
+
+  /** Waits for `ms` at most, and leaves the hints to other consumers meanwhile. */
+  async pause(ms: number): Promise<void> {
+    this.#timer = this.queue.clock.after(ms, () => this.resume())
+    await this.untilThrottleOpens()
+    this.#leave()
+  }
+
+  /** Waits for a hint, or for `pollMs` at most. */
+  async untilHint(pollMs: number | undefined): Promise<void> {
+    const { hints, clock } = this.queue
+    this.#resumed = deferred()
+    hints.waiting.set(this, hints.count)
+    if (pollMs !== undefined) this.#timer = clock.after(pollMs, () => this.wake(), { upkeep: 'poll' })
+    await this.#resumed.promise
+    this.#leave()
+  }
+
+  /** Ends the wait at once. */
+  stop(): void {
+    this.#leave()
+    this.resume()
+  }
+
+  #leave(): void {
+    this.#timer?.stop()
+    this.queue.hints.waiting.delete(this)
+  }
+}

@@ -1,0 +1,98 @@
+/**
+ * The one judge of calls. The report, `isolateKeys`, `adaptive`, `outlastOutages` and `circuitBreaker` all get its answer, and each draws
+ * its own conclusion.
+ */
+import { isMap } from 'node:util/types'
+import { isBatchError } from '../../contract/batch-error.js'
+import { cooldownMsOf } from '../../contract/checks.js'
+import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
+
+/**
+ * - `'postponed'`: the function has put its message back without using an attempt, as polling does.
+ * - `'refused'`: the error is a `RetryAfter`.
+ * - `'cancelled'`: a stop, a cancel or a lost lease has aborted the call, so its end says nothing about its service.
+ */
+export type Ending = 'succeeded' | 'postponed' | 'failed' | 'refused' | 'cancelled'
+
+export interface CallEnd {
+  /** A batch has succeeded if at least half of its members have. Otherwise each large batch could count as failed. */
+  readonly as: Ending
+  readonly succeeded: Deliveries
+  /** One error for each member at fault, or one for a batch that has failed as a whole. */
+  readonly errors: readonly unknown[]
+}
+
+/** Thrown by a call that has returned an error for each of these members. The other members have their results. */
+export class MemberErrors extends Map<AnyDelivery, unknown> {}
+
+export function isMemberErrors(thrown: unknown): thrown is MemberErrors {
+  return isMap(thrown) && thrown instanceof MemberErrors
+}
+
+const NONE: readonly never[] = []
+
+export const CANCELLED: CallEnd = { as: 'cancelled', succeeded: NONE, errors: NONE }
+
+/** Without `thrown`, the function has returned. It may have settled its messages itself. */
+export function endOfCall(members: Deliveries, thrown?: { readonly error: unknown }): CallEnd {
+  if (!thrown) return members.every(isFlawless) ? new Success(members) : endOfReturn(members)
+  const { error } = thrown
+  if (isMemberErrors(error)) return endOfReturn(members, error)
+  // A client may throw anything at an abort.
+  if (members.some(isCancelled)) return CANCELLED
+  if (!isBatchError(error)) return { as: endingBy(error), succeeded: NONE, errors: [error] }
+  const errors = Array.from(error.failed ?? members, () => error.cause)
+  return { as: errors.length > members.length / 2 ? endingBy(error.cause) : 'succeeded', succeeded: NONE, errors }
+}
+
+/** Tells the circuits of the members that have succeeded. Call it when the function has returned, before the members continue. */
+export function tellCircuits(members: Deliveries): void {
+  for (const member of members)
+    if (member.policies.circuits && endingOf(member) === 'succeeded')
+      for (const circuit of member.policies.circuits) circuit.onPassed(member.held, members.length)
+}
+
+/** A class, so that V8 does not pretenure it. */
+class Success implements CallEnd {
+  readonly as = 'succeeded'
+  readonly errors = NONE
+  constructor(readonly succeeded: Deliveries) {}
+}
+
+function endOfReturn(members: Deliveries, returned = new MemberErrors()): CallEnd {
+  const endings = members.map((member) => (returned.has(member) ? endingBy(returned.get(member)) : endingOf(member)))
+  const others = endings.filter((ending) => ending !== 'succeeded')
+  const ofMost = others.length > members.length / 2 ? (others[0] as Ending) : 'succeeded'
+  return {
+    as: members.some(isCancelled) ? 'cancelled' : ofMost,
+    succeeded: members.filter((_, index) => endings[index] === 'succeeded'),
+    errors: [...returned.values(), ...members.flatMap(ownErrorsOf)],
+  }
+}
+
+/** How a call that has returned has ended for one member. */
+function endingOf({ held }: AnyDelivery): Ending {
+  const { ownEnd, abortReason } = held.handlers
+  if (ownEnd) return typeof ownEnd === 'object' ? endingBy(ownEnd.error) : ownEnd
+  if (held.endedAs === 'acked') return 'succeeded'
+  if (abortReason) return 'cancelled'
+  return held.isOver ? 'failed' : 'succeeded'
+}
+
+/** A `requeue()` is no error until it makes a dead letter, because polling may use attempts too. */
+function ownErrorsOf({ held: { handlers, endedAs } }: AnyDelivery): unknown[] {
+  if (typeof handlers.ownEnd === 'object') return [handlers.ownEnd.error]
+  return endedAs === 'dead-lettered' ? [undefined] : []
+}
+
+function endingBy(error: unknown): Ending {
+  return cooldownMsOf(error) === undefined ? 'failed' : 'refused'
+}
+
+function isFlawless(member: AnyDelivery): boolean {
+  return endingOf(member) === 'succeeded' && !member.held.handlers.abortReason
+}
+
+function isCancelled({ held }: AnyDelivery): boolean {
+  return held.abortReason !== undefined
+}

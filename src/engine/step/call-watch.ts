@@ -1,0 +1,73 @@
+/**
+ * Tells the report, the guard and the observers of a step when each call for one value begins, and how it ends.
+ */
+import type { Deliveries } from '../claim/delivery.js'
+import { type Guard, guardOf } from '../failure/outages/guard.js'
+import type { LaneTimer } from '../observe/meter.js'
+import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
+import { countCall } from './counted-call.js'
+import type { Step } from './step.js'
+import type { TimeLimit } from './time-limit.js'
+
+let lastCallOrder = 0
+
+export class CallWatch {
+  /** How many calls have begun. */
+  calls = 0
+  /** The callbacks for the end of the running call. */
+  #listeners: ((end: CallEnd) => void)[] | undefined
+  #isInCall = false
+
+  constructor(
+    readonly deliveries: Deliveries,
+    readonly step: Step,
+    readonly guard: Guard | undefined,
+    readonly timer: LaneTimer | undefined,
+  ) {}
+
+  begin(members: Deliveries): void {
+    // A call that starts another one has had its result discarded.
+    if (this.calls++ > 0) this.leave()
+    this.#isInCall = true
+    const now = this.guard && members[0]?.held.queue.clock.now()
+    if (now === undefined) return
+    for (const { held, root } of members) {
+      held.handlers.callBeganAt = now
+      held.handlers.callOrder = ++lastCallOrder
+      if (root.claim.ttlLeftMs !== undefined) root.watchTimeToLive()?.beginWork(held)
+    }
+  }
+
+  /** Tells the report and the observers of the step that a call begins. */
+  observe(members: Deliveries, limit?: TimeLimit): void {
+    const { timer, step } = this
+    if (!timer && step.callObservers.length === 0) return
+    this.#listeners = timer ? [countCall(timer, members, limit, this.calls > 1)] : []
+    for (const observer of step.callObservers) this.#listeners.push(observer.onCall(members))
+  }
+
+  /** Tells the guard and the observers how the call has ended. Only the first end of a call counts. */
+  end(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
+    if (thrown) for (const { root } of members) root.onSurvived()
+    if (limit?.error) for (const { root } of members) root.timeToLive?.onTimeout()
+    if (this.#isInCall && (this.#listeners || this.guard || this.step.streaks))
+      this.#reportEnd(endOfCall(members, thrown))
+    this.#isInCall = false
+  }
+
+  /** Reports the running call as cancelled. The engine no longer waits for that call, which may never end. */
+  leave(): void {
+    if (this.#isInCall) this.#reportEnd(CANCELLED)
+  }
+
+  #reportEnd(end: CallEnd): void {
+    const listeners = this.#listeners ?? []
+    this.#listeners = undefined
+    this.#isInCall = false
+    if (this.guard) for (const { held, root } of this.deliveries) root.timeToLive?.endWork(held)
+    for (const listener of listeners) listener(end)
+    this.step.streaks?.onSuccess(end.as === 'postponed' ? this.deliveries : end.succeeded)
+    if (this.guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
+    if (end.as === 'postponed') for (const member of this.deliveries) guardOf(member)?.onPostponed(member, this.step)
+  }
+}

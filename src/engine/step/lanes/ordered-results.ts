@@ -1,0 +1,41 @@
+import { type Deferred, deferred } from '../../async/deferred.js'
+
+/** Holds the results of one call of the handler, until the results of all earlier calls are emitted. */
+export interface ResultBuffer<O> {
+  readonly results: O[]
+  readonly emitted: Deferred<void>
+  isOver: boolean
+}
+
+/** Emits results in the order in which their handlers began. */
+export class OrderedResults<O> {
+  /** The first one emits its results at once. */
+  readonly #buffers: ResultBuffer<O>[] = []
+
+  constructor(readonly emit: (result: O) => void) {}
+
+  begin(): ResultBuffer<O> {
+    const buffer: ResultBuffer<O> = { results: [], emitted: deferred(), isOver: false }
+    this.#buffers.push(buffer)
+    return buffer
+  }
+
+  isFirst(buffer: ResultBuffer<O>): boolean {
+    return buffer === this.#buffers[0]
+  }
+
+  add(buffer: ResultBuffer<O>, result: O): void {
+    if (this.isFirst(buffer)) this.emit(result)
+    else buffer.results.push(result)
+  }
+
+  /** Call this when the handler has ended. Fulfils when its results are emitted. */
+  end(buffer: ResultBuffer<O>): Promise<void> {
+    buffer.isOver = true
+    while (this.#buffers[0]?.isOver) {
+      this.#buffers.shift()?.emitted.resolve()
+      for (const result of this.#buffers[0]?.results.splice(0) ?? []) this.emit(result)
+    }
+    return buffer.emitted.promise
+  }
+}

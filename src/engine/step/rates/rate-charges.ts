@@ -1,0 +1,126 @@
+/**
+ * Holds the calls of a stage or a handler to the `rateLimit` operators before it.
+ *
+ * The operator paces the values that pass it. But a value may then wait in a `prefetch`, a batch or a branch, and a call may be
+ * repeated. So each value carries a charge, which the next step pays right before each call.
+ */
+import { deferred } from '../../async/deferred.js'
+import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
+import type { PassedLimit } from '../../claim/passed-limit.js'
+import { waitInLane } from '../../failure/cooldowns/wait.js'
+import { type RateGate, Turn } from './rate-window.js'
+
+/** The state of one limit, or of one of its keys. */
+export interface Quota {
+  /** Counts the values that pass the operator, and the repeated calls. */
+  readonly passes: RateGate
+  /** Counts all calls. */
+  readonly calls: RateGate
+  /** Counts a value as both. Absent if `passes` keeps the limit by itself. */
+  readonly passesAsCalls?: RateGate
+  /** When a cooldown ends that any worker has begun, as far as this process has heard. Only a shared limit has it. */
+  readonly coolsUntil?: number
+  /** When the pace allows the next value, at the earliest. */
+  dueAt(now: number): number
+  coolDown(ms: number, now: number): void
+  /** Whether a new quota could take the place of this one. */
+  isIdle(now: number): boolean
+}
+
+/** The cost that one delivery or batch owes to one limit. */
+export interface RateCharge extends PassedLimit {
+  readonly quota: () => Quota
+  /** The operator has paid for the first call. */
+  readonly isPrepaid: boolean
+  /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
+  costOf: ((members: Deliveries) => number | undefined) | undefined
+  payer: object | undefined
+}
+
+/** The charges of the work on one value. */
+export class RateCharges {
+  readonly #charges: ReadonlySet<RateCharge>
+  #hasCalled = false
+
+  /** Takes the charges that no earlier step has taken. Returns `undefined` if there is none. */
+  static take(deliveries: Deliveries, payer: object): RateCharges | undefined {
+    let charges: Set<RateCharge> | undefined
+    for (const delivery of deliveries) {
+      if (!delivery.passage.charges) continue
+      for (const charge of chargesOf(delivery)) {
+        if (!charge.payer) charges = (charges ?? new Set()).add(charge)
+        charge.payer ??= payer
+      }
+    }
+    return charges && new RateCharges(charges)
+  }
+
+  /** A function without lanes takes no charge. But the repeat of its call counts, and so waits for a cooldown of the limit. */
+  static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
+    const charges = new RateCharges(new Set(chargesOf(delivery).filter(({ payer }) => !payer)))
+    charges.#hasCalled = true
+    return charges.#charges.size > 0 ? charges.#pay([delivery], ['passes']) : undefined
+  }
+
+  constructor(charges: ReadonlySet<RateCharge>) {
+    this.#charges = charges
+  }
+
+  /** Pays for one call. Returns a promise if the call must wait. */
+  pay(deliveries: Deliveries): Promise<void> | undefined {
+    return this.#pay(deliveries, this.#hasCalled ? ['passes', 'calls'] : ['calls'])
+  }
+
+  /** No more calls follow. */
+  end(): void {
+    for (const charge of this.#charges) charge.costOf = undefined
+  }
+
+  #pay(deliveries: Deliveries, kinds: readonly ('passes' | 'calls')[]): Promise<void> | undefined {
+    const turns = kinds.map((kind) => this.#turnOf(deliveries, kind))
+    this.#hasCalled = true
+    while (turns[0]?.tryPay()) turns.shift()
+    if (turns.length === 0) return undefined
+    const charges = [...this.#of(deliveries).keys()]
+    return waitInLane(deliveries, (announce) => {
+      announce(() => charges.reduce((last, charge) => Math.max(last, charge.coolsUntil()), Number.NEGATIVE_INFINITY))
+      return waitFor(turns, deliveries)
+    })
+  }
+
+  /** The charges of a call with these deliveries, each with its members. */
+  #of(deliveries: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
+    const members = new Map<RateCharge, DeliveryHandle<unknown>[]>()
+    for (const delivery of deliveries)
+      for (const charge of chargesOf(delivery))
+        if (this.#charges.has(charge)) (members.get(charge) ?? members.set(charge, []).get(charge))?.push(delivery)
+    return members
+  }
+
+  #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
+    const costs = new Map<RateGate, number>()
+    for (const [charge, members] of this.#of(deliveries)) {
+      const gate = charge.quota()[kind]
+      if (this.#hasCalled || !charge.isPrepaid)
+        costs.set(gate, (costs.get(gate) ?? 0) + (charge.costOf?.(members) ?? charge.cost))
+    }
+    return new Turn(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
+  }
+}
+
+/** `rateLimit` adds only whole charges. A delivery cannot name their type, because `../../claim` must not import this folder. */
+function chargesOf({ passage }: DeliveryHandle<unknown>): readonly RateCharge[] {
+  return (passage.charges ?? []) as readonly RateCharge[]
+}
+
+async function waitFor(turns: readonly Turn[], deliveries: Deliveries): Promise<void> {
+  // With `autoAck` a message is acked by now, so its call must happen.
+  const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
+  const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]
+  for (const turn of turns) {
+    const paid = deferred()
+    turn.wait(paid.resolve)
+    await Promise.race([paid.promise, ...allOver])
+    turn.leave()
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * Counts the costs of one `rateLimit` in a sliding window, and lets calls or values take turns under that limit.
+ */
+import type { Clock, Timer } from '../../../contract/clock.js'
+
+/** Costs that follow each other closely share an entry, so a window has about this many entries at most. */
+const MAX_ENTRIES = 1_000
+
+/** An even pace makes up for this much delay. Otherwise each late timer would lower the rate. */
+const CATCH_UP_MS = 20
+
+interface Entry {
+  readonly firstAt: number
+  lastAt: number
+  cost: number
+}
+
+export interface Terms {
+  readonly limit: number
+  readonly perMs: number
+  readonly burst: number
+}
+
+/** The share of `perMs` that a cost takes. */
+export function msOf({ limit, perMs }: Terms, cost: number): number {
+  return (cost * perMs) / limit
+}
+
+/** How much unused time the pace saves up. The first cost needs none. */
+export function burstMsOf(terms: Terms): number {
+  return msOf(terms, terms.burst - 1)
+}
+
+/** The delay of a gate that calls `wake` when it knows more. */
+export const UNTIL_WOKEN = Number.POSITIVE_INFINITY
+
+/** A count for which turns wait in line. */
+export interface RateGate {
+  /** The turns that wait, in their order. */
+  readonly line: Set<Turn>
+  /** How long a cost must wait. */
+  delayMs(cost: number, now: number): number
+  add(cost: number, now: number): void
+}
+
+export function wake({ line }: RateGate): void {
+  firstOf(line)?.check()
+}
+
+export class RateWindow implements RateGate {
+  readonly line = new Set<Turn>()
+  readonly #entries: Entry[] = []
+  #used = 0
+  #dueAt = Number.NEGATIVE_INFINITY
+
+  /** With `'even'`, each cost is followed by its share of `perMs`. */
+  constructor(
+    readonly terms: Terms,
+    readonly pace: 'even' | 'free',
+  ) {}
+
+  /** When the pace allows the next turn. */
+  dueAt(now: number): number {
+    const earliest = now - burstMsOf(this.terms)
+    return earliest - this.#dueAt > CATCH_UP_MS ? earliest : this.#dueAt
+  }
+
+  /** A cost above the limit waits for an empty window. */
+  delayMs(cost: number, now: number): number {
+    const { limit, perMs } = this.terms
+    const entries = this.#entries
+    while (entries[0] && entries[0].lastAt + perMs <= now) this.#used -= (entries.shift() as Entry).cost
+    let at = this.dueAt(now)
+    let excess = this.#used + cost - limit
+    for (const entry of entries) {
+      // Sums of fractions are not exact.
+      if (excess <= limit * 1e-12) break
+      excess -= entry.cost
+      at = Math.max(at, entry.lastAt + perMs)
+    }
+    return at - now
+  }
+
+  add(cost: number, now: number): void {
+    if (this.pace === 'even') this.#dueAt = this.dueAt(now) + msOf(this.terms, cost)
+    const last = this.#entries.at(-1)
+    this.#used = last ? this.#used + cost : cost
+    if (last && now - last.firstAt < this.terms.perMs / MAX_ENTRIES) {
+      last.lastAt = now
+      last.cost += cost
+    } else this.#entries.push({ firstAt: now, lastAt: now, cost })
+  }
+
+  blockUntil(at: number): void {
+    this.#dueAt = Math.max(this.#dueAt, at)
+  }
+
+  unblock(at = Number.NEGATIVE_INFINITY): void {
+    this.#dueAt = at
+    wake(this)
+  }
+}
+
+/** Pays its costs at all gates in one instant, after the turns that have come before it. */
+export class Turn {
+  readonly #costs: readonly (readonly [RateGate, number])[]
+  readonly #clock: Clock
+  #onPaid: (() => void) | undefined
+  #timer: Timer | undefined
+
+  constructor(costs: Iterable<readonly [RateGate, number]>, clock: Clock) {
+    this.#costs = [...costs]
+    this.#clock = clock
+  }
+
+  /** Pays now, unless the turn would have to wait. */
+  tryPay(): boolean {
+    return this.#costs.every(([{ line }]) => line.size === 0) && this.#payOrDelayMs() <= 0
+  }
+
+  wait(onPaid: () => void): void {
+    this.#onPaid = onPaid
+    for (const [{ line }] of this.#costs) line.add(this)
+    this.check()
+  }
+
+  /** Gives up the wait. A second call is harmless. */
+  leave(): void {
+    this.#onPaid = undefined
+    this.#timer?.stop()
+    for (const [{ line }] of this.#costs) {
+      const next = line.delete(this) && firstOf(line)
+      if (next) queueMicrotask(() => next.check())
+    }
+  }
+
+  check(): void {
+    const onPaid = this.#onPaid
+    if (!onPaid || this.#costs.some(([{ line }]) => firstOf(line) !== this)) return
+    this.#timer?.stop()
+    const delayMs = this.#payOrDelayMs()
+    if (delayMs === UNTIL_WOKEN) return
+    if (delayMs > 0) this.#timer = this.#clock.after(delayMs, () => this.check())
+    else {
+      this.leave()
+      onPaid()
+    }
+  }
+
+  #payOrDelayMs(): number {
+    const now = this.#clock.now()
+    const delayMs = Math.max(...this.#costs.map(([gate, cost]) => gate.delayMs(cost, now)))
+    if (delayMs <= 0) for (const [gate, cost] of this.#costs) gate.add(cost, now)
+    return delayMs
+  }
+}
+
+function firstOf(line: ReadonlySet<Turn>): Turn | undefined {
+  return line.values().next().value
+}

@@ -1,0 +1,49 @@
+/**
+ * A step of a running pipeline: the state that all its calls share.
+ */
+
+import { RecentMap } from '../async/recent-map.js'
+import type { Deliveries } from '../claim/delivery.js'
+import type { CallingStep, StepSite } from '../claim/step-name.js'
+import { FailedBatches } from '../failure/batches/failed-batches.js'
+import { StepCooldowns } from '../failure/cooldowns/step-cooldowns.js'
+import type { StepWithStreaks, Streaks } from '../failure/cooldowns/streaks.js'
+import { InterruptedRetries } from '../failure/interrupted-retries.js'
+import type { Outcomes } from '../observe/outcomes.js'
+import type { CallEnd } from './call-end.js'
+
+export interface CallObserver {
+  /** Returns the function to run at the end of the call. */
+  onCall(deliveries: Deliveries): (end: CallEnd) => void
+  /** The next call waits for its service. Returns a promise if the lane is lent meanwhile, and the call must await that instead. */
+  onWait?(deliveries: Deliveries, waiting: Promise<unknown>): Promise<void> | undefined
+}
+
+/** `Stage` is the name of the operator. A handler has none. */
+export class Step<Stage extends string | undefined = string | undefined> implements CallingStep, StepWithStreaks {
+  readonly callObservers: CallObserver[] = []
+  readonly failedBatches = new FailedBatches()
+  readonly interruptedRetries = new InterruptedRetries()
+  readonly lateRefusals = new RecentMap<string, true>()
+  streaks: Streaks | undefined
+  /** Even a message without finished work may wait in its lane. This and the next fields tell `inputs.ts` how much to record. */
+  expectsRepeats: boolean
+  /** The step has released a message for lack of a record. */
+  hasMissedRecord = false
+  /** A call has emptied an array that had no record, and the user has asked for its repeat. */
+  emptiesArrays = false
+
+  constructor(
+    readonly name: string | undefined,
+    readonly stage: Stage,
+    readonly outcomes?: Outcomes,
+    readonly site?: StepSite,
+    readonly cooldowns = new StepCooldowns(undefined),
+  ) {
+    this.expectsRepeats = cooldowns.expectsRepeats
+  }
+
+  get lendsLanes(): boolean {
+    return this.callObservers.some(({ onWait }) => onWait)
+  }
+}

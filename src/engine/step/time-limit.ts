@@ -1,0 +1,155 @@
+import { isolate } from '../../contract/background.js'
+import { cooldownMsOf } from '../../contract/checks.js'
+import type { Timer } from '../../contract/clock.js'
+import { HandlerTimeoutError } from '../../contract/errors.js'
+import { LazySignal } from '../async/lazy-signal.js'
+import type { RecentMap } from '../async/recent-map.js'
+import type { Deliveries, DeliveryHandle } from '../claim/delivery.js'
+import type { HeldClaim } from '../claim/held-claim.js'
+import type { Lease } from '../claim/lease.js'
+import { pathOf } from '../claim/place.js'
+
+/** While a consumer runs, its own timers keep the process alive. After its stop, the limit of a hung handler must not. */
+const UNREF = { unref: true }
+
+/** The abort of one call for one claim. */
+class Run {
+  #reason: unknown
+  #lazySignal: LazySignal | undefined
+
+  constructor(
+    readonly held: HeldClaim,
+    readonly limit: TimeLimit,
+  ) {}
+
+  failureOf(error: unknown): unknown {
+    return cooldownMsOf(error) === undefined ? error : this.limit.failureOf(error)
+  }
+
+  get reason(): unknown {
+    return this.#reason ?? this.held.abortReason
+  }
+
+  get lazySignal(): LazySignal {
+    if (!this.#lazySignal) {
+      this.#lazySignal = new LazySignal()
+      if (this.#reason !== undefined) this.#lazySignal.abort(this.#reason)
+      this.held.handlers.lazySignal.onAbort((reason) => this.abort(reason))
+    }
+    return this.#lazySignal
+  }
+
+  abort(reason: unknown): void {
+    this.#reason = this.reason ?? reason
+    this.#lazySignal?.abort(this.#reason)
+  }
+}
+
+/**
+ * Limits the time of one run of a handler. When the time is up, the signals of its deliveries abort. Then the handler may take
+ * `graceMs` to end by itself.
+ */
+export class TimeLimit {
+  /** Set when the time was up. */
+  error: HandlerTimeoutError | undefined
+  isGraceOver = false
+  /** Rejects each promise of `bound`. */
+  readonly #rejections: ((error: unknown) => void)[] = []
+  readonly #runs: Run[] = []
+  readonly #held: HeldClaim
+  /** A signal keeps this object until the ack. So it must hold no delivery, whose payload may be a large input of a stage. */
+  readonly #leases: Lease[] = []
+  #timer: Timer
+  /** With middleware a failure passes `bound` twice. */
+  #thrown: HandlerTimeoutError | undefined
+  #mayRefuseLate: boolean | undefined
+
+  constructor(
+    readonly timeoutMs: number,
+    { held }: DeliveryHandle<unknown>,
+    /** All deliveries of the lane. In the search of a batch, some only wait for this call. */
+    inLane: Deliveries,
+    /** The messages and parts for which the step has had a `RetryAfter` after the time was up. */
+    readonly lateRefusals: RecentMap<string, true>,
+  ) {
+    this.#held = held
+    for (const { root } of inLane) this.#leases.push(root.lease)
+    this.#timer = this.#begin()
+  }
+
+  /** Gives a delivery the signal of this run, which also aborts when the signal of the claim does. */
+  apply(delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> {
+    const run = new Run(delivery.held, this)
+    this.#runs.push(run)
+    delivery.held.loseIfOverdue()
+    return delivery.with(delivery.payload, { run })
+  }
+
+  /** Settles as `run` does. Rejects with a `HandlerTimeoutError` if `run` fails after the time was up, or does not end. */
+  bound<R>(run: R | PromiseLike<R>): Promise<R> {
+    return new Promise((resolve, reject) => {
+      Promise.resolve(run).then(resolve, (cause) => reject(this.failureOf(cause)))
+      if (this.isGraceOver) reject(this.error)
+      else this.#rejections.push(reject)
+    })
+  }
+
+  /**
+   * After the time was up, each error counts as the timeout. Only a message's first `RetryAfter` does not, because a late answer of the
+   * service still says when to come again. If all were spared, one hanging message would cool its queue down for ever.
+   */
+  failureOf(cause: unknown): unknown {
+    if (this.error === undefined || cause === this.error || cause === this.#thrown) return cause
+    if (cooldownMsOf(cause) !== undefined) {
+      this.#mayRefuseLate ??= this.#noteLateRefusal()
+      if (this.#mayRefuseLate) return cause
+    }
+    this.#thrown = new HandlerTimeoutError(this.timeoutMs, { cause })
+    return this.#thrown
+  }
+
+  stop(): void {
+    this.#timer.stop()
+  }
+
+  /** The time does not run until `restart`, unless it is up already. */
+  pause(): void {
+    if (!this.error) this.#timer.stop()
+  }
+
+  /** After a `pause`, gives the function the whole time again. */
+  restart(): void {
+    if (!this.error) this.#timer = this.#begin()
+  }
+
+  /** Returns whether this is the first late `RetryAfter` of each member. A new message may take an old id. */
+  #noteLateRefusal(): boolean {
+    const names = this.#runs.map(({ held }) => `${pathOf(held)}${held.claim.enqueuedAt}`)
+    const isFirst = !names.some((name) => this.lateRefusals.has(name))
+    for (const name of names) this.lateRefusals.set(name, true)
+    return isFirst
+  }
+
+  #begin(): Timer {
+    const { clock } = this.#held.queue
+    const endsAt = clock.now() + this.timeoutMs
+    for (const lease of this.#leases) lease.allowUntil(endsAt)
+    return clock.after(this.timeoutMs, () => this.#onTime(), UNREF)
+  }
+
+  #onTime(): void {
+    const { queue, options } = this.#held
+    const error = new HandlerTimeoutError(this.timeoutMs)
+    this.error = error
+    this.#timer = queue.clock.after(options.graceMs, () => this.#endGrace(error), UNREF)
+    for (const run of this.#runs) isolate(() => run.abort(error))
+  }
+
+  #endGrace(error: HandlerTimeoutError): void {
+    this.isGraceOver = true
+    const { options, abortReason, reporter, claim } = this.#held
+    // Without a grace, not even a call that obeys its signal could end in time. An aborted claim has its own grace.
+    if (options.graceMs > 0 && !abortReason) reporter.emit({ type: 'given-up', id: claim.id })
+    for (const reject of this.#rejections) reject(error)
+  }
+}

@@ -11,7 +11,7 @@ import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimContext } from './context.js'
 import { type AckState, TransactionWatch, type WatchedAck } from './transaction-watch.js'
 
-interface Watched extends Pick<ClaimContext<never>, 'queue' | 'reporter'> {
+interface Watched extends Pick<ClaimContext, 'queue' | 'reporter'> {
   onTransactionEnded(state: AckState): void
 }
 

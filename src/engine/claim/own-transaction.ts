@@ -14,8 +14,7 @@ import type {
 } from '../../contract/driver.js'
 import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors.js'
 import type { Enqueued, Entry } from '../../contract/queue.js'
-import { fail } from '../failure/decide.js'
-import type { FailedDelivery } from '../failure/policies.js'
+import { fail } from '../failure/settle.js'
 import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
 import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -24,6 +23,7 @@ import { AckWatch } from './ack-watch.js'
 import { ackCommand } from './ack-with.js'
 import { ACK, forClaim, withNotes } from './commands.js'
 import type { AnyQueue } from './context.js'
+import type { AnyDelivery } from './delivery.js'
 import type { StoreClaim } from './store-claim.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
@@ -56,7 +56,7 @@ export function ackIn(held: StoreClaim, connection: object, value: unknown): Set
 
 export async function ackWithin(
   held: StoreClaim,
-  delivery: FailedDelivery,
+  delivery: AnyDelivery,
   transaction: SqlTransaction,
   result: unknown,
 ): Promise<Settlement> {

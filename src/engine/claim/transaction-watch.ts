@@ -14,7 +14,7 @@ const MAX_POLL_MS = 500
 export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
 
 export interface WatchedAck {
-  readonly claim: Pick<ClaimContext<never>, 'reporter'>
+  readonly claim: Pick<ClaimContext, 'reporter'>
   readonly ended: Promise<void>
   read(): Promise<AckState>
   enter(state: AckState): void

@@ -4,27 +4,18 @@
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { deferred } from '../async/deferred.js'
-import { type AnyDelivery, type Deliveries, without } from '../claim/delivery.js'
+import { without } from '../async/without.js'
+import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
 import { wouldRepeatParts } from '../claim/lost-work.js'
 import { noteRetry } from '../claim/repeats.js'
-import { release, type Settle } from '../step/endings.js'
 import type { Repeat } from '../step/payloads/inputs.js'
-import type { Step } from '../step/step.js'
+import type { Calls } from '../step/work.js'
 import { meetRefusal, releaseOf } from './cooldowns/refusal.js'
 import type { RefusedCall } from './cooldowns/rules.js'
-import { fail } from './decide.js'
-import type { Decision } from './policies.js'
+import { fail, release, type Settle } from './settle.js'
 
-/** The `Work` of `work.ts`. `callNumber` counts the calls under one claim for `retryInPlace`, from 1. */
-export interface Caller {
-  readonly step: Step
-  readonly deliveries: Deliveries
-  attempt(members: Deliveries, callNumber: number, repeat?: Repeat): unknown
-  recover(members: Deliveries, thrown: unknown, callNumber: number): Promise<void>
-  tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined
-  settle(members: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
-  fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined
-}
+/** The calls of a step for one value. `callNumber` counts those under one claim for `retryInPlace`, from 1. */
+export type Caller = Calls<unknown>
 
 export class FailedCall {
   /** What the function has thrown, or the cause of its `BatchError`. */
@@ -55,7 +46,7 @@ export class FailedCall {
     const { caller, unsettled, number } = this
     if (unsettled.length === 0) return undefined
     if (refusal.inPlace === undefined) caller.step.interruptedRetries.onRefused(unsettled, number, refusal.queueMs)
-    const repeat = caller.tryStay(unsettled, refusal, number > 1 || refusal.inPlace)
+    const repeat = caller.recovery.tryStay(unsettled, refusal, number > 1 || refusal.inPlace)
     if (repeat) return caller.attempt(unsettled, number, repeat)
     onGoBack?.()
     return caller.settle(unsettled, this.end, this.error)

@@ -1,6 +1,5 @@
 /**
- * The failure policies that operators add to a delivery, and the decisions that follow from them. `failure.ts` asks the
- * policies, and carries a decision out.
+ * The failure policies that operators add to a delivery, and the decisions that follow from them. `decide.ts` asks the policies.
  */
 
 import type { Delivery } from '../../contract/delivery.js'
@@ -8,9 +7,9 @@ import type { Backoff, DeliveryRetryDelay } from '../../contract/handler.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import type { KeyFailure, MessageOutage } from '../../contract/stored-outages.js'
 import type { Command } from '../claim/commands.js'
+import type { AnyDelivery } from '../claim/delivery.js'
 import type { HeldClaim } from '../claim/held-claim.js'
-import type { StepName } from '../claim/step-name.js'
-import type { StoreClaim } from '../claim/store-claim.js'
+import type { Outages } from './outages/outages.js'
 
 export interface DeadLetterRule {
   readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>
@@ -19,7 +18,7 @@ export interface DeadLetterRule {
 
 export interface CircuitPolicy {
   /** Counts a failure towards opening the circuit. Not called if a `deadLetter({ when })` blames the message. */
-  onFailure(delivery: FailedDelivery, error: unknown): void
+  onFailure(delivery: AnyDelivery, error: unknown): void
   /**
    * Records a successful call of a step, or of an async function without lanes. Call this method before the claim
    * counts that success.
@@ -29,31 +28,19 @@ export interface CircuitPolicy {
   holdsBack(held: HeldClaim): boolean
 }
 
-export interface OutagePolicy {
-  /** Returns how long the message waits, if this failure of a call in `step` costs no attempt. */
-  waitWithoutAttempt(delivery: FailedDelivery, error: unknown, step: StepName | undefined): OutageDelay | undefined
-  /**
-   * Returns the start of the outage that explains a failed call. For example, a batch runs again before this policy
-   * decides.
-   */
-  sinceOf(delivery: FailedDelivery, error: unknown): number | undefined
-  /** Whether the last failure of this claim has counted because other messages or parts succeed. */
-  hasSingledOut(held: HeldClaim): boolean
-}
-
 /** The failure policies that a delivery has passed. If a policy occurs twice, the one nearer to the handler counts. */
 export interface Policies {
   /**
    * Decides where the message waits after a `RetryAfter`, and returns `undefined` for any other error. The source gives
    * this policy to each delivery.
    */
-  onRefused?(delivery: FailedDelivery, error: unknown): Decision | undefined
+  onRefused?(delivery: AnyDelivery, error: unknown): Decision | undefined
   /** The rules of `deadLetter({ when })`. The rule nearest to the handler comes first. */
   readonly deadLetters?: readonly DeadLetterRule[]
   readonly inPlace?: (Backoff & { readonly times: number }) | undefined
   readonly later?: Backoff | DeliveryRetryDelay
   readonly circuits?: readonly CircuitPolicy[]
-  readonly outages?: OutagePolicy | undefined
+  readonly outages?: Outages | undefined
   /** The queue that gets messages without an attempt left. */
   readonly exhaustedTo?: ForwardTarget<never>
   /** The queue that gets all dead letters for which no other policy names one. */
@@ -66,14 +53,6 @@ export interface Policies {
 export function joinPolicies(before: Policies, behind: Policies): Policies {
   const deadLetters = [...(before.deadLetters ?? []), ...(behind.deadLetters ?? [])]
   return { ...behind, ...before, deadLetters, circuits: [...(before.circuits ?? []), ...(behind.circuits ?? [])] }
-}
-
-/** A delivery with the policies that it has passed. */
-export interface FailedDelivery extends Delivery<unknown> {
-  readonly held: HeldClaim
-  readonly root: StoreClaim
-  readonly policies: Policies
-  withClaim(held: HeldClaim, payload: unknown): FailedDelivery
 }
 
 export type Decision =

@@ -7,13 +7,13 @@
  *   claim-calls.ts            the claims on their way to the store
  *   inbox.ts                  decodes the granted messages, and delivers them to the readers
  *   quarantine.ts             lets a message run alone that may kill its process
- *   ../claims/held-claim.ts   one claim, from its grant to its end
- *   ../claims/renewals.ts     renews the leases of held claims
+ *   ../claim/held-claim.ts   one claim, from its grant to its end
+ *   ../claim/renewals.ts     renews the leases of held claims
  *   until.ts, drain.ts        end a source whose queue is empty
  *   stalls.ts                 notices messages that stay unsettled
  *   source-meter.ts           tells the reports of a sink what the consumer does
  *   stopping.ts               lets handlers finish, then releases the other messages
- *   ../claims/settled-work.ts ends the work on messages that are settled already
+ *   ../claim/settled-work.ts ends the work on messages that are settled already
  *   scope.ts                  the consumers behind one sink
  *   tail.ts                   what follows their handler, for which a stop waits too
  */
@@ -27,12 +27,10 @@ import { deferred } from '../async/deferred.js'
 import { asOrdinaryEnd } from '../async/ordinary-ends.js'
 import type { Reader, Result, StandingOrder } from '../async/reader.js'
 import { onAbort } from '../async/signals.js'
-import type { ConsumerOptions } from '../claim/context.js'
+import type { ClaimContext, ConsumerOptions } from '../claim/context.js'
 import type { DeliveryHandle } from '../claim/delivery.js'
 import { Renewals } from '../claim/renewals.js'
 import { SettledWork } from '../claim/settled-work.js'
-import type { Context, StoreClaim } from '../claim/store-claim.js'
-import { ConsumerCooldowns } from '../failure/cooldowns/consumer-cooldowns.js'
 import { symptomOf } from '../failure/symptoms/symptoms.js'
 import type { EventSink } from '../observe/events.js'
 import type { Meter } from '../observe/meter.js'
@@ -72,7 +70,7 @@ export interface Downstream extends Ending {
 export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   readonly stalls: StallWatch
   readonly forgetSignal: () => void
-  readonly context: Context
+  readonly context: ClaimContext
   readonly #readers = new Channel<DeliveryHandle<T>>()
   readonly #renewals: Renewals
   readonly #quarantine: Quarantine
@@ -103,17 +101,14 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const { throttles = [], lanes = 1, onFailure, meter, lacksOutagePolicy } = downstream
     const couldOutlast = lacksOutagePolicy && !holdsRecords(queue.name) ? hasSymptom : undefined
     const reporter = new Reporter(queue.warnings, events, onFailure, meter?.outcomes, couldOutlast)
-    const workload = new Workload<StoreClaim>(
-      () => this.#onProgress(),
-      (claims) => new ConsumerCooldowns(claims),
-      new SettledWork(queue.clock, reporter, options),
-    )
+    const workload = new Workload(() => this.#onProgress(), new SettledWork(queue.clock, reporter, options))
     const context = { queue, options, reporter, workload }
     const waiter = new Waiter(queue)
     this.context = context
     this.stalls = new StallWatch(context, downstream.hasHandlers)
     this.#renewals = new Renewals(context, (now) => this.stalls.check(now))
-    const claimant = new Claimant(throttles, this.#readers, waiter).claimFor(workload)
+    const claimant = new Claimant(throttles, this.#readers, waiter)
+    workload.claimant = claimant
     this.#quarantine = new Quarantine(context, claimant)
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
     this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter, context))

@@ -15,8 +15,9 @@
 import { type Clock, waitAtMost } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import { retriesOfClaim } from '../claim/attempts.js'
+import type { ClaimContext } from '../claim/context.js'
 import type { HeldClaim } from '../claim/held-claim.js'
-import type { Context, StoreClaim } from '../claim/store-claim.js'
+import type { StoreClaim } from '../claim/store-claim.js'
 import type { Claimant } from './throttles.js'
 
 /** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
@@ -42,7 +43,7 @@ export class Quarantine {
   #open: StoreClaim[] = []
 
   constructor(
-    readonly context: Context,
+    readonly context: ClaimContext,
     readonly claimant: Claimant,
   ) {}
 

@@ -20,7 +20,7 @@ export const FIRST_ANSWER_MS = 1_000
 
 const lastTurns = new WeakMap<AbortSignal, Promise<void>>()
 
-interface Wait extends ReceiveOptions {
+interface Receiving extends ReceiveOptions {
   readonly take: boolean
   readonly leavesProcess?: boolean
   /** Ends after one answer of the store, also when that grants nothing. */
@@ -28,7 +28,7 @@ interface Wait extends ReceiveOptions {
 }
 
 /** Fulfils with a delivery, or with `undefined` when the queue was empty until the time was up. */
-export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<DeliveryHandle<T> | undefined> {
+export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promise<DeliveryHandle<T> | undefined> {
   const { signal, timeoutMs, take, leavesProcess = false, triesOnce = timeoutMs === 0 } = wait
   queue.assertUsable()
   if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })

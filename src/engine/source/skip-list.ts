@@ -4,7 +4,7 @@
  * The store sends no hint when such a key gets room, so this list resumes the claim loop.
  */
 import { MAX_SKIP_KEYS } from '../../contract/ceilings.js'
-import type { Context } from '../claim/store-claim.js'
+import type { ClaimContext } from '../claim/context.js'
 import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.js'
 import type { Claimant } from './throttles.js'
 
@@ -14,7 +14,7 @@ export class SkipList implements RoomListener {
   #keys: ReadonlySet<string> = new Set()
 
   constructor(
-    readonly context: Context,
+    readonly context: ClaimContext,
     readonly steps: readonly FullKeys[],
     readonly claimant: Claimant,
   ) {}

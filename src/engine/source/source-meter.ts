@@ -5,8 +5,7 @@
  * that is always busy with small batches would look too slow.
  */
 import type { ClaimReply } from '../../contract/driver.js'
-import type { Context } from '../claim/store-claim.js'
-import { cooldownsOf } from '../failure/cooldowns/consumer-cooldowns.js'
+import type { ClaimContext } from '../claim/context.js'
 import type { Limit, Meter } from '../observe/meter.js'
 import { obstacleOf } from './prefetch-obstacle.js'
 
@@ -16,7 +15,7 @@ export class SourceMeter {
 
   constructor(
     readonly meter: Meter,
-    readonly context: Context,
+    readonly context: ClaimContext,
   ) {
     this.#update()
   }
@@ -76,6 +75,6 @@ export class SourceMeter {
 
   /** A broker looks empty while its messages wait out a `RetryAfter`. */
   get #isDelaying(): boolean {
-    return this.context.queue.clock.now() < cooldownsOf(this.context).groups.delayedUntil
+    return this.context.queue.clock.now() < this.context.workload.cooldowns.groups.delayedUntil
   }
 }

@@ -15,7 +15,7 @@
 import { type Clock, type Timer, waitAtMost } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
-import type { Context } from '../claim/store-claim.js'
+import type { ClaimContext } from '../claim/context.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'
 import { releaseNewestFirst } from './inbox.js'
@@ -55,7 +55,7 @@ export class Stopping {
   #endWait: (() => void) | undefined
 
   constructor(
-    readonly context: Context,
+    readonly context: ClaimContext,
     readonly calls: ClaimCalls,
     { drainMs = context.options.drainMs, graceMs = context.options.graceMs }: StopOptions,
   ) {
@@ -72,7 +72,7 @@ export class Stopping {
     const { workload } = this.context
     workload.enter('stopping')
     workload.stopReason = cancelled
-    workload.hooks.onStop()
+    workload.cooldowns.onStop()
     workload.settled.onStop(workload.claims.filter(({ handlers }) => handlers.isAtWork))
     releaseNewestFirst(workload.claims.filter(({ mayGoBack, stagesPassed }) => mayGoBack && stagesPassed === 0))
     for (const claim of workload.claims) claim.onStop()
@@ -152,6 +152,6 @@ export class Stopping {
     this.#timer?.stop()
     if (leftMs <= 0) this.#endWait?.()
     else this.#timer = clock.after(leftMs, () => this.#endWait?.())
-    if (phase === 'drainMs') this.context.workload.hooks.onDrain(clock.now() + leftMs, clock)
+    if (phase === 'drainMs') this.context.workload.cooldowns.onDrain(clock.now() + leftMs, clock)
   }
 }

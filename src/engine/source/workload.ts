@@ -5,11 +5,12 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
-import type { Clock } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
 import { YoungSet } from '../async/young-set.js'
-import type { Command } from '../claim/commands.js'
 import type { SettledWork } from '../claim/settled-work.js'
+import type { StoreClaim } from '../claim/store-claim.js'
+import { ConsumerCooldowns } from '../failure/cooldowns/consumer-cooldowns.js'
+import type { Claimant } from './throttles.js'
 
 type Phase = 'open' | 'stopping' | 'releasing'
 
@@ -19,31 +20,17 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
   releasing: undefined,
 }
 
-/** Follows the claims of a consumer, and may keep work on one from starting. See `../failure/cooldowns`. */
-export interface ClaimHooks<Claim> {
-  /** Returns a promise if the next claim must wait. */
-  beforeClaim(): Promise<void> | undefined
-  onGranted(claim: Claim): void
-  onDecoded(claim: Claim): void
-  /** The command is not an ack, and is about to be sent. */
-  onReturning(claim: Claim, command: Command): void
-  onEnded(claim: Claim): void
-  holdsBack(claim: Claim): boolean
-  /** The claim must be released, even with a result. */
-  mustFollow(claim: Claim): boolean
-  onStop(): void
-  onDrain(endsAt: number, clock: Clock): void
-}
-
-export class Workload<Claim> {
+export class Workload {
   /** Set from the stop on: the reason with which signals abort. */
   stopReason: CancelledError | undefined
   /** Set while releasing: how long a settlement that begins now may wait for the store. */
   settleBoundMs: (() => number) | undefined
   /** A source with `until` does not end before this instant, because it waits for messages that it has delayed. */
   expectsReturnsUntil = Number.NEGATIVE_INFINITY
-  readonly #claims = new YoungSet<Claim>()
-  readonly hooks: ClaimHooks<Claim>
+  readonly #claims = new YoungSet<StoreClaim>()
+  readonly cooldowns = new ConsumerCooldowns(this.#claims)
+  /** Takes a further throttle at any time. So a feature that rarely limits claims costs nothing until then. */
+  claimant: Claimant | undefined
   #phase: Phase = 'open'
   #live = 0
   #handlers = 0
@@ -52,11 +39,8 @@ export class Workload<Claim> {
   /** Calls `onEnd` whenever a claim or a handler has ended. */
   constructor(
     readonly onEnd: () => void,
-    hooksOf: (claims: Iterable<Claim>) => ClaimHooks<Claim>,
     readonly settled: SettledWork,
-  ) {
-    this.hooks = hooksOf(this.#claims)
-  }
+  ) {}
 
   get isOpen(): boolean {
     return this.#phase === 'open'
@@ -85,7 +69,7 @@ export class Workload<Claim> {
   }
 
   /** A copy, in the order of the grants. */
-  get claims(): Claim[] {
+  get claims(): StoreClaim[] {
     return [...this.#claims]
   }
 
@@ -94,24 +78,24 @@ export class Workload<Claim> {
     this.#phase = next
   }
 
-  add(claim: Claim): void {
+  add(claim: StoreClaim): void {
     this.#claims.add(claim)
     this.#live += 1
-    this.hooks.onGranted(claim)
+    this.cooldowns.onGranted(claim)
   }
 
-  onClaimEnded(claim: Claim, isLast: boolean): void {
+  onClaimEnded(claim: StoreClaim, isLast: boolean): void {
     this.#live -= 1
-    this.hooks.onEnded(claim)
+    this.cooldowns.onEnded(claim)
     this.#onEnd(claim, isLast)
   }
 
-  onHandlerBegan(claim: Claim, hasEnded: boolean): void {
+  onHandlerBegan(claim: StoreClaim, hasEnded: boolean): void {
     if (hasEnded) this.#claims.add(claim)
     this.#handlers += 1
   }
 
-  onHandlerEnded(claim: Claim, isLast: boolean): void {
+  onHandlerEnded(claim: StoreClaim, isLast: boolean): void {
     this.#handlers -= 1
     this.#onEnd(claim, isLast)
   }
@@ -125,7 +109,7 @@ export class Workload<Claim> {
     this.onEnd()
   }
 
-  #onEnd(claim: Claim, isLast: boolean): void {
+  #onEnd(claim: StoreClaim, isLast: boolean): void {
     if (isLast) this.#claims.delete(claim)
     this.onEnd()
   }

@@ -2,10 +2,11 @@
  * The one judge of calls. The report, `isolateKeys`, `adaptive`, `outlastOutages` and `circuitBreaker` all get its answer, and each draws
  * its own conclusion.
  */
-import { isMap } from 'node:util/types'
+
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
+import { isMemberErrors, MemberErrors } from '../failure/batches/member-errors.js'
 
 /**
  * - `'postponed'`: the function has put its message back without using an attempt, as polling does.
@@ -20,13 +21,6 @@ export interface CallEnd {
   readonly succeeded: Deliveries
   /** One error for each member at fault, or one for a batch that has failed as a whole. */
   readonly errors: readonly unknown[]
-}
-
-/** Thrown by a call that has returned an error for each of these members. The other members have their results. */
-export class MemberErrors extends Map<AnyDelivery, unknown> {}
-
-export function isMemberErrors(thrown: unknown): thrown is MemberErrors {
-  return isMap(thrown) && thrown instanceof MemberErrors
 }
 
 const NONE: readonly never[] = []

@@ -1,15 +1,13 @@
 /**
- * Tells the report, the guard and the observers of a step when each call for one value begins, and how it ends.
+ * Tells the report, `outlastOutages` and the observers of a step when each call for one value begins, and how it ends.
  */
 import type { Deliveries } from '../claim/delivery.js'
-import { type Guard, guardOf } from '../failure/outages/guard.js'
+import { noteCallStart } from '../failure/outages/call-start.js'
 import type { LaneTimer } from '../observe/meter.js'
 import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
 import { countCall } from './counted-call.js'
 import type { Step } from './step.js'
 import type { TimeLimit } from './time-limit.js'
-
-let lastCallOrder = 0
 
 export class CallWatch {
   /** How many calls have begun. */
@@ -21,7 +19,7 @@ export class CallWatch {
   constructor(
     readonly deliveries: Deliveries,
     readonly step: Step,
-    readonly guard: Guard | undefined,
+    readonly outlastsOutages: boolean,
     readonly timer: LaneTimer | undefined,
   ) {}
 
@@ -29,13 +27,7 @@ export class CallWatch {
     // A call that starts another one has had its result discarded.
     if (this.calls++ > 0) this.leave()
     this.#isInCall = true
-    const now = this.guard && members[0]?.held.queue.clock.now()
-    if (now === undefined) return
-    for (const { held, root } of members) {
-      held.handlers.callBeganAt = now
-      held.handlers.callOrder = ++lastCallOrder
-      if (root.claim.ttlLeftMs !== undefined) root.watchTimeToLive()?.beginWork(held)
-    }
+    if (this.outlastsOutages) noteCallStart(members)
   }
 
   /** Tells the report and the observers of the step that a call begins. */
@@ -46,11 +38,11 @@ export class CallWatch {
     for (const observer of step.callObservers) this.#listeners.push(observer.onCall(members))
   }
 
-  /** Tells the guard and the observers how the call has ended. Only the first end of a call counts. */
+  /** Tells `outlastOutages` and the observers how the call has ended. Only the first end of a call counts. */
   end(members: Deliveries, thrown?: { readonly error: unknown }, limit?: TimeLimit): void {
     if (thrown) for (const { root } of members) root.onSurvived()
     if (limit?.error) for (const { root } of members) root.timeToLive?.onTimeout()
-    if (this.#isInCall && (this.#listeners || this.guard || this.step.streaks))
+    if (this.#isInCall && (this.#listeners || this.outlastsOutages || this.step.streaks))
       this.#reportEnd(endOfCall(members, thrown))
     this.#isInCall = false
   }
@@ -64,10 +56,11 @@ export class CallWatch {
     const listeners = this.#listeners ?? []
     this.#listeners = undefined
     this.#isInCall = false
-    if (this.guard) for (const { held, root } of this.deliveries) root.timeToLive?.endWork(held)
+    if (this.outlastsOutages) for (const { held, root } of this.deliveries) root.timeToLive?.endWork(held)
     for (const listener of listeners) listener(end)
     this.step.streaks?.onSuccess(end.as === 'postponed' ? this.deliveries : end.succeeded)
-    if (this.guard) for (const member of end.succeeded) guardOf(member)?.onReturned(member, this.step)
-    if (end.as === 'postponed') for (const member of this.deliveries) guardOf(member)?.onPostponed(member, this.step)
+    if (this.outlastsOutages) for (const member of end.succeeded) member.policies.outages?.onReturned(member, this.step)
+    if (end.as === 'postponed')
+      for (const member of this.deliveries) member.policies.outages?.onPostponed(member, this.step)
   }
 }

@@ -2,14 +2,10 @@
  * Ends the deliveries of one value, unless their function has done so, and reports how each has ended.
  */
 import type { SettledAs } from '../../contract/events.js'
-import { RELEASE, SETTLED } from '../claim/commands.js'
+import { SETTLED } from '../claim/commands.js'
 import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
-import { fail, requeueRefused } from '../failure/decide.js'
+import { fail, requeueRefused, type Settle } from '../failure/settle.js'
 import type { Inputs } from './payloads/inputs.js'
-
-export type Settle = (delivery: AnyDelivery) => Promise<unknown>
-
-export const release: Settle = ({ held }) => held.settle(RELEASE)
 
 /** How a delivery has ended, and what its handler returned or threw. */
 export type End<R> = [delivery: AnyDelivery, as: SettledAs, value: R | undefined, error: unknown]

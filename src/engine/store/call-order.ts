@@ -47,7 +47,7 @@ interface QueueState {
   readonly request: <R>(verb: Verb<R>, options: CallOptions) => Promise<R>
 }
 
-interface Turn {
+interface QueuedCall {
   /**
    * Marks a call that runs alone, or that searches for a key. Both kinds keep their place in the line until they have
    * ended.
@@ -61,14 +61,14 @@ interface Turn {
 
 /** A call that has not started, that runs alone, or that searches. */
 interface WaitingCall {
-  readonly kind: Turn['kind']
+  readonly kind: QueuedCall['kind']
   isBlocked: boolean
   /** Starts the call. Absent once the call has started or failed. */
   start: (() => void) | undefined
   behind?: WaitingCall
 }
 
-const READ: Turn = { subjects: [{ key: ANY_KEY }] }
+const READ: QueuedCall = { subjects: [{ key: ANY_KEY }] }
 
 export class CallOrder {
   readonly #orderedCalls: OrderedCalls
@@ -186,7 +186,7 @@ export class CallOrder {
 
   /** Starts a call when `need` has resolved, and the calls before it have started. */
   #inTurn<R>(
-    turn: Turn,
+    turn: QueuedCall,
     need: Promise<unknown> | undefined,
     run: (boundMs: () => number | undefined) => Promise<R>,
   ): Promise<R> {
@@ -235,7 +235,7 @@ export class CallOrder {
   }
 
   /** Notes whether a new call may overtake the searches before it. */
-  #noteOvertaking(call: WaitingCall, { subjects, isPurge, waitsForPurge }: Turn): void {
+  #noteOvertaking(call: WaitingCall, { subjects, isPurge, waitsForPurge }: QueuedCall): void {
     if (call.kind === 'search') {
       this.#searches ??= { last: call, rules: new Overtaking(), passing: new Fifo() }
       this.#searches.last = call

@@ -2,7 +2,7 @@
  * The middleware of one queue object, sorted by what it wraps.
  *
  *   enqueue-hooks.ts        passes entries through `enqueue`
- *   ../work/work-hooks.ts   runs a handler inside `work`
+ *   ../step/work-hooks.ts   runs a handler inside `work`
  *   ../async/around.ts      guards `next` for both
  *
  * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.

@@ -93,7 +93,7 @@ export class EarlyResults implements KeyOrder {
   }
 }
 
-interface Turn {
+interface PendingResult {
   /** Fulfils when a result has left. If the delivery has ended instead, the turn before must be over too. */
   readonly over: Promise<void>
   isOver: boolean
@@ -101,7 +101,7 @@ interface Turn {
 
 /** One subscription of a function without lanes. */
 export class InputOrder {
-  readonly #lastTurns = new Map<unknown, Turn>()
+  readonly #lastTurns = new Map<unknown, PendingResult>()
 
   /** If the function `feedsStage`, a waiting result cannot give up the request of that stage's lane. */
   constructor(
@@ -121,12 +121,15 @@ export class InputOrder {
       turn.isOver = true
       if (this.#lastTurns.get(key) === turn) this.#lastTurns.delete(key)
     })
-    const turn: Turn = { over, isOver: false }
+    const turn: PendingResult = { over, isOver: false }
     this.#lastTurns.set(key, turn)
     return leaving
   }
 
-  async #leaveAfter<D extends AnyDelivery>(previous: Turn | undefined, outcome: Outcome<D>): Promise<D | undefined> {
+  async #leaveAfter<D extends AnyDelivery>(
+    previous: PendingResult | undefined,
+    outcome: Outcome<D>,
+  ): Promise<D | undefined> {
     const result = await outcome
     if (result && previous && !previous.isOver) await this.order.wait(result, previous.over, this.feedsStage)
     return result

@@ -1,6 +1,6 @@
 /** The quota of one key, on a clock that the test moves. The test also answers each request of a shared quota. */
 import { describe, expect, it, vi } from 'vitest'
-import { Turn, UNTIL_WOKEN } from '../../../src/engine/step/rates/rate-window.js'
+import { RatePayment, UNTIL_WOKEN } from '../../../src/engine/step/rates/rate-window.js'
 import { BookingLine } from '../../../src/operators/rate-limit/booking-line.js'
 import { Limit } from '../../../src/operators/rate-limit/limit.js'
 import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.js'
@@ -51,7 +51,7 @@ describe('a local quota', () => {
     const [quota, clock] = [new LocalQuota(TERMS), new HandClock()]
     const endsAt = clock.now() + 1_000
     quota[gate].add(10, clock.now())
-    const turn = new Turn([[quota[gate], 1]], clock)
+    const turn = new RatePayment([[quota[gate], 1]], clock)
     expect(quota.isIdle(endsAt - 1)).toBe(false)
     turn.wait(() => {})
     expect(quota.isIdle(endsAt)).toBe(false)
@@ -75,7 +75,7 @@ it.each([
 describe('a shared quota', () => {
   it('is not idle while a call waits, and warns of a failed request only then', async () => {
     const { quota, clock, store, answer } = shared()
-    const [turn, error] = [new Turn([[quota.calls, 1]], clock), new Error('down')]
+    const [turn, error] = [new RatePayment([[quota.calls, 1]], clock), new Error('down')]
     turn.wait(() => {})
     await answer(error)
     expect(quota.isIdle(clock.now())).toBe(false)

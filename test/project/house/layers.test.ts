@@ -11,12 +11,12 @@ const IMPORTS = ['.', '../conformance']
   )
   .filter((name) => /\.(?:tsx?|cjs)$/.test(name))
   .flatMap((name) =>
-    specifiersIn(readFileSync(join(SRC, name), 'utf8')).map((each) => [name.replaceAll(sep, '/'), each]),
+    specifiersIn(readFileSync(join(SRC, name), 'utf8')).map((each) => [name.replaceAll(sep, '/'), ...each]),
   )
 
 it('each import of the source is one that the architecture allows', () => {
   expect(IMPORTS.length).toBeGreaterThan(3_000)
-  expect(IMPORTS.flatMap(([file, specifier]) => refusalOf(file, specifier) ?? [])).toEqual([])
+  expect(IMPORTS.flatMap(([file, specifier, isType]) => refusalOf(file, specifier, isType) ?? [])).toEqual([])
 })
 
 it('the table of layers names only paths that exist', () => {
@@ -26,7 +26,9 @@ it('the table of layers names only paths that exist', () => {
 
 it.each([
   ['contract/driver.ts', "import { Queue } from '../queue.js'"],
-  ['engine/store/hints.ts', "import type { HeldClaim } from '../claims/held-claim.js'"],
+  ['engine/store/hints.ts', "import { HeldClaim } from '../claim/held-claim.js'"],
+  ['engine/failure/decide.ts', "import { x } from '../claim/delivery.js'"],
+  ['workflow/stored/record.ts', "import type { x } from '../runs/handler.js'"],
   ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.js'"],
   ['operators/batch.ts', "import { x } from '../repair/retry-step.js'"],
   ['sources/lifecycle/gate.ts', "import { x } from '../backend/base-backend.js'"],
@@ -46,5 +48,5 @@ it.each([
   ['index.ts', "export * from './workflow/index.js'"],
   ['new-folder/a.ts', "import { x } from '../contract/errors.js'"],
 ])('refuses a planted import in %s: %j', (file, code) => {
-  expect(specifiersIn(code).map((specifier) => refusalOf(file, specifier))).toEqual([expect.any(String)])
+  expect(specifiersIn(code).map((each) => refusalOf(file, ...each))).toEqual([expect.any(String)])
 })

@@ -25,7 +25,7 @@ function isIn(file: string, path: string): boolean {
 }
 
 /** Returns why a file of `src` may not import `specifier`, or `undefined` if it may. `file` is the path from `src`. */
-export function refusalOf(file: string, specifier: string): string | undefined {
+export function refusalOf(file: string, specifier: string, isType = false): string | undefined {
   const layer = LAYERS.findLast(({ path }) => isIn(file, path))
   if (!layer) return `${file} is in no layer`
   if (specifier.startsWith('node:')) return undefined
@@ -35,19 +35,27 @@ export function refusalOf(file: string, specifier: string): string | undefined {
     : posix.relative('/src', posix.join('/src', file, '..', specifier)).replace(/\.js$/, '.ts')
   const allowed = isPackage ? ['rxjs', 'abort-controller-x', ...layer.packages] : [layer.path, ...layer.imports]
   if (!allowed.some((path) => isIn(target, path))) return `${layer.path} may not import ${target}, but ${file} does`
-  return ORDERS.some((order) => isAbove(target, file, order))
+  const mayPointUp = isType && isIn(file, 'engine')
+  return !mayPointUp && ORDERS.some((order) => isAbove(target, file, order))
     ? `${file} imports ${target}, which stands above it`
     : undefined
 }
 
 function isAbove(target: string, file: string, order: readonly string[]): boolean {
-  const [from, to] = [file, target].map((each) => order.findIndex((folder) => isIn(each, folder))) as [number, number]
+  const [from, to] = [file, target].map((each) => order.findLastIndex((folder) => isIn(each, folder))) as [
+    number,
+    number,
+  ]
   return from >= 0 && to > from
 }
 
-/** Finds static imports, exports, `import()` and `require()`, types included. */
-export function specifiersIn(code: string): string[] {
+/** Finds static imports, exports, `import()` and `require()`, each with whether it is an `import type`. */
+export function specifiersIn(code: string): [specifier: string, isType: boolean][] {
   const withoutComments = code.replace(/^\s*(?:\*|\/\*|\/\/).*$/gm, '')
-  const pattern = /^(?:import |(?:import|export|\}).* from )'([^']+)'$|\b(?:import|require)\('([^']+)'\)/gm
-  return [...withoutComments.matchAll(pattern)].map(([, atTop, inCall]) => (atTop ?? inCall) as string)
+  const pattern =
+    /^(?:import |(?:import|export) (?:type )?(?:\{[^}]*\}|.*) from )'([^']+)'$|\b(?:import|require)\('([^']+)'\)/gm
+  return [...withoutComments.matchAll(pattern)].map(([all, atTop, inCall]) => [
+    atTop ?? inCall,
+    all.startsWith('import type '),
+  ])
 }

@@ -17,18 +17,7 @@ import { filesIn, nearestFirst, survey } from './survey.js'
 import { judge, type Verdict } from './trial.js'
 import { Worker } from './worker.js'
 
-const FOLDERS = [
-  'operators',
-  'sinks',
-  'engine/step/lanes',
-  'engine/step/stages',
-  'engine/splits',
-  'engine/step',
-  'engine/failure/cooldowns',
-  'engine/failure/outages',
-  'engine/step/shares',
-  'engine/adaptive',
-]
+const FOLDERS = ['operators', 'sinks', 'engine/step', 'engine/failure', 'engine/splits', 'engine/adaptive']
 /** Failed tests leave timers and memory behind. */
 const MUTANTS_PER_PROCESS = 200
 

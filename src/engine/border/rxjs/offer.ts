@@ -63,7 +63,7 @@ export class Offer {
 
 /** An offer outlasts its settlement, because under `autoAck` a call of `handle` may begin after that. */
 export function offerOf(held: HeldClaim): Offer | undefined {
-  return held.offer as Offer | undefined
+  return held.offer
 }
 
 /** A lane, a loop or `handle` takes a value with these deliveries. Returns their offers. */

@@ -5,10 +5,10 @@
  * A request cannot be taken back, so this is also the throttle that keeps the source from claiming them again.
  */
 import { Fifo } from '../../async/fifo.js'
+import type { ClaimContext } from '../../claim/context.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
-import type { Context } from '../../claim/store-claim.js'
 import { releaseNewestFirst } from '../../source/inbox.js'
-import { addThrottle, BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
 
 export class Surplus<T> implements ClaimThrottle {
   readonly values = new Fifo<T>()
@@ -20,10 +20,10 @@ export class Surplus<T> implements ClaimThrottle {
 
   /** `room` returns how many messages the operator may get now. */
   constructor(
-    readonly workload: Context['workload'],
+    readonly workload: ClaimContext['workload'],
     readonly room: () => number,
   ) {
-    addThrottle(workload, this)
+    workload.claimant?.add(this)
   }
 
   admit(claimant: Claimant, wanted: number): number {

@@ -4,7 +4,7 @@
  *     the call has                              the search
  *     met a `RetryAfter`                        lets all members wait
  *     ended for the abort of one member         repeats the call with the others
- *     one unsettled member                      hands that member to `recovery.ts`
+ *     one unsettled member                      hands that member to `../recovery.ts`
  *     named its bad members                     fails those, and repeats the call with the others
  *     met a service that is down                lets the members of that service wait
  *     failed in any other way                   repeats the call in quarters
@@ -15,16 +15,18 @@
 import { isBatchError } from '../../../contract/batch-error.js'
 import { cooldownMsOf } from '../../../contract/checks.js'
 import { CancelledError } from '../../../contract/errors.js'
-import { type AnyDelivery, type Deliveries, without } from '../../claim/delivery.js'
-import type { MemberErrors } from '../../step/call-end.js'
-import type { Settle } from '../../step/endings.js'
+import { without } from '../../async/without.js'
+import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { Repeat } from '../../step/payloads/inputs.js'
-import { decide, fail, report } from '../decide.js'
+import { decide } from '../decide.js'
 import { type Caller, type FailedCall, runAgain, waitForRetry } from '../failed-call.js'
-import { type Guard, guardOf } from '../outages/guard.js'
+import { report } from '../failed-event.js'
+import type { Outages } from '../outages/outages.js'
 import { type Decision, isOutage } from '../policies.js'
-import { recoverMessage } from '../recovery.js'
+import type { Settle } from '../settle.js'
+import { fail } from '../settle.js'
 import { GroupSize } from './group-size.js'
+import type { MemberErrors } from './member-errors.js'
 
 /** A call number beyond any `retryInPlace`. The whole batch has had those retries, so its groups get none. */
 const NO_RETRY = Number.POSITIVE_INFINITY
@@ -80,7 +82,11 @@ export class BatchSearch {
     }
     await Promise.all(failed.map(failOne))
     if (limited.length > 0)
-      await this.caller.recover(limited, limited.map((member) => errors.get(member)).reduce(longerWait), callNumber)
+      await this.caller.recovery.recover(
+        limited,
+        limited.map((member) => errors.get(member)).reduce(longerWait),
+        callNumber,
+      )
     const retried = failed.filter((member) => delays.has(member))
     if (retried.length > 0) await this.#retry(retried, Math.max(...delays.values()), callNumber)
   }
@@ -95,7 +101,7 @@ export class BatchSearch {
       this.#groupSize?.onBadMember()
       this.caller.step.failedBatches.onFailedAlone()
     }
-    return recoverMessage(member ?? (call.members[0] as AnyDelivery), call)
+    return this.caller.recovery.recoverMessage(member ?? (call.members[0] as AnyDelivery), call)
   }
 
   /** The policies of one member decide for the whole call. */
@@ -112,8 +118,9 @@ export class BatchSearch {
     }
     if (decision.kind === 'release')
       return this.caller.settle(unsettled, (member) => fail(member, error, decision), error)
-    if (unsettled.every((member) => guardOf(member)) && guardOf(first)?.symptomOf(first, error))
-      return this.#onOutage(call, blamed, decision)
+    const { outages } = first.policies
+    if (unsettled.every(({ policies }) => policies.outages) && outages?.symptomOf(first, error))
+      return this.#onOutage(call, blamed, decision, outages)
     if (blamed.length === 0) return this.#search(unsettled, error)
 
     const failOne: Settle = (member) =>
@@ -123,9 +130,13 @@ export class BatchSearch {
   }
 
   /** Each service of the batch gets a call of its own. If a single service is surely down, no member is at fault, and all wait. */
-  async #onOutage({ unsettled, error, number }: FailedCall, blamed: Deliveries, decision: Decision): Promise<void> {
+  async #onOutage(
+    { unsettled, error, number }: FailedCall,
+    blamed: Deliveries,
+    decision: Decision,
+    outages: Outages,
+  ): Promise<void> {
     const first = unsettled[0] as AnyDelivery
-    const outages = guardOf(first) as Guard
     const groups = outages.byService(unsettled)
     const isDown = groups.length === 1 && outages.symptomOf(first, error) === 'down' && !('isBlamed' in decision)
     const failed = blamed.length > 0 || !isDown ? blamed : unsettled
@@ -183,7 +194,7 @@ export class BatchSearch {
 
   #fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
     if (isOutage(decision)) this.caller.step.failedBatches.forget([member])
-    return this.caller.fail(member, error, decision)
+    return this.caller.recovery.fail(member, error, decision)
   }
 }
 

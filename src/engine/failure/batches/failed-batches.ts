@@ -7,7 +7,8 @@
  *   a tight quota would never end.
  */
 import { RecentMap } from '../../async/recent-map.js'
-import { type DeliveryHandle, without } from '../../claim/delivery.js'
+import { without } from '../../async/without.js'
+import type { DeliveryHandle } from '../../claim/delivery.js'
 import { indexesOf } from '../../claim/place.js'
 
 type Member = DeliveryHandle<unknown>

@@ -10,14 +10,13 @@ import type { Clock } from '../../../contract/clock.js'
 import { type Deferred, deferred } from '../../async/deferred.js'
 import type { Command } from '../../claim/commands.js'
 import { wouldRepeatParts } from '../../claim/lost-work.js'
-import type { Context, StoreClaim } from '../../claim/store-claim.js'
-import type { ClaimHooks } from '../../source/workload.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
 import { ClaimGroups } from './claim-groups.js'
 import { Followers } from './followers.js'
 import { LaneWaits } from './lane-waits.js'
 import { Resumes } from './resumes.js'
 
-export class ConsumerCooldowns implements ClaimHooks<StoreClaim> {
+export class ConsumerCooldowns {
   readonly groups: ClaimGroups
   readonly followers = new Followers()
   readonly laneWaits = new LaneWaits()
@@ -33,6 +32,7 @@ export class ConsumerCooldowns implements ClaimHooks<StoreClaim> {
     return this.#nextArrival.promise
   }
 
+  /** Returns a promise if the next claim must wait. */
   beforeClaim(): Promise<void> | undefined {
     return this.followers.beforeClaim()
   }
@@ -56,6 +56,7 @@ export class ConsumerCooldowns implements ClaimHooks<StoreClaim> {
     this.#nextArrival = undefined
   }
 
+  /** The command is not an ack, and is about to be sent. */
   onReturning(held: StoreClaim, command: Command): void {
     if (command.kind === 'requeue' && command.isWait) this.groups.onDelayed(held, command.delayMs)
     if (command.kind !== 'release' || command.restMs === undefined) return
@@ -72,12 +73,8 @@ export class ConsumerCooldowns implements ClaimHooks<StoreClaim> {
     return (this.groups.holdBack(held) && !wouldRepeatParts(held)) || this.mustFollow(held)
   }
 
+  /** The claim must be released, even with a result. */
   mustFollow(held: StoreClaim): boolean {
     return this.followers.has(held)
   }
-}
-
-/** `Consumer` gives each workload these hooks. The workload cannot name their class, because `../../claim` must not import this folder. */
-export function cooldownsOf({ workload }: Pick<Context, 'workload'>): ConsumerCooldowns {
-  return workload.hooks as ConsumerCooldowns
 }

@@ -19,7 +19,7 @@ export class Cooldown {
   /** The store has taken it over, with a released message. */
   isStored = false
   /** In the order in which they began. */
-  readonly #waits = new Set<Wait>()
+  readonly #waits = new Set<BlockedCall>()
   readonly #alarm: Alarm
 
   constructor(readonly clock: Clock) {
@@ -35,12 +35,12 @@ export class Cooldown {
     return this.#waits.size > 0 || this.leftMs > 0
   }
 
-  add(wait: Wait): void {
+  add(wait: BlockedCall): void {
     this.#waits.add(wait)
     this.#alarm.setTo(this.end, 0)
   }
 
-  delete(wait: Wait): void {
+  delete(wait: BlockedCall): void {
     this.#waits.delete(wait)
     if (this.#waits.size === 0) this.#alarm.stop()
   }
@@ -56,7 +56,7 @@ export class Cooldown {
 }
 
 /** One call that waits until no cooldown holds for its claims. */
-class Wait {
+class BlockedCall {
   readonly over = deferred()
   #cooldowns = new Set<Cooldown>()
   #willReview = false
@@ -131,7 +131,7 @@ export class CooldownWaits {
 
   /** Resolves when no cooldown holds for the claims that are left. Calls `onWait` at once, and when it finds that the end has moved. */
   wait(claims: readonly HeldClaim[], onWait: (until: number) => void): Promise<void> {
-    const wait = new Wait(() => claims.flatMap((held) => this.of(held)), onWait)
+    const wait = new BlockedCall(() => claims.flatMap((held) => this.of(held)), onWait)
     const listeners = claims.filter(({ isHeld }) => isHeld).map((held) => onceOver([held], () => wait.onClaimEnded()))
     for (const listener of listeners) void wait.over.promise.then(() => listener.remove())
     wait.waitFor(wait.findCooldowns())

@@ -13,7 +13,6 @@ import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { wouldRepeatParts } from '../../claim/lost-work.js'
 import { cooldownKeyOf } from './claim-groups.js'
-import { cooldownsOf } from './consumer-cooldowns.js'
 import { hasFollowerUpstream, isInOrder } from './followers.js'
 import { sendBack } from './refusal.js'
 import {
@@ -56,7 +55,7 @@ export class OrderedCooldowns extends StepCooldowns implements OrderRules {
    * consumer has claimed, a wait blocks no healthy key. So the call waits out the whole cooldown in its lane.
    */
   staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
-    const { followers, groups } = cooldownsOf(root)
+    const { followers, groups } = root.workload.cooldowns
     if (!isInOrder(root) || !followers.hasWasted(root) || groups.isCooling(root)) return false
     // Another call of the key stays for good. A release would take that message along, and the results between them would overtake.
     if (this.#hasFinalWait(root)) return true
@@ -107,7 +106,7 @@ export class OrderedCooldowns extends StepCooldowns implements OrderRules {
     const quota = this.calls.quotaOf(root)
     if (quota === Number.POSITIVE_INFINITY || !held.isHeld || !hasFollowers(member)) return false
     const share = 1 + Math.floor(quota / ROUNDS_PER_QUOTA)
-    return cooldownsOf(root).followers.hasWasted(root) && this.calls.hasEarlier(root, share)
+    return root.workload.cooldowns.followers.hasWasted(root) && this.calls.hasEarlier(root, share)
   }
 
   async #waitInOrder(deliveries: Deliveries): Promise<void> {
@@ -133,7 +132,7 @@ export class OrderedCooldowns extends StepCooldowns implements OrderRules {
     const { root } = deliveries[0] as AnyDelivery
     const over = this.wait(deliveries).then(() => 'over')
     const nextArrival = async (): Promise<'arrival'> => {
-      await cooldownsOf(root).whenOneArrives()
+      await root.workload.cooldowns.whenOneArrives()
       await root.queue.clock.yieldToEventLoop()
       return 'arrival'
     }

@@ -8,7 +8,6 @@ import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { Passage } from '../../claim/passage.js'
 import type { Decision } from '../policies.js'
-import { cooldownsOf } from './consumer-cooldowns.js'
 import { limitsOf } from './passed-limits.js'
 import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
 import { type StepWithStreaks, Streaks } from './streaks.js'
@@ -33,7 +32,8 @@ export function meetRefusal(
   const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace, isFromLane) : withoutLimits(ms)
   for (const limit of refusal.limits) limit.coolDown(refusal.limitMs)
   if (refusal.limits.length === 0) closeSharedLimits(members, closedMs)
-  if (!refusal.isForLimitOnly) for (const { root } of members) cooldownsOf(root).resumes.expect(root, refusal.limits)
+  if (!refusal.isForLimitOnly)
+    for (const { root } of members) root.workload.cooldowns.resumes.expect(root, refusal.limits)
   held.step?.outcomes?.onRefused(members.length, held.queue.clock.now() + ms)
   return refusal
 }

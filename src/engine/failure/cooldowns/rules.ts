@@ -27,7 +27,6 @@ import { PartClaim } from '../../claim/part-claim.js'
 import type { PassedLimit } from '../../claim/passed-limit.js'
 import { keepsRetrying, QUIET_RETURNS } from '../../claim/repeats.js'
 import { cooldownKeyOf } from './claim-groups.js'
-import { cooldownsOf } from './consumer-cooldowns.js'
 import { limitsOf } from './passed-limits.js'
 import { MIN_WAIT_MS, refusalsOf, zeroWaitMs } from './zero-waits.js'
 
@@ -91,8 +90,8 @@ export function limitsToCool(
   if (cooled.length === 0) return withoutLimits(askedMs, inPlace)
   const limitMs = askedMs || HANDOVER_MS
   // An operator can end the cooldown of a shared limit, so nothing else repeats its whole wait.
-  const restMs = cooled.every(([{ isShared }]) => isShared) ? Math.min(limitMs, HANDOVER_MS) : limitMs
-  const refusal = { inPlace, limits: cooled.map(([limit]) => limit), limitMs, laneMs: restMs, queueMs: restMs }
+  const cooldownMs = cooled.every(([{ isShared }]) => isShared) ? Math.min(limitMs, HANDOVER_MS) : limitMs
+  const refusal = { inPlace, limits: cooled.map(([limit]) => limit), limitMs, laneMs: cooldownMs, queueMs: cooldownMs }
   if (keyed.length === 0) return { ...refusal, isForLimitOnly: false }
   const hasKeysOfQueue = keyed.every(([{ key }, some]) => some.every(({ root }) => cooldownKeyOf(root) === key))
   // Such a queue keeps the key's backlog unclaimed. So it cools down too, and its `resume()` ends both cooldowns.
@@ -161,7 +160,7 @@ function findReason(members: Deliveries, refusal: RefusedCall, step: RefusedStep
  * use up the quota each time, and 1 would never pass. So after a few such releases, the message waits in its lane.
  */
 function hasWastedTooOften({ root }: AnyDelivery): boolean {
-  return cooldownsOf(root).followers.wastefulReleasesOf(root) >= MAX_WASTEFUL_RELEASES
+  return root.workload.cooldowns.followers.wastefulReleasesOf(root) >= MAX_WASTEFUL_RELEASES
 }
 
 /**

@@ -5,7 +5,6 @@
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import type { StageOrder } from '../../claim/store-claim.js'
-import { cooldownsOf } from './consumer-cooldowns.js'
 import { CooldownWaits } from './cooldown-waits.js'
 import { notePath } from './followers.js'
 import { sendBack } from './refusal.js'
@@ -38,7 +37,7 @@ export class StepCooldowns implements RefusedStep {
     const stay = reasonToStay(deliveries, refusal, this)
     if (!stay || !mayRepeat()) return undefined
     const { held, root } = stay.member
-    if (stay.reason === 'wasted-too-often') cooldownsOf(root).followers.forgetReleases(root)
+    if (stay.reason === 'wasted-too-often') root.workload.cooldowns.followers.forgetReleases(root)
     const { count = 0, firstAt = held.queue.clock.now() } = this.#waits.get(held) ?? {}
     this.#waits.set(held, { count: count + 1, firstAt })
     if (refusal.isForLimitOnly) return stay
@@ -104,6 +103,6 @@ export class StepCooldowns implements RefusedStep {
   /** The store knew of the cooldown, and has granted this message all the same. So someone has called `resume()`: end the wait here too. */
   #endIfResumed({ held, root }: AnyDelivery): void {
     for (const cooldown of this.cooldowns.of(held))
-      if (cooldown.isStored && !cooldownsOf(root).groups.isCooling(root)) cooldown.endNow()
+      if (cooldown.isStored && !root.workload.cooldowns.groups.isCooling(root)) cooldown.endNow()
   }
 }

@@ -3,7 +3,6 @@
  */
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import { PartClaim } from '../../claim/part-claim.js'
-import { cooldownsOf } from './consumer-cooldowns.js'
 
 /** Says when the wait ends, at the earliest. Call it again if that instant moves. */
 export type Announce = (until: () => number) => void
@@ -35,12 +34,12 @@ export function tellStop(deliveries: Deliveries, until: () => number, keepsOrder
   for (const delivery of deliveries) {
     const { held, root } = delivery
     const giveUp = (): unknown => tryCut(delivery, undefined, keepsOrder) || held.release()
-    if (held.isHeld) cooldownsOf(root).laneWaits.set(held, { until, giveUp })
+    if (held.isHeld) root.workload.cooldowns.laneWaits.set(held, { until, giveUp })
   }
 }
 
 export function forgetWait(deliveries: Deliveries): void {
-  for (const { held, root } of deliveries) cooldownsOf(root).laneWaits.delete(held)
+  for (const { held, root } of deliveries) root.workload.cooldowns.laneWaits.delete(held)
 }
 
 /** Leaves a part of a resumable split to the next delivery, whose queue cools down `until` then. Returns false for other deliveries. */

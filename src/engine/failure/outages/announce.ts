@@ -14,6 +14,7 @@ import type { Extent } from '../../observe/causes/failures.js'
 import { type Outcomes, shortError } from '../../observe/outcomes.js'
 import { WARN_EVERY_MS } from '../../observe/warnings.js'
 import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
+import { looksLikeBug } from '../symptoms/stored-errors.js'
 import { returnsOf } from './overdue.js'
 import { type Service, STREAK } from './service.js'
 import { MAX_PROBE_WAIT_MS } from './waits.js'
@@ -48,7 +49,17 @@ export class Announcer {
     if (!this.#takeWarning(delivery, error, extent)) return
     const seemsDown = service.isDown || !service.mayBeUp
     const isOfKey = key !== undefined && extent === 'partial' && !this.worker.isDown
-    held.reporter.warn('outage', { id, ...keyOf(held), step, extent, ms, reason: error, seemsDown, isOfKey })
+    held.reporter.warn('outage', {
+      id,
+      ...keyOf(held),
+      step,
+      extent,
+      ms,
+      reason: error,
+      seemsDown,
+      isOfKey,
+      isBug: looksLikeBug(error),
+    })
   }
 
   onStay(delivery: AnyDelivery, service: Service, since: number): void {

@@ -8,12 +8,12 @@ import type { HeldClaim } from '../../claim/held-claim.js'
 import { onceOver } from '../../claim/listener.js'
 import { isFresh, repeatsStages } from '../../claim/lost-work.js'
 import { PartClaim } from '../../claim/part-claim.js'
-import type { CallingStep } from '../../claim/step-name.js'
 import { MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
 import { type Announce, waitInLane } from '../cooldowns/wait.js'
-import { fail, outageCommand, report } from '../decide.js'
+import type { Caller } from '../failed-call.js'
+import { report } from '../failed-event.js'
 import type { OutageDelay } from '../policies.js'
-import type { GoBack, LaneGuard } from './guard.js'
+import { fail, outageCommand } from '../settle.js'
 import type { Service } from './service.js'
 import type { ServiceDelay, StepOutages } from './step-outages.js'
 import { MAX_WAIT_MS, probeWaitMs } from './waits.js'
@@ -27,33 +27,29 @@ interface Stay {
   readonly service: Service
 }
 
-export class OutageLane implements LaneGuard {
+export class OutageLane {
   readonly #staying = new Map<AnyDelivery, Stay>()
   readonly #leaving: Promise<unknown>[] = []
   /** The members of a batch may come from several consumers. */
   readonly #countedIn = new Set<StepOutages>()
   #since: number | undefined
 
-  constructor(
-    readonly step: CallingStep,
-    readonly goBack: GoBack,
-    readonly holdBack: (member: AnyDelivery) => OutageDelay | undefined,
-  ) {}
+  constructor(readonly caller: Caller) {}
 
   get staying(): Deliveries {
     return [...this.#staying.keys()]
   }
 
+  /** Returns the members whose call may begin now. After a `merge`, each member of a batch may have another policy. */
   admit(members: Deliveries): Deliveries {
     return members.filter((member) => {
-      const delay = this.holdBack(member)
-      if (!delay) return true
-      const command = outageCommand(delay)
-      this.#leaving.push(this.goBack(member, () => fail(member, undefined, { kind: 'release', command })))
-      return false
+      const delay = member.policies.outages?.holdBack(member, this.caller.step)
+      if (delay) this.#leaving.push(this.caller.settle([member], () => sendBack(member, delay)))
+      return !delay
     })
   }
 
+  /** The member's call has failed, and costs no attempt. */
   onOutage(member: AnyDelivery, error: unknown, decision: OutageDelay): void {
     const delay = decision as ServiceDelay
     const { outages, service } = delay
@@ -71,7 +67,7 @@ export class OutageLane implements LaneGuard {
       now + delayMs > (member.root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)
     if (isFresh(member) || outlastsClaim || !(isBlip || this.#blocksNoWork(member, delay, now))) {
       if (this.#staying.size === 0) this.#leave()
-      return void this.#leaving.push(this.goBack(member, () => fail(member, error, delay), error))
+      return void this.#leaving.push(this.caller.settle([member], () => fail(member, error, delay), error))
     }
     this.#staying.set(member, { until: now + delayMs, service })
     this.#countedIn.add(outages)
@@ -80,6 +76,7 @@ export class OutageLane implements LaneGuard {
     report(member, error, { ...delay, kind: 'again', delayMs })
   }
 
+  /** Resolves when the members that stay may ask again. */
   async nextRound(): Promise<Deliveries> {
     await Promise.all(this.#leaving.splice(0))
     const members = this.staying
@@ -97,7 +94,7 @@ export class OutageLane implements LaneGuard {
     // Only the success of another message can show that this payload is bad, and that message needs a lane.
     if (!repeatsStages(member) || (service.mayBeUp && !failsAlone)) return false
     const others = [...outages.waitingLanes].filter(([lane]) => lane !== this)
-    const isLent = key !== undefined && this.step.lendsLanes === true
+    const isLent = key !== undefined && this.caller.step.lendsLanes === true
     if (isLent && others.every(([, each]) => each === service)) return true
     // Without keys, all work needs this service.
     if (key === undefined && outages.isForWholeKeys && !failsAlone && (service.isDown || held !== root)) return true
@@ -109,6 +106,11 @@ export class OutageLane implements LaneGuard {
   #leave(): void {
     for (const { waitingLanes } of this.#countedIn) waitingLanes.delete(this)
   }
+}
+
+/** Delays a message that has had no call. */
+export function sendBack(member: AnyDelivery, delay: OutageDelay): Promise<unknown> {
+  return fail(member, undefined, { kind: 'release', command: outageCommand(delay) })
 }
 
 function isBroadcastCopy(held: HeldClaim): held is PartClaim {

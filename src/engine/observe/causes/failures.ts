@@ -2,7 +2,6 @@
 import { LeaseLostError } from '../../../contract/errors.js'
 import type { Failure } from '../../../contract/events.js'
 import { describeName, stepTitle } from '../../../contract/safe-text.js'
-import { looksLikeBug } from '../../failure/symptoms/stored-errors.js'
 import type { Causes, OfError, OfMessage } from './cause.js'
 import { describePlace, describeReason, describeWork } from './describe.js'
 
@@ -18,6 +17,7 @@ export interface Outage extends Pick<Failure, 'id' | 'key'> {
   readonly ms: number
   readonly reason: string
   readonly seemsDown: boolean
+  readonly isBug: boolean
   /** The step still works for other keys. */
   readonly isOfKey: boolean
 }
@@ -84,8 +84,14 @@ export const FAILURES = {
   /** A closure of a workflow waits for its service. */
   'step-outage': {
     code: 'MILLRACE_OUTAGE',
-    text: ({ ms, reason, needsPerKey, ...work }: OfWaitingStep & { reason: string; needsPerKey: boolean }) =>
-      `${describeWork(work)} ${describeWait(reason)}, and loses no attempt. ` +
+    text: ({
+      ms,
+      reason,
+      isBug,
+      needsPerKey,
+      ...work
+    }: OfWaitingStep & Pick<Outage, 'reason' | 'isBug'> & { needsPerKey: boolean }) =>
+      `${describeWork(work)} ${describeWait(isBug)}, and loses no attempt. ` +
       (needsPerKey ? 'One key can fill all lanes and places, so give the workflow a perKey.concurrency. ' : '') +
       `Its calls have failed for ${Math.round(ms / 1_000)} s: ${reason}`,
   },
@@ -138,19 +144,19 @@ function describeMassFailure({ step, count, error }: MassFailure): string {
   )
 }
 
-function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, ...message }: Outage): string {
+function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, isBug, ...message }: Outage): string {
   const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
   const scope = isOfKey ? ' for this key' : ''
   const advice = seemsDown ? `The service seems to be down${scope}` : 'If its service is up, the message may be bad'
   const limit = seemsDown ? '' : ' The wait may last for outlastOutages.maxMs, a day by default.'
   return (
-    `${describeWork(message)} ${describeWait(reason)} in ${describeName(stepTitle(step))}, and loses no attempt. ` +
-    `Its failures began ${Math.round(ms / 1_000)} s ago.${others}${limit} ${looksLikeBug(reason) ? 'Deploy a fix, or roll back' : advice}: ${reason}`
+    `${describeWork(message)} ${describeWait(isBug)} in ${describeName(stepTitle(step))}, and loses no attempt. ` +
+    `Its failures began ${Math.round(ms / 1_000)} s ago.${others}${limit} ${isBug ? 'Deploy a fix, or roll back' : advice}: ${reason}`
   )
 }
 
-function describeWait(reason: string): string {
-  return looksLikeBug(reason) ? 'waits for the fix of a bug' : 'waits out an outage'
+function describeWait(isBug: boolean): string {
+  return isBug ? 'waits for the fix of a bug' : 'waits out an outage'
 }
 
 function describeFailure(failure: Failure & { readonly couldOutlast: boolean }): string {

@@ -19,7 +19,7 @@ import { onceOver } from '../../claim/listener.js'
 import { releaseNewestFirst } from '../../source/inbox.js'
 import { Capacity, letsBatchesFill } from './capacity.js'
 import { Prefetch } from './prefetch.js'
-import { type Wait, WaitingRoom } from './waiting-room.js'
+import { type BufferedValue, WaitingRoom } from './waiting-room.js'
 
 /** The dispatcher yields to the event loop after so long. Otherwise handlers that never wait for I/O would hold up acks and renewals. */
 const MAX_BUSY_MS = 5
@@ -187,14 +187,14 @@ export class Dispatcher<V> {
    * For messages that have passed a stage. The stage or a stop may release them while they wait here. With zero lanes their entry
    * would then stay, and the dispatcher would never end.
    */
-  #dropWhenOver(wait: Wait<Entry<V>>): void {
+  #dropWhenOver(wait: BufferedValue<Entry<V>>): void {
     wait.onOver = onceOver(wait.claims, () => {
       this.#drop(wait)
       void this.updateSoon()
     })
   }
 
-  #drop(wait: Wait<Entry<V>>): void {
+  #drop(wait: BufferedValue<Entry<V>>): void {
     if (!this.#waiting.remove(wait)) return
     this.#capacity.vacate()
     this.operator.onDropped(wait.value.value)

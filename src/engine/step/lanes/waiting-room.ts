@@ -16,16 +16,16 @@ interface Owner<V> {
    * A `'batch'` fills for as long as the user says, so `maxLeaseMs` does not release its members.
    */
   readonly waitsFor: 'lane' | 'limit' | 'batch'
-  readonly mayRelease?: (wait: Wait<V>) => boolean
+  readonly mayRelease?: (wait: BufferedValue<V>) => boolean
   /** A wait stays in the room until its owner removes it. */
-  readonly onReleased?: (wait: Wait<V>) => void
+  readonly onReleased?: (wait: BufferedValue<V>) => void
   /** The store has answered, so `mayStart` is true again. */
   readonly onRechecked?: () => void
 }
 
-export class Wait<V> {
-  previous: Wait<V> | undefined
-  next: Wait<V> | undefined
+export class BufferedValue<V> {
+  previous: BufferedValue<V> | undefined
+  next: BufferedValue<V> | undefined
   hasEnded = false
   /** Ends the wait when its claims are over. The room removes it with the wait. */
   onOver: Listener | undefined
@@ -39,8 +39,8 @@ export class Wait<V> {
 
 export class WaitingRoom<V> {
   size = 0
-  first: Wait<V> | undefined
-  last: Wait<V> | undefined
+  first: BufferedValue<V> | undefined
+  last: BufferedValue<V> | undefined
   readonly #recheck = new Recheck()
   #confirmedAt = Number.NEGATIVE_INFINITY
   #isAsking = false
@@ -52,9 +52,9 @@ export class WaitingRoom<V> {
     readonly owner: Owner<V>,
   ) {}
 
-  add(value: V, claims: readonly HeldClaim[], since = this.clock.now()): Wait<V> {
+  add(value: V, claims: readonly HeldClaim[], since = this.clock.now()): BufferedValue<V> {
     const { waitsFor } = this.owner
-    const wait = new Wait(value, claims, since)
+    const wait = new BufferedValue(value, claims, since)
     this.#link(this.last, wait)
     this.last = wait
     this.size += 1
@@ -68,14 +68,14 @@ export class WaitingRoom<V> {
   }
 
   /** Lets a wait pass `next` and all later ones. */
-  moveBefore(wait: Wait<V>, next: Wait<V>): void {
+  moveBefore(wait: BufferedValue<V>, next: BufferedValue<V>): void {
     this.#link(wait.previous, wait.next)
     this.#link(next.previous, wait)
     this.#link(wait, next)
   }
 
   /** Returns false if the wait has ended before. */
-  remove(wait: Wait<V>): boolean {
+  remove(wait: BufferedValue<V>): boolean {
     if (wait.hasEnded) return false
     const { waitsFor } = this.owner
     this.#link(wait.previous, wait.next)
@@ -101,7 +101,7 @@ export class WaitingRoom<V> {
     return !this.#isAsking
   }
 
-  release(mustGo: (wait: Wait<V>) => boolean = () => true): void {
+  release(mustGo: (wait: BufferedValue<V>) => boolean = () => true): void {
     for (const wait of this.waits.reverse()) {
       if (wait.hasEnded || !mustGo(wait) || this.owner.mayRelease?.(wait) === false) continue
       releaseNewestFirst(wait.claims)
@@ -117,8 +117,8 @@ export class WaitingRoom<V> {
     )
   }
 
-  get waits(): Wait<V>[] {
-    const waits: Wait<V>[] = []
+  get waits(): BufferedValue<V>[] {
+    const waits: BufferedValue<V>[] = []
     for (let wait = this.first; wait; wait = wait.next) waits.push(wait)
     return waits
   }
@@ -135,7 +135,7 @@ export class WaitingRoom<V> {
     this.owner.onRechecked?.()
   }
 
-  #link(previous: Wait<V> | undefined, next: Wait<V> | undefined): void {
+  #link(previous: BufferedValue<V> | undefined, next: BufferedValue<V> | undefined): void {
     if (previous) previous.next = next
     else this.first = next
     if (next) next.previous = previous

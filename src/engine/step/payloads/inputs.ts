@@ -12,7 +12,6 @@ import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../claim/de
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { cursorKeepsParts, wouldRepeatParts } from '../../claim/lost-work.js'
 import { PartClaim } from '../../claim/part-claim.js'
-import { guardOf } from '../../failure/outages/guard.js'
 import type { Step } from '../step.js'
 import { hasFields } from './fields.js'
 import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'
@@ -88,7 +87,7 @@ export class Inputs {
    */
   #tryRestore(member: AnyDelivery, original: Original, repeat: Repeat): boolean {
     const { held } = member
-    if (repeat === 'asked' || !guardOf(member) || mayRelease(member) || isInBroadcast(held)) return true
+    if (repeat === 'asked' || !member.policies.outages || mayRelease(member) || isInBroadcast(held)) return true
     const isByOtherCode = this.#checked?.has(held) && !this.areInUse
     this.#checked = (this.#checked ?? new Set()).add(held)
     const changes = original.changesWithoutCopy()
@@ -119,7 +118,7 @@ export class Inputs {
 
   #copy(member: AnyDelivery, original: Original, repeat: Repeat, canRelease: boolean): NextInput {
     const { held } = member
-    const withInstances = !canRelease && guardOf(member) !== undefined
+    const withInstances = !canRelease && member.policies.outages !== undefined
     const { payload, isExact } = original.copy({ whole: held.parent, withInstances, isInUse: this.areInUse })
     if (!isExact && (canRelease || repeat === 'outage')) return 'none'
     if (payload === original.object) return 'same'
@@ -156,7 +155,7 @@ function mayHoldSharedObjects(member: AnyDelivery, repeat: Repeat): boolean {
   const { held, payload } = member
   if (repeat === 'asked' || held.claim.deliveryCount > 1) return false
   if (wouldRepeatParts(held)) return repeat === 'outage' && held instanceof PartClaim && held.isFirstOfSeveral
-  return payload !== held.payload || (guardOf(member) !== undefined && held.callsPassed > 0)
+  return payload !== held.payload || (member.policies.outages !== undefined && held.callsPassed > 0)
 }
 
 /** The branches of a `broadcast` share one payload, so a copy could lack the change of another branch. */
@@ -169,5 +168,5 @@ function isInBroadcast(held: HeldClaim): boolean {
  * `outlastOutages` rely on the repeat, because such a change is often harmless, like the id that an ORM gives to an entity.
  */
 function mayRelease(member: AnyDelivery): boolean {
-  return guardOf(member) !== undefined && (!wouldRepeatParts(member.held) || cursorKeepsParts(member))
+  return member.policies.outages !== undefined && (!wouldRepeatParts(member.held) || cursorKeepsParts(member))
 }

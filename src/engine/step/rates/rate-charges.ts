@@ -8,7 +8,7 @@ import { deferred } from '../../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
 import type { PassedLimit } from '../../claim/passed-limit.js'
 import { waitInLane } from '../../failure/cooldowns/wait.js'
-import { type RateGate, Turn } from './rate-window.js'
+import { type RateGate, RatePayment } from './rate-window.js'
 
 /** The state of one limit, or of one of its keys. */
 export interface Quota {
@@ -97,14 +97,14 @@ export class RateCharges {
     return members
   }
 
-  #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): Turn {
+  #turnOf(deliveries: Deliveries, kind: 'passes' | 'calls'): RatePayment {
     const costs = new Map<RateGate, number>()
     for (const [charge, members] of this.#of(deliveries)) {
       const gate = charge.quota()[kind]
       if (this.#hasCalled || !charge.isPrepaid)
         costs.set(gate, (costs.get(gate) ?? 0) + (charge.costOf?.(members) ?? charge.cost))
     }
-    return new Turn(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
+    return new RatePayment(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
   }
 }
 
@@ -113,7 +113,7 @@ function chargesOf({ passage }: DeliveryHandle<unknown>): readonly RateCharge[] 
   return (passage.charges ?? []) as readonly RateCharge[]
 }
 
-async function waitFor(turns: readonly Turn[], deliveries: Deliveries): Promise<void> {
+async function waitFor(turns: readonly RatePayment[], deliveries: Deliveries): Promise<void> {
   // With `autoAck` a message is acked by now, so its call must happen.
   const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
   const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]

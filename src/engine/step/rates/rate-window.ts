@@ -37,7 +37,7 @@ export const UNTIL_WOKEN = Number.POSITIVE_INFINITY
 /** A count for which turns wait in line. */
 export interface RateGate {
   /** The turns that wait, in their order. */
-  readonly line: Set<Turn>
+  readonly line: Set<RatePayment>
   /** How long a cost must wait. */
   delayMs(cost: number, now: number): number
   add(cost: number, now: number): void
@@ -48,7 +48,7 @@ export function wake({ line }: RateGate): void {
 }
 
 export class RateWindow implements RateGate {
-  readonly line = new Set<Turn>()
+  readonly line = new Set<RatePayment>()
   readonly #entries: Entry[] = []
   #used = 0
   #dueAt = Number.NEGATIVE_INFINITY
@@ -102,7 +102,7 @@ export class RateWindow implements RateGate {
 }
 
 /** Pays its costs at all gates in one instant, after the turns that have come before it. */
-export class Turn {
+export class RatePayment {
   readonly #costs: readonly (readonly [RateGate, number])[]
   readonly #clock: Clock
   #onPaid: (() => void) | undefined
@@ -155,6 +155,6 @@ export class Turn {
   }
 }
 
-function firstOf(line: ReadonlySet<Turn>): Turn | undefined {
+function firstOf(line: ReadonlySet<RatePayment>): RatePayment | undefined {
   return line.values().next().value
 }

@@ -13,7 +13,7 @@ import { canSkipKeys, type FullKeys } from '../../source/full-keys.js'
 import { releaseNewestFirst } from '../../source/inbox.js'
 import type { SplitTurns } from '../../source/split-turns.js'
 import { RECHECK_MS } from '../lanes/recheck.js'
-import type { Wait } from '../lanes/waiting-room.js'
+import type { BufferedValue } from '../lanes/waiting-room.js'
 import type { Share, Shares } from './shares.js'
 
 /** A quicker line needs no bypass, because the store gives other keys their turns. A claim that skips the only key would be wasted. */
@@ -27,7 +27,7 @@ interface Surroundings {
 }
 
 export class KeyLine<V> {
-  readonly waits: Wait<V>[] = []
+  readonly waits: BufferedValue<V>[] = []
   #isBypassed = false
   /**
    * A longer line makes the key full. Downstream of a stage, the line holds a value for each lane of the key, plus the values that still
@@ -59,11 +59,11 @@ export class KeyLine<V> {
   }
 
   /** Work that has lent its lane goes on before new work begins. */
-  addTicket(wait: Wait<V>, isTicket: (value: V) => boolean): void {
+  addTicket(wait: BufferedValue<V>, isTicket: (value: V) => boolean): void {
     this.waits.splice(this.waits.findLastIndex(({ value }) => isTicket(value)) + 1, 0, wait)
   }
 
-  add(wait: Wait<V>): void {
+  add(wait: BufferedValue<V>): void {
     this.waits.push(wait)
     if (!wait.claims[0]?.callsPassed) return
     if (this.#full) this.#full.arrivals += 1
@@ -117,7 +117,7 @@ export class KeyLine<V> {
   /** Another worker may have a lane for these messages. A key without any lane keeps its first message, and so its turn. */
   #releaseSurplus(): void {
     const { waits } = this
-    const isFree = ({ value }: Wait<V>): boolean => deliveriesOf(value).every(isFreeToRelease)
+    const isFree = ({ value }: BufferedValue<V>): boolean => deliveriesOf(value).every(isFreeToRelease)
     const kept = Math.max(this.wantsFirstLane ? 1 : 0, waits.findLastIndex((wait) => !isFree(wait)) + 1)
     if (kept === waits.length) return
     this.#reserve = 0

@@ -12,7 +12,7 @@ import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { onceOver } from '../../claim/listener.js'
 import { Claimant, type ClaimThrottle } from '../../source/throttles.js'
-import { type Wait, WaitingRoom } from '../lanes/waiting-room.js'
+import { type BufferedValue, WaitingRoom } from '../lanes/waiting-room.js'
 
 /** The stage or the router that fills a handover. */
 export interface Feeder {
@@ -57,7 +57,7 @@ export class Handover implements Reader<AnyDelivery> {
     return this.#readers.demand - this.#waiting.size
   }
 
-  get waits(): readonly Wait<unknown>[] {
+  get waits(): readonly BufferedValue<unknown>[] {
     return this.#waiting.waits
   }
 
@@ -161,7 +161,7 @@ export class Handover implements Reader<AnyDelivery> {
     this.#claimant.onAnswer(given)
   }
 
-  #leave(wait: Wait<Entry>): boolean {
+  #leave(wait: BufferedValue<Entry>): boolean {
     wait.value.left.resolve()
     return this.#waiting.remove(wait)
   }

@@ -12,13 +12,12 @@ import { meetRefusal, sendBack } from '../../failure/cooldowns/refusal.js'
 import type { RefusedCall } from '../../failure/cooldowns/rules.js'
 import { StepCooldowns } from '../../failure/cooldowns/step-cooldowns.js'
 import { decide } from '../../failure/decide.js'
-import { guardOf } from '../../failure/outages/guard.js'
 import { joinPolicies, type Policies } from '../../failure/policies.js'
+import type { Settle } from '../../failure/settle.js'
 import { lanesOf } from '../../source/demand.js'
 import type { Scope } from '../../source/scope.js'
 import { tellCircuits } from '../call-end.js'
 import { CallWithoutLane } from '../call-without-lane.js'
-import type { Settle } from '../endings.js'
 import { RateCharges } from '../rates/rate-charges.js'
 import { Step } from '../step.js'
 import { type Called, Calls } from '../work.js'
@@ -77,15 +76,18 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     public delivery: DeliveryHandle<T>,
     readonly index: number,
   ) {
-    // The copy is too costly for each call, so only a guard downstream is worth it.
+    // The copy is too costly for each call, so only an `outlastOutages` downstream is worth it.
     const { policiesBehind } = step
-    super([policiesBehind.outages && !guardOf(delivery) ? withPolicies(delivery, policiesBehind) : delivery], step)
+    super(
+      [policiesBehind.outages && !delivery.policies.outages ? withPolicies(delivery, policiesBehind) : delivery],
+      step,
+    )
   }
 
   run(): Changed<R> {
     if (!isWanted(this.delivery)) return undefined
     const changed = this.attempt(this.deliveries, 1)
-    if (!guardOf(this.deliveries[0])) return changed
+    if (!this.outages) return changed
     return changed instanceof Promise ? changed.then((result) => this.#finish(result)) : this.#finish(changed)
   }
 
@@ -129,7 +131,7 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     }
   }
 
-  /** With a result, no member stays, so the result need not wait for the guard. */
+  /** With a result, no member stays, so the result need not wait for `outlast`. */
   #finish(result: DeliveryHandle<R> | undefined): Changed<R> {
     const outlasting = this.outlast()
     return result ?? outlasting
@@ -151,16 +153,16 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     const refusal = meetRefusal([delivery], error, { step })
     if (refusal) return this.#onRefusal(refusal, mayStay)
     const judged = withPolicies(delivery, step.policiesBehind)
-    if (!mayStay || !guardOf(judged)?.symptomOf(judged, error)) return failed(delivery, error)
+    if (!mayStay || !judged.policies.outages?.symptomOf(judged, error)) return failed(delivery, error)
     return decide(judged, error, undefined, step).then(
-      async (decision) => void (await this.fail(judged, error, decision)),
+      async (decision) => void (await this.recovery.fail(judged, error, decision)),
     )
   }
 
   #onRefusal(met: RefusedCall, mayStay: boolean): Changed<R> {
     if (!this.step.cooldowns.stage) giveUpOrderIfOvertaken(this.delivery.root)
     const refusal = keepingOrder(met, this.step.cooldowns)
-    const repeat = mayStay && this.tryStay(this.deliveries, refusal, met.inPlace)
+    const repeat = mayStay && this.recovery.tryStay(this.deliveries, refusal, met.inPlace)
     return repeat ? this.attempt(this.deliveries, 1, repeat) : sendBack(this.delivery.held, refusal)
   }
 }

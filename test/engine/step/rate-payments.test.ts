@@ -1,6 +1,6 @@
 /** The turns at the window of a `rateLimit`. */
 import { describe, expect, it, vi } from 'vitest'
-import { RateWindow, Turn, UNTIL_WOKEN, wake } from '../../../src/engine/step/rates/rate-window.js'
+import { RatePayment, RateWindow, UNTIL_WOKEN, wake } from '../../../src/engine/step/rates/rate-window.js'
 import { HandClock } from '../../support/hand-clock.js'
 
 const windowOf = (limit: number, perMs = 100) => new RateWindow({ limit, perMs, burst: 1 }, 'free')
@@ -33,12 +33,12 @@ describe('a window', () => {
   })
 })
 
-describe('a turn', () => {
+describe('a payment', () => {
   /** A turn with a cost of 2 waits at a window that has room for 1. */
   function waiting() {
     const [clock, window, onPaid] = [new HandClock(), windowOf(2), vi.fn()]
     window.add(1, clock.now())
-    const turn = new Turn([[window, 2]], clock)
+    const turn = new RatePayment([[window, 2]], clock)
     turn.wait(onPaid)
     return { clock, window, turn, onPaid }
   }
@@ -60,7 +60,7 @@ describe('a turn', () => {
 
   it('waits behind an earlier turn at any of its gates, until that one leaves', async () => {
     const { clock, window, turn } = waiting()
-    const [next, onPaid] = [new Turn(new Map().set(windowOf(1), 1).set(window, 1), clock), vi.fn()]
+    const [next, onPaid] = [new RatePayment(new Map().set(windowOf(1), 1).set(window, 1), clock), vi.fn()]
     expect(next.tryPay()).toBe(false)
     next.wait(onPaid)
     expect(onPaid).not.toHaveBeenCalled()
@@ -70,8 +70,8 @@ describe('a turn', () => {
 
   it('sets no timer at a gate that will wake it', () => {
     const [clock, onPaid] = [new HandClock(), vi.fn()]
-    const gate = { line: new Set<Turn>(), delayMs: vi.fn(() => 0).mockReturnValueOnce(UNTIL_WOKEN), add() {} }
-    new Turn([[gate, 1]], clock).wait(onPaid)
+    const gate = { line: new Set<RatePayment>(), delayMs: vi.fn(() => 0).mockReturnValueOnce(UNTIL_WOKEN), add() {} }
+    new RatePayment([[gate, 1]], clock).wait(onPaid)
     expect(clock.pending).toBe(0)
     wake(gate)
     expect(onPaid).toHaveBeenCalledOnce()

@@ -1,0 +1,4 @@
+export function without<T>(all: readonly T[], some: readonly T[]): readonly T[] {
+  const excluded = new Set(some)
+  return all.filter((each) => !excluded.has(each))
+}

@@ -111,10 +111,10 @@ function isRefused(reading: Reading, { change, targets }: Proposal): string | un
 }
 
 /** Even the quickest calls become slower only if all calls queue up somewhere. */
-function isStrained(reading: Reading): string | undefined {
+function isStrained(reading: Reading, proposal: Proposal): string | undefined {
   const { step, callMs, timedOut, batchSize } = reading
   if (timedOut > 0) return `${nameOf(reading)} has timed out in ${timedOut} of its attempts.`
-  if (!callMs) return undefined
+  if (!callMs || isIdleBranch(reading, proposal)) return undefined
   const { first, latest, timeout = Number.POSITIVE_INFINITY } = callMs
   const fact = `The calls of ${nameOf(reading)} take at least ${Math.round(latest)} ms`
   if (latest >= timeout / 2) return `${fact}, and time out after ${timeout} ms.`
@@ -124,12 +124,20 @@ function isStrained(reading: Reading): string | undefined {
 }
 
 /** The bottleneck may be all that protects a service. If that service can do no more, all lanes fill, and each call waits for the others. */
-function couldCollapse(reading: Reading, { change, targets }: Proposal): string | undefined {
+function couldCollapse(reading: Reading, proposal: Proposal): string | undefined {
+  const { change, targets } = proposal
   const { step, callMs, batchSize } = reading
-  if (step.perSecond === 0 || callMs?.timeout === undefined) return undefined
+  if (step.perSecond === 0 || callMs?.timeout === undefined || isIdleBranch(reading, proposal)) return undefined
   const headroom = change === 'more-lanes' && targets.includes(reading) ? HEADROOM : 1
   if ((headroom * 1_000 * step.lanes * batchSize) / step.perSecond < callMs.timeout) return undefined
   return `If the service of ${nameOf(reading)} can do no more, a higher rate would make its calls time out.`
+}
+
+/** A branch gets only a part of the messages. If it has no call for half of the time, twice the rate does not fill its lanes. */
+function isIdleBranch(reading: Reading, { targets, readings }: Proposal): boolean {
+  const { step, index } = reading
+  const isBehindFork = readings.some((each) => each.feeds.length > 1 && each.index < index)
+  return isBehindFork && !targets.includes(reading) && step.working * step.lanes < 0.5
 }
 
 function isTied(reading: Reading, { at, change, targets }: Proposal): string | undefined {

@@ -14,6 +14,7 @@ import {
   RetryAfter,
   rateLimit,
   retryLater,
+  route,
   run,
   toQueue,
 } from 'millrace'
@@ -112,6 +113,12 @@ it.each([
     'the slower of two stages with one name',
     () => [enrich(50), enrich(1), save(taking(1), 2)],
     /^"enrich" \(number 1 of 2\) is the slowest/,
+    'more-lanes',
+  ],
+  [
+    'a slow branch beside an idle one with a time limit',
+    () => [route(({ payload }) => (payload % 20 ? 'usual' : 'rare'), { usual: save(taking(50), 2), rare: mergeMap(taking(5), 8, { timeoutMs: 1_000 }) })],
+    /Give it more lanes/,
     'more-lanes',
   ],
   ['a tie of two steps', () => [enrich(50), save(taking(50), 1)], /Give "enrich" and "save" more lanes/, 'more-lanes'],

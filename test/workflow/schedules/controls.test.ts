@@ -40,6 +40,19 @@ describe('a pause', () => {
     }))
 })
 
+it('runNow behind a button sends for a schedule that was removed and set again', () =>
+  inVirtualTime(async ({ schedules, queue }) => {
+    const statuses: string[] = []
+    for (const _ of ['first life', 'second life']) {
+      await schedules.set('report', queue, null, HOURLY)
+      const clicks = [0, 0].map((after) => schedules.runNow('report', { after }))
+      for (const { status } of await Promise.all(clicks)) statuses.push(status)
+      await schedules.remove('report')
+      await wait(1_000)
+    }
+    expect(statuses).toEqual(['enqueued', 'duplicate', 'enqueued', 'duplicate'])
+  }))
+
 it('resume keeps the overdue slots of a schedule that is not paused', () =>
   inVirtualTime(async ({ schedules, queue }) => {
     await schedules.set('report', queue, null, HOURLY)

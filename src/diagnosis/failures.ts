@@ -68,7 +68,9 @@ function hasWaited({ log = [] }: Failed): boolean {
 }
 
 function mostFrequent(values: readonly unknown[]): { index: number; count: number } {
-  const counts = values.map((value) => values.filter((each) => each === value).length)
+  const tally = new Map<unknown, number>()
+  for (const value of values) tally.set(value, (tally.get(value) ?? 0) + 1)
+  const counts = values.map((value) => tally.get(value) ?? 0)
   const count = Math.max(...counts)
   return { index: counts.indexOf(count), count }
 }

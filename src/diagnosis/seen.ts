@@ -16,6 +16,14 @@ export function seenOf({ state, dueAt, claimedAt, deadAt, endedAt }: Shown): Exp
 }
 
 /** The action that ends the present pause of a queue or a key, and no later one. */
-export function resumeOf(queue: string, { pausesTotal = 0 }: QueueStats, key?: string): RemedyAction {
-  return { verb: 'resume', queue, ...(key !== undefined && { key }), pausesTotal }
+export function resumeOf(queue: string, stats: QueueStats, key?: string, pausedKeys?: readonly string[]): RemedyAction {
+  const seen = pausedKeys ? seenPauses(stats, pausedKeys) : { pausesTotal: stats.pausesTotal ?? 0 }
+  return { verb: 'resume', queue, ...(key !== undefined && { key }), ...seen }
+}
+
+export function seenPauses(
+  { paused, pausesTotal = 0 }: QueueStats,
+  pausedKeys: readonly string[] = [],
+): Record<'pausesTotal' | 'pausedCount', number> {
+  return { pausesTotal, pausedCount: Number(paused) + pausedKeys.length }
 }

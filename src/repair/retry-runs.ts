@@ -68,7 +68,7 @@ const RETRIED: Readonly<Record<RunRetry['state'], string>> = {
   retrying: 'goes on. A worker repeats its failed steps or undos.',
   undone: 'cannot go on, because its undos have begun. Start a new run if you need its work.',
   finished: 'has ended, and cannot run again. Start a new run if you need its work.',
-  unknown: 'is unknown.',
+  unknown: 'is unknown, or deleted. Nothing changed.',
   child: 'is a child run. Retry its parent.',
   changed: 'was retried meanwhile. Nothing changed.',
 }

@@ -118,6 +118,7 @@ export function testRun(members: Partial<Run> = {}): Run {
 export function testRunStatus<O = unknown>(members: Partial<RunStatus<O>> = {}): RunStatus<O> {
   return {
     id: 'test',
+    instance: '0.0.',
     state: members.end?.state ?? 'running',
     end: undefined,
     startedAt: 0,

@@ -51,6 +51,12 @@ describe('retries', () => {
     expect(await queue.outcome('c')).toEqual({ state: 'dead', reason: 'declined' })
   })
 
+  it('--give-up says first how many dead letters maxDead will delete', async () => {
+    const { retries, queue } = await failed()
+    await queue.configure({ retention: { maxDead: 1 } })
+    expect((await retries('--give-up')).err).toContain('keeps only 1 dead letter, so the store deletes the oldest 3')
+  })
+
   it('refuses --run together with --give-up', async () => {
     const { retries, ready } = await failed()
     expect([(await retries('--run', '--give-up', '--yes')).code === 0, await ready()]).toEqual([false, []])

@@ -16,7 +16,7 @@ it('why names each value of a receive and chooses none, and timeline shows which
   await order.start(null, { id: 'a' })
   await untilWaiting(order)
   expect((await millrace('why', url, 'order', 'a')).out).toMatch(
-    /one of the values approve, reject.* order a NAME JSON\n$/s,
+    /one of the values approve, reject.* order a NAME JSON --step .+ --instance \S+\n$/s,
   )
   await millrace('post', url, 'order', 'a', 'reject', '"too dear"')
   await order.outcome('a')
@@ -124,4 +124,18 @@ it('retries, peek and why show the outage of a message in place of the error bef
     const { out } = await millrace(words[0], url, 'q', ...words.slice(1))
     expect([words[0], out.includes('bad deploy'), out.includes('no route to host')]).toEqual([words[0], false, true])
   }
+})
+
+it('the line that why offers for a value reaches no later instance of the run', async () => {
+  const { url, backend } = await openStore()
+  const order = workOn(new Workflow('order', { backend }), (run) => run.waitFor('go').then(() => run.restart('next')))
+  await order.start('first', { id: 'a' })
+  await untilWaiting(order)
+  const line = (await millrace('why', url, 'order', 'a')).out.replace('JSON', 'true')
+  const { instance } = await order.status('a')
+  expect((await paste(line)).out).toContain('has the value now')
+  await until('it restarts', async () => (await order.status('a')).input === 'next')
+  await untilWaiting(order)
+  expect(await paste(line)).toMatchObject({ code: 1, out: expect.stringContaining('Nothing was sent') })
+  expect((await millrace('cancel', url, 'order', 'a', '--instance', instance)).out).toContain('Nothing changed')
 })

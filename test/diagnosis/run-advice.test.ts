@@ -45,11 +45,13 @@ it('offers to send a value, and to cancel a blocked run', async () => {
     verb: 'send',
     workflow: 'order',
     id: 'wait',
+    instance: (await order.status('wait')).instance,
     step: 'approval',
     names: ['approval'],
   })
   await pass(1)
-  expect(await actionOf('block')).toEqual({ verb: 'cancel-run', workflow: 'order', id: 'block' })
+  const { instance } = await order.status('block')
+  expect(await actionOf('block')).toEqual({ verb: 'cancel-run', workflow: 'order', id: 'block', instance })
 })
 
 it('quotes the result, unless it must hide payloads', async () => {

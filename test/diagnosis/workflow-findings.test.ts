@@ -1,8 +1,8 @@
 import { memoryBackend } from 'millrace/memory'
-import { Workflow } from 'millrace/workflow'
+import { NonRetryableError, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { shop, startAll } from '../support/diagnosis/shop.js'
+import { shop, startAll, workOn } from '../support/diagnosis/shop.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 
 aroundEach(onFakeClock)
@@ -143,4 +143,21 @@ describe('as time passes', () => {
       expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
     }
   })
+})
+
+it('names a failed undo, however many runs have ended since', async () => {
+  const backend = memoryBackend()
+  const order = workOn(new Workflow('order', { backend }), async (run, hasUndo) => {
+    if (hasUndo) run.undo('refund', () => Promise.reject(new NonRetryableError('no card')))
+    await run.waitFor('go')
+  })
+  const cancel = async (id: string, hasUndo: boolean) => {
+    await order.start(hasUndo, { id }).then(() => pass(10))
+    await order.cancel(id).then(() => order.outcome(id))
+  }
+  await cancel('unrefunded', true)
+  for (let at = 0; at < 60; at += 1) await cancel(`plain-${at}`, false)
+  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ remedy: { action: { id: 'unrefunded' } } }])
+  await cancel('second', true)
+  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ remedy: { action: { verb: 'failed-undos' } } }])
 })

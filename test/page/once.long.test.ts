@@ -1,5 +1,9 @@
 /** Each button that starts or deletes work does so once: after a double click, beside a second operator, and on an old view. */
-import { describe, expect, it } from 'vitest'
+import express from 'express'
+import type { Backend } from 'millrace'
+import { dashboard } from 'millrace/http'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { listening } from '../support/http/mounted/mounts.js'
 import { OTHER_SCENES } from '../support/page/scenes/others.js'
 import { QUEUE_SCENES } from '../support/page/scenes/queues.js'
 import type { Scene } from '../support/page/scenes/scene.js'
@@ -12,7 +16,11 @@ const { newTab } = useBrowser()
 async function aim(tab: Tab, { view, within, buttons }: Scene) {
   const place = within ? tab.get('region', within) : tab.page
   const find = async (name: string) =>
-    tab.get('button', name, (await tab.get('dialog').count()) ? tab.get('dialog') : place)
+    tab.get(
+      'button',
+      name,
+      (await tab.get('dialog').count()) ? tab.get('dialog') : name === buttons[0] ? place : tab.page,
+    )
   await tab.load(view)
   await tab
     .get(
@@ -34,11 +42,22 @@ async function aim(tab: Tab, { view, within, buttons }: Scene) {
 
 const resultsOf = (tab: Tab) => tab.page.locator('.notice, dialog [role=alert]')
 
+/** The host's server has a login, which `authorize` checks. */
+async function inExpress(backend: Backend): Promise<string> {
+  const ops = dashboard({ backend, authorize: ({ request }) => request.headers.get('cookie') === 'user=ada' })
+  onTestFinished(ops.close)
+  const login = (_request, response, next) => next(void response.cookie('user', 'ada'))
+  return `${await listening(express().use(login).use('/ops', ops.listener))}/ops/`
+}
+
+const ALL_SCENES = { ...QUEUE_SCENES, ...OTHER_SCENES }
+
 describe.each([
-  ['SQLite', onSqlite],
-  ['Redis', () => onServer('Redis')],
-])('on %s', (_, openStore) => {
-  it.each(Object.entries({ ...QUEUE_SCENES, ...OTHER_SCENES }))('%s takes effect once', async (_, setUp) => {
+  ['SQLite', onSqlite, ALL_SCENES, serve],
+  ['Redis, mounted in Express', () => onServer('Redis'), ALL_SCENES, inExpress],
+  ['etcd', () => onServer('etcd'), QUEUE_SCENES, serve],
+] as const)('on %s', (_, openStore, scenes, serve) => {
+  it.each(Object.entries(scenes))('%s takes effect once', async (_, setUp) => {
     const { backend, watched } = await openStore()
     const scene = await setUp(backend)
     const address = await serve(watched)

@@ -23,13 +23,14 @@ it('the finding names the error among reminders, and a double click on its butto
   await tab.load('')
   await tab.sees(/TypeError: <b>no address<\/b> in order #/)
   isFixed = true
-  await tab.get('button', 'Run now').dblclick()
+  await tab.press('Run now')
+  await tab.get('button', 'Run 1,200 messages now').dblclick()
   await tab.sees('Made 1,200 messages ready.')
   await reach(2_400)
   expect([finished.length, new Set(finished).size]).toEqual([1_200, 1_200])
 
   await tab.load('queues/pay')
-  await tab.get('link', 'Retries').click()
+  await tab.follow('Retries 0')
   await tab.sees('No message waits for a retry')
 })
 
@@ -45,9 +46,11 @@ it('a finding says that its button runs one group, and the tab runs all', async 
   await tab.load('queues/pay?state=retries')
   await tab.sees('run the retries with this error (3 of 5).')
   await tab.press('Run now', tab.get('list', 'Findings'))
+  await tab.confirm('Run 3 messages now')
   await tab.sees('Made 3 messages ready. Left 2 messages with another error in the tab Retries.')
   await tab.sees('2 messages wait for a retry.')
   await tab.get('button', 'Run all').dblclick()
+  await tab.confirm('Run 2 messages now')
   await tab.sees('Made 2 messages ready.')
   await reach(10)
 })

@@ -11,6 +11,8 @@ import { workflowNamed } from './runs.js'
 const DELETED = {
   deleting: 'will be deleted by a worker of the workflow.',
   open: 'has not ended, and stays. Cancel it first.',
+  child: 'stays, because a retry of its parent would repeat its finished steps. Delete the parent first.',
+  changed: 'has changed since the question. Nothing was deleted.',
   unknown: 'is unknown.',
 }
 
@@ -34,7 +36,9 @@ async function deleteRun(
   const status = await workflow.status(id)
   const undos = status?.undoFailed.length ? ', whose failed undos can then never run' : ''
   if (status?.end && !(await mayGoOn(`delete the ${status.state} run ${shellWord(id)}${undos}`, options))) return
-  const state = status?.end ? await workflow.delete(id) : status ? 'open' : 'unknown'
+  // The run may have been retried or replaced while the question was open.
+  const isSame = status?.end && (await workflow.status(id))?.endedAt === status.endedAt
+  const state = isSame ? await workflow.delete(id) : status?.end ? 'changed' : status ? 'open' : 'unknown'
   print({ id, state }, options, () => `Run ${shellWord(id)} ${DELETED[state]}`)
   if (state !== 'deleting') process.exitCode = 1
 }

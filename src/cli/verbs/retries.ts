@@ -40,7 +40,7 @@ export function addRetries(program: Command): void {
     .action((url, name, options) => onQueue(url, name, (opened) => retries(opened, { ...options, url })))
 }
 
-/** Prints the selected retries by error. With `--run` or `--give-up`, it then ends exactly these waits. */
+/** Prints the selected retries by error. With `--run` or `--give-up`, it then changes exactly these messages. */
 async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<void> {
   const { queue } = opened
   const chosen = await chooseRetries(queue, options)
@@ -50,9 +50,11 @@ async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<vo
   if (!action || found.count === 0) return print(found, options, () => textOf(found, options))
   // JSON output is one document, so it is printed once, with the result.
   if (!options.json) print(found, options, () => textOf(found, options))
+  const loss = options.giveUp && (await chosen.describeLoss())
+  if (loss) process.stderr.write(`${loss}\n`)
   if (!(await mayGoOn(`${action.verb} ${found.count} of the retries of ${shellWord(queue.name)}`, options))) return
   const changed = await chosen.end(action.end)
-  const gone = changed < found.count ? ` The waits of the other ${found.count - changed} had ended meanwhile.` : ''
+  const gone = changed < found.count ? ` The other ${found.count - changed} had moved on meanwhile.` : ''
   const pauses = options.run && changed > 0 ? await describePauses(opened, options.url, options.key) : ''
   print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${pauses}`)
 }

@@ -13,8 +13,8 @@ export function seemsAbandoned({ claimed, oldestReadyAgeMs }: QueueStats): boole
   return claimed === 0 && oldestReadyAgeMs >= WAIT_MS
 }
 
-/** No sample shows a consumer or a limit, or the last such sign is long ago. */
-export function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {
+/** No sample shows a consumer or a limit, or the last such sign is long ago, or the workers have just withdrawn their reports. */
+export function isAbandoned({ now, stats, workersLeftAt }: Facts, { samples }: Trend): boolean {
   const lastSign = samples.findLastIndex(({ stats: then }: Sample, index) => {
     const isHeld = then.ready > 0 && then.limited === then.ready
     // A failed attempt changes no total.
@@ -22,7 +22,8 @@ export function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean 
     const hasFailed = [next, stats].some(({ ready, delayed }) => then.ready > ready && then.delayed < delayed)
     return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
   })
-  return lastSign === -1 || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
+  const haveJustLeft = now - Number(workersLeftAt) < 2 * LONG_WAIT_MS && lastSign < samples.length - 1
+  return lastSign === -1 || haveJustLeft || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
 }
 
 /** Messages wait, and no worker claims or reports. The store still remembers failing keys then, but nobody probes those keys. */

@@ -58,5 +58,10 @@ export function checkSite({ headers }: Head, allowOrigins: readonly string[]): v
   const page = origin ?? referer
   const isOwnPage = page === undefined || (URL.canParse(page) && new URL(page).host === host.toLowerCase())
   if (site === undefined ? isOwnPage : site === 'same-origin' || site === 'none') return
-  throw new Refusal('FORBIDDEN', 'a page from another origin cannot make changes unless allowOrigins names it')
+  const ofProxy =
+    site === undefined ? '. If a proxy stands in front of this server, it must pass the header Host on unchanged' : ''
+  throw new Refusal(
+    'FORBIDDEN',
+    `a page from another origin cannot make changes unless allowOrigins names it${ofProxy}`,
+  )
 }

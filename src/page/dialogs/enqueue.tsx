@@ -1,16 +1,17 @@
-/** Sends a new message to a queue. After a refusal the dialog stays open. */
+/** Sends a new message to a queue. */
 import { useState } from 'preact/hooks'
 import type { Enqueued } from '../../contract/queue.js'
 import { Button } from '../parts/controls.js'
-import { Text } from '../parts/text.js'
-import { describeFailure } from '../state/actions.js'
-import { post, type RequestError } from '../state/api.js'
+import { DropWarning } from '../parts/drops.js'
+import { tellingDrops } from '../state/actions.js'
+import { post } from '../state/api.js'
 import { goTo } from '../state/navigation.js'
 import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { links, urlOf } from '../text/address.js'
 import { findMistake, withJson } from '../text/json.js'
 import { queueTitle, quoted, quotedInFull } from '../text/names.js'
 import { Dialog, EDIT } from './dialog.js'
+import { useSubmit } from './submit.js'
 
 export function askForMessage(queue: string): void {
   dialog.value = <EnqueueDialog queue={queue} />
@@ -25,21 +26,20 @@ function randomId(): string {
 function EnqueueDialog({ queue }: { queue: string }) {
   // All tries of one dialog have one id. So a try whose answer was lost stores no second message.
   const [ownId] = useState(randomId)
-  const [fields, setFields] = useState({ payload: '', id: '', key: '' })
-  const [problem, setProblem] = useState<string>()
-  const [isBusy, setBusy] = useState(false)
+  const [fields, setFields] = useState({ payload: '', id: '', key: '', priority: '', delay: '' })
   const field = (name: keyof typeof fields) => ({
     value: fields[name],
     spellcheck: false,
     autocapitalize: 'off' as const,
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => {
       setFields((before) => ({ ...before, [name]: currentTarget.value }))
-      setProblem(undefined)
+      onEdit()
     },
   })
   const enqueue = async (): Promise<string | undefined> => {
     const id = fields.id.trim() || ownId
-    const body = withJson({ id, key: fields.key.trim() || undefined }, 'payload', fields.payload)
+    const [priority, delayMs] = [Number(fields.priority), Math.round(1000 * Number(fields.delay))]
+    const body = withJson({ id, key: fields.key.trim() || undefined, priority, delayMs }, 'payload', fields.payload)
     const { status } = await post<Enqueued>(urlOf(['queues', queue, 'push']), body)
     if (status === 'duplicate' && id !== ownId)
       return `The queue has had a message ${quoted(id)} already. Nothing changed.`
@@ -51,16 +51,9 @@ function EnqueueDialog({ queue }: { queue: string }) {
     goTo(links.message(queue, id))
     return undefined
   }
-  const onSubmit = async () => {
-    if (isBusy) return
-    const opened = dialog.value
-    setBusy(true)
-    const refusal =
-      findMistake(fields.payload) ?? (await enqueue().catch((error: RequestError) => describeFailure(error)[0]))
-    setBusy(false)
-    if (dialog.value === opened) setProblem(refusal)
-    else if (refusal) notify([refusal, 'alarm'])
-  }
+  const { onSubmit, isBusy, problem, onEdit } = useSubmit(
+    async () => findMistake(fields.payload) ?? tellingDrops(queue, enqueue),
+  )
   const buttons = (
     <>
       <Button onClick={closeDialog}>Close</Button>
@@ -80,19 +73,26 @@ function EnqueueDialog({ queue }: { queue: string }) {
         Payload, as JSON
         <textarea autofocus rows={6} {...field('payload')} />
       </label>
-      <label class="field">
-        Id
-        <input placeholder="A new one" {...field('id')} />
-      </label>
-      <label class="field">
-        Key
-        <input placeholder="None" {...field('key')} />
-      </label>
-      {problem && (
-        <p class="invalid" role="alert">
-          <Text>{problem}</Text>
-        </p>
-      )}
+      <div class="fields">
+        <label class="field">
+          Id
+          <input placeholder="A new one" {...field('id')} />
+        </label>
+        <label class="field">
+          Key
+          <input placeholder="None" {...field('key')} />
+        </label>
+        <label class="field">
+          Priority
+          <input type="number" min="0" max="65535" placeholder="0, the most urgent" {...field('priority')} />
+        </label>
+        <label class="field">
+          Delay, in seconds
+          <input type="number" min="0" max="1000000000" step="any" placeholder="None" {...field('delay')} />
+        </label>
+      </div>
+      <DropWarning queue={queue} />
+      {problem}
       <p class="hint">
         The dashboard checks no schema. If two people send the same id, the queue keeps only the first.
       </p>

@@ -1,13 +1,10 @@
-/** Sends one routed letter back, or repairs the payload of one dead letter. After a refusal the dialog stays open. */
+/** Sends one routed letter back, or repairs the payload of one dead letter. */
 import { useState } from 'preact/hooks'
 import { isTransformed } from '../../contract/origin.js'
 import type { Content, DeadStep, Message } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
-import { Text } from '../parts/text.js'
-import { describeFailure } from '../state/actions.js'
-import { post, type RequestError } from '../state/api.js'
-import { readAgain } from '../state/live.js'
+import { post } from '../state/api.js'
 import { goTo } from '../state/navigation.js'
 import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { links, urlOf } from '../text/address.js'
@@ -16,6 +13,7 @@ import { findMistake, layOut, withJson } from '../text/json.js'
 import { queueTitle, quoted } from '../text/names.js'
 import { describeLeft } from '../text/results.js'
 import { Dialog, EDIT } from './dialog.js'
+import { useSubmit } from './submit.js'
 
 interface Letter {
   /** The queue that holds the letter, and its id there. */
@@ -30,6 +28,9 @@ interface Letter {
   diedUntil: number | undefined
 }
 
+/** A refused edit outlasts its dialog. If the letter has died again, only a new dialog can save it. */
+let refused: { readonly letter: string; readonly text: string | undefined } | undefined
+
 export function confirmLetter(letter: Letter): void {
   dialog.value = <LetterDialog {...letter} />
 }
@@ -43,21 +44,15 @@ function LetterDialog(letter: Letter) {
   const { queue, origin, payload } = letter
   const doubt = findDoubt(letter)
   const [original] = useState(() => payload && editable(payload))
-  const [text, setText] = useState(original)
-  const [problem, setProblem] = useState<string>()
-  const [isBusy, setBusy] = useState(false)
-  const onSubmit = async () => {
-    if (isBusy) return
-    const opened = dialog.value
-    setBusy(true)
+  const name = JSON.stringify([origin?.queue ?? queue, origin?.id ?? letter.id, original])
+  const [text, setText] = useState(refused?.letter === name ? refused.text : original)
+  const { onSubmit, isBusy, problem, onEdit } = useSubmit(async () => {
     const json = text?.replace(/^\uFEFF/, '')
+    refused = { letter: name, text }
     const refusal = (json === undefined ? undefined : findMistake(json)) ?? (await requeue(letter, json))
-    setBusy(false)
-    if (dialog.value !== opened) return refusal && notify([refusal, 'alarm'])
-    if (refusal) return setProblem(refusal)
-    closeDialog()
-    if (origin) goTo(links.message(origin.queue, origin.id))
-  }
+    if (refusal === undefined) refused = undefined
+    return refusal
+  })
   const buttons = (
     <>
       <Button onClick={closeDialog}>Close</Button>
@@ -86,16 +81,12 @@ function LetterDialog(letter: Letter) {
             value={text}
             onInput={({ currentTarget }) => {
               setText(currentTarget.value)
-              setProblem(undefined)
+              onEdit()
             }}
           />
         </label>
       )}
-      {problem && (
-        <p class="invalid" role="alert">
-          <Text>{problem}</Text>
-        </p>
-      )}
+      {problem}
       <p class="hint">
         The message keeps its id, key, priority and headers, and begins anew with attempt 1.
         {payload && ' It loses its old payload and its cursor. The dashboard checks no schema.'}
@@ -123,16 +114,11 @@ async function requeue(
 ): Promise<string | undefined> {
   const home = origin ?? { queue, id }
   const selection = { ids: [id], from: origin && queue, diedUntil }
-  const body = json === undefined ? selection : withJson(selection, 'payload', json)
-  try {
-    const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
-    if (count === 0) return describeLeft(left) || 'This letter was requeued or purged meanwhile. Nothing changed.'
-    notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
-    if (warning) notify([sentence(warning), 'warning'])
-    return undefined
-  } catch (error) {
-    return describeFailure(error as RequestError)[0]
-  } finally {
-    readAgain()
-  }
+  const body = json === undefined ? selection : withJson({ ...selection, hasPayload: true }, 'payload', json)
+  const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
+  if (count === 0) return describeLeft(left) || 'This letter was requeued or purged meanwhile. Nothing changed.'
+  notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
+  if (warning) notify([sentence(warning), 'warning'])
+  if (origin) goTo(links.message(origin.queue, origin.id))
+  return undefined
 }

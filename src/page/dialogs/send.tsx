@@ -5,15 +5,17 @@ import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
 import { Instant, NameLink, None, Text } from '../parts/text.js'
 import { send } from '../state/actions.js'
-import { closeDialog, dialog } from '../state/overlays.js'
+import { closeDialog, dialog, notify } from '../state/overlays.js'
 import { useAnswer } from '../state/use-answer.js'
 import { links, urlOf } from '../text/address.js'
 import { findMistake } from '../text/json.js'
 import { quoted } from '../text/names.js'
 import { Dialog } from './dialog.js'
+import { useSubmit } from './submit.js'
 
-/** The last text outlasts its dialog. Otherwise a failed request, or a look at the run, would lose it. */
-let draft = { wait: '', text: '' }
+const NO_DRAFT = { wait: '', text: '' }
+/** The last text outlasts its dialog until it is sent. Otherwise a look at the run would lose it. */
+let draft = NO_DRAFT
 
 /** Asks for the value that a run waits for, and sends it. */
 export function askForValue(action: ValueAction): void {
@@ -21,27 +23,28 @@ export function askForValue(action: ValueAction): void {
 }
 
 function SendDialog(action: ValueAction) {
-  const wait = JSON.stringify([action.workflow, action.id, action.step])
+  const wait = JSON.stringify([action.workflow, action.id, action.instance, action.step])
   const [text, setText] = useState(draft.wait === wait ? draft.text : '')
-  const [isInvalid, setInvalid] = useState(false)
   const isChoice = action.names.length > 1
   const [name, setName] = useState(isChoice ? undefined : action.names[0])
-  const onSubmit = () => {
+  const { onSubmit, isBusy, problem, onEdit } = useSubmit(async () => {
     const json = text.trim() || 'null'
-    if (name === undefined) return
-    if (findMistake(json)) return setInvalid(true)
-    closeDialog()
-    return send(action, name, json)
-  }
+    if (findMistake(json)) return 'This is not JSON. Text needs double quotes: "yes".'
+    const [result, tone] = await send(action, name ?? '', json)
+    if (tone !== 'good') return result
+    draft = NO_DRAFT
+    notify([result, tone])
+    return undefined
+  })
   const onInput = (typed: string) => {
     draft = { wait, text: typed }
     setText(typed)
-    setInvalid(false)
+    onEdit()
   }
   const buttons = (
     <>
       <Button onClick={closeDialog}>Close</Button>
-      <button type="submit" class="button primary">
+      <button type="submit" class="button primary" aria-disabled={isBusy}>
         {isChoice && name !== undefined ? <Text>{`Send ${quoted(name)}`}</Text> : 'Send value'}
       </button>
     </>
@@ -67,25 +70,24 @@ function SendDialog(action: ValueAction) {
           rows={4}
           spellcheck={false}
           autocapitalize="off"
-          aria-invalid={isInvalid}
           aria-describedby="value-hint"
           value={text}
           onInput={({ currentTarget }) => onInput(currentTarget.value)}
         />
       </label>
-      <p id="value-hint" class={isInvalid ? 'hint invalid' : 'hint'} aria-live="polite">
-        {isInvalid
-          ? 'This is not JSON. Text needs double quotes: "yes".'
-          : 'Such as true, "yes" or {"by": "Ada"}. An empty field sends null.'}
+      {problem}
+      <p id="value-hint" class="hint">
+        {'Such as true, "yes" or {"by": "Ada"}. An empty field sends null.'}
       </p>
     </Dialog>
   )
 }
 
 /** Says all that the store knows of a wait. The type of its value stands only in the code of the workflow. */
-function Wait({ verb, workflow, id, step: stepName, names }: ValueAction) {
+function Wait({ verb, workflow, id, instance, step: stepName, names }: ValueAction) {
   const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
-  const step = data?.status.steps.findLast(({ name }) => name === stepName)
+  const isReplaced = data !== undefined && data.status.instance !== instance
+  const step = isReplaced ? undefined : data?.status.steps.findLast(({ name }) => name === stepName)
   const [run, href] = [`${workflow} › ${id}`, links.run(workflow, id)]
   const deadline = step?.until === undefined ? 'Never' : <Instant at={step.until} />
   return (
@@ -97,8 +99,8 @@ function Wait({ verb, workflow, id, step: stepName, names }: ValueAction) {
           ['Times out', step && !step.isOver ? deadline : <None key="none" />],
         ]}
       />
-      {step?.isOver || step?.isValuePending || data?.status.isCancelPending ? (
-        <p class="invalid" role="alert">
+      {isReplaced || step?.isOver || step?.isValuePending || data?.status.isCancelPending ? (
+        <p class="invalid" role="status">
           The run does not wait for this value any more.
         </p>
       ) : (

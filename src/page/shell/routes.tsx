@@ -30,7 +30,7 @@ export function viewAt({ path, query }: Address): { section?: Section; view: Com
     case 'dead':
       return { section: 'dead', view: <DeadQueuesView /> }
     case 'workflows':
-      return { section: 'workflows', view: <WorkflowsView /> }
+      return { section: 'workflows', view: <WorkflowsView query={query} /> }
     case 'workflows/*':
       return { section: 'workflows', view: <WorkflowView workflow={name} query={query} /> }
     case 'workflows/*/runs/*':

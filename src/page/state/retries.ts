@@ -2,10 +2,10 @@
  * Runs or gives up waiting retries. The dashboard first lists all of them, and then names each in its requests. So one click reaches no
  * message twice, although it may fail again meanwhile.
  */
-import type { RetryList, RetryQuery } from '../../http/dashboard/answers.js'
+import type { RetryEnd } from '../../contract/waiting-retries.js'
+import type { EndedRetries, RetryList, RetryQuery } from '../../http/dashboard/answers.js'
 import { urlOf } from '../text/address.js'
 import { count, counted } from '../text/format.js'
-import type { Label } from '../text/labels.js'
 import { describeFailure } from './actions.js'
 import { get, post, type RequestError, SLOW_MS } from './api.js'
 import { readAgain, unfinished } from './live.js'
@@ -14,7 +14,7 @@ import { notify } from './overlays.js'
 export type RetryChoice = Omit<RetryQuery, 'after'>
 
 /** The retries of one choice, in the steps of their listing. */
-export interface Listed {
+export interface Listed extends RetryChoice, Pick<RetryList, 'letterLimit'> {
   readonly steps: readonly RetryList['retries'][]
   readonly total: number
   /** How many retries have other errors. */
@@ -22,22 +22,18 @@ export interface Listed {
 }
 
 const GONE = 'These messages have run, or were given up meanwhile.'
-const RESULTS = {
-  'run-retries': (messages: string) => `Made ${messages} ready.`,
-  'give-up-retries': (messages: string) => `Gave up ${messages}. The dead letters have the errors.`,
-}
-
-export async function runRetries(queue: string, choice: RetryChoice): Promise<void> {
-  const listed = await listRetries(queue, choice)
-  if (listed) await endRetries(queue, 'run-retries', listed)
+const ENDS = {
+  ready: { route: 'run-retries', done: 'Made # ready.' },
+  dead: { route: 'give-up-retries', done: 'Gave up #.' },
 }
 
 /** Tells the user, and resolves to `undefined`, if the listing fails or is empty, or if a colleague was first. */
-export async function listRetries(
-  queue: string,
-  { error, endedRetriesTotal }: RetryChoice,
-): Promise<Listed | undefined> {
+export async function listRetries(queue: string, choice: RetryChoice): Promise<Listed | undefined> {
+  const { error, endedRetriesTotal } = choice
   let others = 0
+  let limit: Pick<RetryList, 'letterLimit'> = {}
+  // A retry that fails again during the listing comes a second time.
+  const ids = new Set<string>()
   const steps: RetryList['retries'][] = []
   const { signal } = new AbortController()
   try {
@@ -50,7 +46,9 @@ export async function listRetries(
       })
       const step = await get<RetryList>(url, signal, SLOW_MS)
       if (step.isOutdated) return refuse('Retries of this queue were run or given up since this page was read.')
-      if (step.retries.length > 0) steps.push(step.retries)
+      const fresh = step.retries.filter(({ id }) => !ids.has(id) && ids.add(id))
+      if (fresh.length > 0) steps.push(fresh)
+      if (step.letterLimit) limit = { letterLimit: step.letterLimit }
       others += step.others ?? 0
       after = step.after
     } while (after !== undefined)
@@ -58,7 +56,7 @@ export async function listRetries(
     notify([`The retries cannot be read: ${(failure as RequestError).message}. Nothing changed.`, 'alarm'])
     return undefined
   }
-  return steps.length > 0 ? { steps, others, total: steps.reduce((sum, { length }) => sum + length, 0) } : refuse(GONE)
+  return steps.length > 0 ? { ...choice, ...limit, steps, others, total: ids.size } : refuse(GONE)
 }
 
 function refuse(reason: string): undefined {
@@ -67,27 +65,32 @@ function refuse(reason: string): undefined {
   return undefined
 }
 
-export async function endRetries(queue: string, action: keyof typeof RESULTS, listed: Listed): Promise<void> {
-  let changed = 0
+export async function endRetries(queue: string, end: RetryEnd, listed: Listed): Promise<void> {
+  const { route, done } = ENDS[end]
+  const { steps, total, others, error, endedRetriesTotal = 0 } = listed
+  let [changed, deleted] = [0, 0]
+  const describe = (): string =>
+    done.replace('#', counted(changed, 'message')) +
+    (deleted > 0 ? ` The limit on dead letters has deleted the oldest ${count(deleted)}.` : '')
   unfinished.value++
   try {
-    for (const retries of listed.steps)
-      changed += (await post<{ count: number }>(urlOf(['queues', queue, action]), { retries })).count
-    notify(describeEnd(action, changed, listed))
+    for (const retries of steps) {
+      const seen = { error, endedRetriesTotal: endedRetriesTotal + changed }
+      const step = await post<EndedRetries>(urlOf(['queues', queue, route]), { retries, ...seen })
+      changed += step.count
+      deleted += step.deleted ?? 0
+    }
+    const gone =
+      changed < total
+        ? ` The other ${count(total - changed)} were ready or running, had ended, or had another error.`
+        : ''
+    const left = others > 0 ? ` Left ${counted(others, 'message')} with another error in the tab Retries.` : ''
+    const text = changed > 0 ? describe() + gone + left : `${GONE} Nothing changed.`
+    notify([text, changed === total && deleted === 0 ? 'good' : 'warning'])
   } catch (failure) {
     const [text] = describeFailure(failure as RequestError)
-    notify([
-      changed > 0 ? `${RESULTS[action](counted(changed, 'message'))} The next step has failed: ${text}` : text,
-      'alarm',
-    ])
+    notify([changed > 0 ? `${describe()} The next step has failed: ${text}` : text, 'alarm'])
   }
   unfinished.value--
   readAgain()
-}
-
-function describeEnd(action: keyof typeof RESULTS, changed: number, { total, others }: Listed): Label {
-  if (changed === 0) return [`${GONE} Nothing changed.`, 'warning']
-  const gone = changed < total ? ` The waits of the other ${count(total - changed)} had ended meanwhile.` : ''
-  const left = others > 0 ? ` Left ${counted(others, 'message')} with another error in the tab Retries.` : ''
-  return [RESULTS[action](counted(changed, 'message')) + gone + left, 'good']
 }

@@ -18,7 +18,7 @@ export const links = {
     hrefOf(['queues', queue, 'messages', id], { number: number?.toString() }),
   deadLetters: (queue: string, query?: Query) => hrefOf(['queues', queue, 'dead'], query),
   deadQueues: () => hrefOf(['dead']),
-  workflows: () => hrefOf(['workflows']),
+  workflows: (query?: Query) => hrefOf(['workflows'], query),
   workflow: (workflow: string, query?: Query) => hrefOf(['workflows', workflow], query),
   run: (workflow: string, id: string) => hrefOf(['workflows', workflow, 'runs', id]),
   schedules: () => hrefOf(['schedules']),

@@ -45,7 +45,9 @@ export const RUN_STATES: Record<RunState | 'queued', Label> = {
   cancelled: ['Cancelled', 'note'],
 }
 
-export function labelOfRun({ state, queued, outage, blocked, end }: RunSummary, isWorkflowPaused = false): Label {
+export function labelOfRun(run: RunSummary, isWorkflowPaused = false): Label {
+  const { state, queued, outage, blocked, end } = run
+  if (run.isDeletePending) return ['Deleting', 'note']
   if (blocked && !end) return ['Blocked', 'alarm']
   if (isWorkflowPaused && !end && !queued) return MESSAGE_STATES.paused
   if (outage && state === 'running') return [outage.isBug ? 'Waits for a fix' : 'In outage', 'warning']

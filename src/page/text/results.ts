@@ -25,12 +25,20 @@ export const cancelled = (subject: string): Record<CancelReply, Label> => ({
 export const runCancelled = (subject: string): Record<ReplyOf<'cancel'> | 'blocked', Label> => ({
   blocked: [`${subject} was cancelled before, and is blocked. Nothing changed.`, 'warning'],
   cancelling: [`${subject} is being cancelled. A worker stops its steps and runs its undos.`, 'good'],
-  ...missing(subject),
+  finished: [
+    `${subject} has ended or begun anew since this page showed it. Nothing changed. To cancel a run that keeps restarting, pause its workflow first.`,
+    'warning',
+  ],
+  unknown: missing(subject).unknown,
 })
 
 export const runDeleted = (subject: string): Record<ReplyOf<'delete'> | 'changed', Label> => ({
   deleting: [`${subject} goes as soon as a worker of its workflow has deleted it.`, 'good'],
   open: [`${subject} is running again. Nothing changed.`, 'warning'],
+  child: [
+    `${subject} stays, because a retry of its parent would repeat its finished steps. Delete the parent first. Nothing changed.`,
+    'warning',
+  ],
   changed: [`${subject} has run again since this page showed it. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,
 })
@@ -57,8 +65,20 @@ export function describeLeft(left: Left): string {
 /** The server's errors name options of the API, which the user of the page cannot pass. */
 export function inPlainWords(message: string): string {
   const [, limit, given] = /^max\w*Bytes is (\d+), but this request has (\d+)/.exec(message) ?? []
-  if (limit) return `this has ${size(Number(given))}, but the limit is ${size(Number(limit))}`
-  return message.replace('The option force deletes them too', 'To delete them too, tick the box in the dialog')
+  if (limit) return describeExcess(Number(given), Number(limit))
+  return message
+    .replace('The option force deletes them too', 'To delete them too, tick the box in the dialog')
+    .replace(/^push\.(id|key|priority|delay)(Ms)? /, 'the $1 ')
+    .replace(
+      /: (?:perKey\.)?max(Length|Bytes) is (\d+)\. Enqueue again later.*$/,
+      (_, unit, most) =>
+        `: it holds at most ${unit === 'Bytes' ? size(Number(most)) : counted(Number(most), 'message')}. Try again later`,
+    )
+}
+
+function describeExcess(given: number, limit: number): string {
+  const show = size(given) === size(limit) ? (bytes: number): string => counted(bytes, 'byte') : size
+  return `this has ${show(given)}, but the limit is ${show(limit)}`
 }
 
 function missing(subject: string): Record<'finished' | 'unknown', Label> {

@@ -87,7 +87,7 @@ export function Schedules({ rows, now, isBrief }: SchedulesProps) {
   )
 }
 
-function Actions({ owner, name, nextAt, pausedAt, manual }: Schedule) {
+function Actions({ owner, name, queue, nextAt, pausedAt, manual }: Schedule) {
   const isPaused = pausedAt !== undefined
   return (
     <>
@@ -96,7 +96,7 @@ function Actions({ owner, name, nextAt, pausedAt, manual }: Schedule) {
           {isPaused ? 'Resume' : 'Pause'}
         </Action>
       )}{' '}
-      <Action onClick={() => runNow(owner, name, manual?.at ?? 0)}>Run now</Action>
+      <Action onClick={() => runNow(owner, name, queue, manual?.at ?? 0)}>Run now</Action>
     </>
   )
 }

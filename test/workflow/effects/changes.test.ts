@@ -49,7 +49,7 @@ it.each([
   inVirtualTime(async (world) => {
     const order = await begunBy(world, 'both')
     const stop = world.deploy(order, paying(world, 'old'))
-    await order[verb]('r', 'go')
+    await (verb === 'cancel' ? order.cancel('r') : order.send('r', 'go'))
     await wait(1_000).then(stop)
     expect((await order.status('r'))?.blocked?.error).toContain('run.retire("provider")')
     world.deploy(order, paying(world, 'both'))

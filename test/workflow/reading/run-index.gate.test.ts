@@ -17,11 +17,11 @@ async function byKind(run: Run, kind: string): Promise<void> {
 /** Lists as another process does, and counts the messages that the store has answered. */
 async function listed(store: Backend, { name }: { name: string }, filter: RunFilter = {}) {
   const cost = { messages: 0, records: 0, searches: 0 }
-  const backend = viewOf(store, async (verb, call) => {
+  const backend = viewOf(store, async (verb, call, [ids]) => {
     const answer = (await call()) as { length: number; items: unknown[] }
     if (verb === 'list') cost.messages += answer.items.length
     if (verb === 'findHeads') cost.searches += 1
-    if (verb === 'read') cost.records += answer.length
+    if (verb === 'read') cost.records += (ids as string[]).filter((id) => !id.startsWith('@run/')).length
     return answer
   })
   return { ids: (await all(new Workflow(name, { backend }).list(filter))).map(({ id }) => id), ...cost }

@@ -99,7 +99,7 @@ export class Monitor {
     if (!queue?.reading || !queue.checked) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
     const { details } = queue.checked
     const claims = details.claims.map(showClaim)
-    const { settings, pipelines, failingKeys, pausedKeys } = details
+    const { settings, pipelines, failingKeys, pausedKeys, retryCount } = details
     const series = queue.history.series()
     const held = this.#held.get(name) ?? []
     return {
@@ -111,6 +111,7 @@ export class Monitor {
       claims,
       ...(held.length > 0 && { routedTo: held.map(({ holder }) => holder) }),
       ...(failingKeys && { failingKeys }),
+      ...(retryCount && { retryCount }),
       ...(pausedKeys.length > 0 && { pausedKeys }),
       ...(pipelines.length > 0 && { pipelines }),
     }

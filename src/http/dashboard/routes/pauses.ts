@@ -2,7 +2,8 @@
  * Pauses and resumes a queue, a key or a workflow.
  */
 import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
-import { endWaits, resumeUnlessPausedAgain } from '../../../queue/one-key.js'
+import { endWaits } from '../../../queue/one-key.js'
+import { resumeSeen, type SeenPauses } from '../../../queue/resume.js'
 import { wakeRuns } from '../../../workflow/pause.js'
 import type { Resumed, ResumeRequest } from '../answers.js'
 import type { RouteContext } from '../route.js'
@@ -14,12 +15,13 @@ export async function pause({ queue }: RouteContext, options: { key?: string }):
 
 export async function resume(
   context: RouteContext,
-  { keepPause, pausesTotal, ...options }: ResumeRequest & { key?: string },
+  { keepPause, pausesTotal, pausedCount, ...options }: ResumeRequest & SeenPauses & { key?: string },
 ): Promise<Resumed> {
   const queue = await context.queue()
   if (keepPause) return endWaits(queue, options.key).then(() => ({}))
   if (pausesTotal === undefined) return queue.resume(options).then(() => ({ paused: false }))
-  return answerOfResume(await resumeUnlessPausedAgain(queue, options.key, pausesTotal))
+  const result = await resumeSeen(queue, options.key, { pausesTotal, pausedCount })
+  return { ...answerOfResume(result !== 'paused-again'), ...(result === 'not-paused' && { wasNotPaused: true }) }
 }
 
 export async function pauseWorkflow({ backend, name }: RouteContext): Promise<{ paused: true }> {

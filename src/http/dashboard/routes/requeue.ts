@@ -69,7 +69,7 @@ async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Pr
 
 export async function requeueDead(context: RouteContext, given: DeadRequeue): Promise<DeadStep> {
   // Many clients write `null` for a field that they leave out.
-  const isNull = given.payload instanceof Encoded && textOf(given.payload.bytes) === 'null'
+  const isNull = !given.hasPayload && given.payload instanceof Encoded && textOf(given.payload.bytes) === 'null'
   const request = isNull ? { ...given, payload: undefined } : given
   const { from, payload, ids: [id = ''] = [] } = request
   if (from === undefined && payload === undefined) return takeStep(context, request, 'requeueDead')

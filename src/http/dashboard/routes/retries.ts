@@ -5,13 +5,14 @@
  */
 import type { StoredMessage } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
+import { withoutQuotes } from '../../../contract/hidden-quotes.js'
 import { duration, name, type Rule } from '../../../contract/options.js'
 import type { RetryEnd, SeenRetry } from '../../../contract/waiting-retries.js'
 import { LetterGroups } from '../../../diagnosis/dead/groups.js'
 import { fitsError } from '../../../diagnosis/matching.js'
-import { endRetries } from '../../../queue/retries.js'
+import { endConfirmed, readLetterLimit } from '../../../queue/confirmed-retries.js'
 import { insideOf } from '../../queues.js'
-import type { Message, RetryGroups, RetryList, RetryQuery } from '../answers.js'
+import type { EndedRetries, ListedRetries, Message, RetryGroups, RetryList, RetryQuery } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { MAX_STEP_LETTERS } from './dead-steps.js'
@@ -35,11 +36,14 @@ export function groupRetries(context: RouteContext): Promise<RetryGroups> {
   const read = async (scan: Scan, view: View): Promise<RetryGroups> => {
     const { endedRetriesTotal = 0 } = await statsOf(scan)
     const all = new LetterGroups<Message>()
+    // A retry that fails again during the scan comes a second time.
+    const ids = new Set<string>()
     let after: string | undefined
     do {
       const { items, next } = await scan.read<StoredRetry>('retries', { after })
       for (const retry of items)
-        all.add({ reason: lastErrorOf(retry) ?? '', deadAt: retry.dueAt }, showListed(retry, view))
+        if (!ids.has(retry.id) && ids.add(retry.id))
+          all.add({ reason: lastErrorOf(retry) ?? '', deadAt: retry.dueAt }, showListed(retry, view))
       after = next
     } while (after !== undefined && !scan.isSpent)
     const { groups: largest, ...rest } = all.largest(MAX_ROWS)
@@ -54,7 +58,8 @@ export function groupRetries(context: RouteContext): Promise<RetryGroups> {
 export function listRetries(context: RouteContext, query: RetryQuery): Promise<RetryList> {
   return readsOf(context).admit(async () => {
     const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
-    const step = await listStep(scan, query)
+    const letterLimit = query.after === undefined && (await readLetterLimit(scan.open))
+    const step = { ...(await listStep(scan, query)), ...(letterLimit && { letterLimit }) }
     // The count comes after the scan, so that no listed retry can stem from a colleague's click.
     const seen = query.endedRetriesTotal
     if (seen === undefined || seen === ((await statsOf(scan)).endedRetriesTotal ?? 0)) return step
@@ -81,8 +86,13 @@ async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promi
 
 /** Returns the route that ends the waits of the given retries in this state. */
 export function endingAs(end: RetryEnd) {
-  return async (context: RouteContext, { retries }: Pick<RetryList, 'retries'>): Promise<{ count: number }> => {
-    const seen = retries.map(({ id, dueAt }) => ({ id, dueAt }))
-    return { count: await endRetries(insideOf(await context.queue()), seen, end) }
+  return async (context: RouteContext, { retries, error, endedRetriesTotal }: ListedRetries): Promise<EndedRetries> => {
+    const queue = insideOf(await context.queue())
+    const fits = (retry: StoredMessage): boolean =>
+      fitsError(lastErrorOf(context.hidePayloads ? withoutQuotes(retry) : retry), { error })
+    const limit = end === 'dead' ? await readLetterLimit(queue) : undefined
+    const count = await endConfirmed(queue, { retries, fits, endedRetriesTotal }, end)
+    const deleted = limit && count > 0 ? limit.dead + count - limit.maxDead : 0
+    return { count, ...(deleted > 0 && { deleted }) }
   }
 }

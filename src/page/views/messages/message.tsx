@@ -124,7 +124,7 @@ function Actions({ queue, message, takesJson }: ActionsProps) {
           Purge
         </Action>
       ) : (
-        <Action icon="close" onClick={() => confirmCancel(queue, id)}>
+        <Action icon="close" onClick={() => confirmCancel(queue, id, message.enqueuedAt)}>
           Cancel
         </Action>
       )}

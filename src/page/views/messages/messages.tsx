@@ -1,6 +1,7 @@
 /** The messages of a queue: by state and page, or as a search has found them. */
 import { Fragment } from 'preact'
 import type { QueueStats } from '../../../contract/driver.js'
+import type { RetryCount } from '../../../contract/waiting-retries.js'
 import type { MessagePage, MessageState } from '../../../http/dashboard/answers.js'
 import { LinkButton, SearchField, Tabs } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
@@ -31,6 +32,7 @@ const STATES = Object.keys(NO_MESSAGES) as MessageState[]
 interface QueueMessagesProps {
   queue: string
   stats: QueueStats
+  retryCount: RetryCount | undefined
   /** The dead letters of the queue, wherever they lie. */
   dead: ReturnType<typeof deadOf>
   hasHistory: boolean
@@ -39,7 +41,7 @@ interface QueueMessagesProps {
   query: Query
 }
 
-export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }: QueueMessagesProps) {
+export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, holders, query }: QueueMessagesProps) {
   const { search, after } = query
   const states = STATES.filter((state) => hasHistory || state !== 'finished')
   const chosen = states.find((state) => state === query['state'])
@@ -66,7 +68,18 @@ export function QueueMessages({ queue, stats, dead, hasHistory, holders, query }
   }))
   const held = state === 'dead' ? holders : []
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
-  const retries = { href: links.queue(queue, { state: 'retries' }), isCurrent: showsRetries, title: 'Retries' }
+  const retries = {
+    href: links.queue(queue, { state: 'retries' }),
+    isCurrent: showsRetries,
+    title: (
+      <>
+        Retries{' '}
+        <span class="tally">
+          {count(Math.min(retryCount?.count ?? 0, stats.delayed)) + (retryCount?.isPartial ? '+' : '')}
+        </span>
+      </>
+    ),
+  }
   const onSearch = (text: string) => goTo(links.queue(queue, { ...inHistory, search: text }))
   const onKey = (key: string) => goTo(links.queue(queue, { state, key, search }))
   const tools = (

@@ -1,10 +1,10 @@
 /** The messages that wait for a retry, grouped by their last error. */
+import { useEffect } from 'preact/hooks'
 import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.js'
-import { confirmGiveUp } from '../../dialogs/confirm.js'
+import { confirmRetries } from '../../dialogs/confirm.js'
 import { Action } from '../../parts/controls.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Text, When } from '../../parts/text.js'
-import { runRetries } from '../../state/retries.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
@@ -12,6 +12,11 @@ import { MessageLink } from './table.js'
 
 export function Retries({ queue }: { queue: string }) {
   const answer = useAnswer<RetryGroups>(urlOf(['queues', queue, 'retry-groups']), 'scan')
+  // The link of a finding leads here, and the card is the last of a long view.
+  useEffect(
+    () => void document.querySelector('.messages')?.scrollIntoView({ block: 'nearest' }),
+    [answer.data === undefined],
+  )
   return (
     <Loaded answer={answer} isPart>
       {(_, { groups, ungrouped, count: total, isCut, endedRetriesTotal }) => (
@@ -24,7 +29,7 @@ export function Retries({ queue }: { queue: string }) {
                   ? `The groups count only the ${counted(total, 'message')} that are due next. The buttons reach the others too.`
                   : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
               </p>
-              <Action icon="play" onClick={() => runRetries(queue, { endedRetriesTotal })}>
+              <Action icon="play" onClick={() => confirmRetries(queue, 'ready', { endedRetriesTotal })}>
                 Run all
               </Action>
             </div>
@@ -70,8 +75,8 @@ function Group({ queue, group, endedRetriesTotal }: { queue: string; group: Retr
         </p>
       </div>
       <div class="row">
-        <Action onClick={() => confirmGiveUp(queue, choice)}>Give up</Action>
-        <Action icon="play" look="primary" onClick={() => runRetries(queue, choice)}>
+        <Action onClick={() => confirmRetries(queue, 'dead', choice)}>Give up</Action>
+        <Action icon="play" look="primary" onClick={() => confirmRetries(queue, 'ready', choice)}>
           Run now
         </Action>
       </div>

@@ -1,7 +1,10 @@
+import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { QueueStats } from '../../../contract/driver.js'
 import type { FailingKeyList } from '../../../diagnosis/failing-keys.js'
+import { seenPauses } from '../../../diagnosis/seen.js'
 import { describeKeyList } from '../../../diagnosis/words.js'
+import type { KeyCount } from '../../../http/dashboard/answers.js'
 import { confirmPurgeKey } from '../../dialogs/purge-key.js'
 import { Action, SearchField } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
@@ -9,6 +12,9 @@ import { Table } from '../../parts/table.js'
 import { Badge, Count, None, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { pause, probe, resume } from '../../state/actions.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { urlOf } from '../../text/address.js'
+import { count } from '../../text/format.js'
 
 interface KeysProps {
   queue: string
@@ -18,12 +24,15 @@ interface KeysProps {
 }
 
 /** Shows which keys are paused or have the backlog of a queue, and steers these or any other key. */
-export function Keys({ queue, stats: { largestKeys = [], ready: total, pausesTotal }, paused, canPause }: KeysProps) {
+export function Keys({ queue, stats, paused, canPause }: KeysProps) {
+  const { largestKeys = [], ready: total } = stats
   const [named, setNamed] = useState('')
   const { isReadOnly } = useAbout()
   const keys = named ? [named] : [...new Set([...largestKeys.map(({ key }) => key), ...paused])]
   if (isReadOnly && keys.length === 0) return null
   const rows = keys.map((key) => ({ key, ready: largestKeys.find((each) => each.key === key)?.ready }))
+  // The store lists the largest backlogs, and one message is none.
+  const mostOfOthers = Math.min(total, largestKeys.at(-1)?.ready ?? 1)
   const hint =
     keys.length > 0
       ? `Those with the most ready messages${paused.length > 0 ? ', and the paused ones' : ''}`
@@ -50,7 +59,14 @@ export function Keys({ queue, stats: { largestKeys = [], ready: total, pausesTot
               title: 'Ready',
               width: 'medium',
               look: 'number',
-              cell: ({ ready }) => (ready ? <Count value={ready} /> : <None />),
+              cell: ({ key, ready }) =>
+                ready ? (
+                  <Count value={ready} />
+                ) : named ? (
+                  <Counted queue={queue} name={key} />
+                ) : (
+                  `≤ ${count(mostOfOthers)}`
+                ),
             },
             {
               title: 'Share',
@@ -66,7 +82,7 @@ export function Keys({ queue, stats: { largestKeys = [], ready: total, pausesTot
               cell: ({ key }) => (
                 <>
                   {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}
-                  {canPause && <Action onClick={() => resume(queue, pausesTotal, key)}>Resume</Action>}{' '}
+                  {canPause && <Action onClick={() => resume(queue, seenPauses(stats, paused), key)}>Resume</Action>}{' '}
                   <Action onClick={() => confirmPurgeKey(queue, key)}>Purge</Action>
                 </>
               ),
@@ -76,6 +92,12 @@ export function Keys({ queue, stats: { largestKeys = [], ready: total, pausesTot
       )}
     </Card>
   )
+}
+
+/** A scan counts the ready messages of a key, and may stop early. */
+function Counted({ queue, name }: { queue: string; name: string }): JSX.Element {
+  const { data } = useAnswer<KeyCount>(urlOf(['queues', queue, 'count-key'], { key: name }), 'scan')
+  return data ? <span>{count(data.count) + (data.next ? '+' : '')}</span> : <None />
 }
 
 export function FailingKeys({ queue, list, canProbe }: { queue: string; canProbe: boolean; list: FailingKeyList }) {

@@ -2,6 +2,7 @@
 
 import { isGroup } from '../../../contract/names.js'
 import { bannersOf } from '../../../diagnosis/banners.js'
+import { seenPauses } from '../../../diagnosis/seen.js'
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
 import { askForMessage } from '../../dialogs/enqueue.js'
@@ -48,7 +49,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
         {fresh && !isOffered && (
           <Action
             icon={isPaused ? 'play' : 'pause'}
-            onClick={() => (isPaused ? resume(queue, fresh.stats.pausesTotal) : pause(queue))}
+            onClick={() => (isPaused ? resume(queue, seenPauses(fresh.stats, fresh.pausedKeys)) : pause(queue))}
           >
             {isPaused ? 'Resume queue' : 'Pause queue'}
           </Action>
@@ -83,6 +84,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             <QueueMessages
               queue={queue}
               stats={history.stats}
+              retryCount={history.retryCount}
               dead={deadOf(history)}
               hasHistory={!!history.settings.history}
               holders={steady.routedTo ?? []}

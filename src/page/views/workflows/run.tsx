@@ -24,7 +24,6 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
   const args = { id, from: query['from'], limit: String(STEPS_A_PAGE) }
   const answer = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], args))
   const fresh = answer.error ? undefined : answer.steady?.status
-  const endedAt = fresh?.end && fresh.endedAt
   const trail = [
     ['Workflows', links.workflows()],
     [workflow, links.workflow(workflow)],
@@ -33,12 +32,12 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
     <>
       <Heading title={id} trail={trail} badge={fresh && <Badge label={labelOfRun(fresh, answer.steady?.isPaused)} />}>
         {(fresh?.state === 'running' || fresh?.blocked) && !fresh.end && !fresh.isCancelPending && (
-          <Action icon="close" onClick={() => confirmCancelRun(workflow, id)}>
+          <Action icon="close" onClick={() => confirmCancelRun({ workflow, id, instance: fresh.instance })}>
             Cancel run
           </Action>
         )}
-        {endedAt !== undefined && (
-          <Action icon="trash" onClick={() => confirmDeleteRun(workflow, id, endedAt)}>
+        {fresh?.end && !fresh.isDeletePending && (
+          <Action icon="trash" onClick={() => confirmDeleteRun(workflow, fresh)}>
             Delete run
           </Action>
         )}

@@ -1,19 +1,33 @@
 /** All workflows, the troubled ones first. */
 import type { Overview } from '../../../http/dashboard/answers.js'
+import { SearchField } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
+import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
+import { links, type Query } from '../../text/address.js'
+import { RunSearch } from './run-search.js'
 import { troubledFirst, WorkflowTable } from './table.js'
 
 export function useWorkflows() {
   return useAnswer<Pick<Overview, 'workflows'>>('workflows')
 }
 
-export function WorkflowsView() {
+export function WorkflowsView({ query: { idPrefix } }: { query: Query }) {
   const answer = useWorkflows()
   return (
     <>
-      <Heading title="Workflows" summary="Runs of several steps, and where each one stands." />
+      <Heading title="Workflows" summary="Runs of several steps, and where each one stands.">
+        <SearchField
+          label="Start of a run's id"
+          value={idPrefix}
+          button="Find"
+          onSearch={(text) => goTo(links.workflows({ idPrefix: text }))}
+        />
+      </Heading>
+      {idPrefix && answer.data && (
+        <RunSearch key={idPrefix} idPrefix={idPrefix} workflows={answer.data.workflows.map(({ name }) => name)} />
+      )}
       <Loaded answer={answer}>
         {({ workflows: newest }, { workflows }) => (
           <div class="card">

@@ -39,8 +39,8 @@ const runOf = (ask: Ask) => ask('/workflows/order/run?id=a')
 
 function answerOf(name: string) {
   return async (ask: Ask) => {
-    const { verb, step } = (await runOf(ask)).advice.remedy.action
-    return [`/workflows/order/${verb}`, { id: 'a', step, name, value: null }] as const
+    const { verb, step, instance } = (await runOf(ask)).advice.remedy.action
+    return [`/workflows/order/${verb}`, { id: 'a', instance, step, name, value: null }] as const
   }
 }
 
@@ -134,20 +134,44 @@ export const OTHER_SCENES: Record<string, (backend: Backend) => Promise<Scene>> 
     return { view: RUN, buttons, request: answerOf('reject'), effect, once: ['reject'] }
   },
 
+  async '"Send value" for a run that then restarts'(backend) {
+    const order = workOn(new Workflow<number>('order', { backend }), (run, round) =>
+      run.waitFor('go').then(() => run.restart(round + 1)),
+    )
+    await order.start(0, { id: 'a' })
+    const effect = async () => {
+      const { input, steps } = await order.status('a')
+      return steps.length === 1 && !steps[0].isOver && !steps[0].isValuePending ? input : 'busy'
+    }
+    await until('the run waits', async () => (await effect()) === 0)
+    return { view: RUN, buttons: ['Send value', 'Send value'], request: answerOf('go'), effect, once: 1 }
+  },
+
   async '"Cancel run"'(backend) {
     let refunds = 0
     const order = workOn(new Workflow('order', { backend }), async (run) => {
       run.undo('refund', () => void refunds++)
       await run.waitFor('go')
     })
-    await order.start(null, { id: 'a' })
-    await until('the run waits', async () => (await order.status('a'))?.steps.length === 1)
+    const refill = async () => {
+      await order.start(null, { id: 'a', ifExists: 'again' })
+      await until('the run waits', async () => (await order.status('a'))?.steps.length === 1)
+    }
+    await refill()
     return {
       view: RUN,
       buttons: ['Cancel run', 'Cancel run'],
-      request: async () => ['/workflows/order/cancel-run', { id: 'a', once: true }],
-      effect: async () => ((await order.status('a'))?.end ? refunds : 'busy'),
-      once: 1,
+      request: async (ask) => [
+        '/workflows/order/cancel-run',
+        { id: 'a', once: true, instance: (await runOf(ask)).status.instance },
+      ],
+      async effect() {
+        const { state, isCancelPending } = await order.status('a')
+        return [isCancelPending ? 'busy' : state, refunds]
+      },
+      once: ['cancelled', 1],
+      refill,
+      spared: ['running', 1],
     }
   },
 }

@@ -83,7 +83,7 @@ export const QUEUE_SCENES: Record<string, (backend: Backend) => Promise<Scene>> 
     return {
       view,
       within: 'Messages',
-      buttons: ['Run now'],
+      buttons: ['Run now', 'Run 3 messages now'],
       request: requestOf('run-retries'),
       effect: starts,
       once: 6,
@@ -184,13 +184,16 @@ export const QUEUE_SCENES: Record<string, (backend: Backend) => Promise<Scene>> 
 
   async '"Cancel" of a message'(backend) {
     const queue = queueOf(backend)
-    await queue.enqueue(1, { id: 'a', delayMs: HOUR_MS })
+    const refill = () => queue.enqueue(1, { id: 'a', delayMs: HOUR_MS, ifExists: 'keepOpen' })
+    await refill()
     return {
       view: MESSAGE,
       buttons: ['Cancel', 'Cancel message'],
-      request: async () => ['/queues/pay/cancel', { id: 'a' }],
-      effect: async () => (await queue.stats()).cancelledTotal,
-      once: 1,
+      request: async (ask) => ['/queues/pay/cancel', { id: 'a', enqueuedUntil: (await messageOf(ask)).enqueuedAt }],
+      effect: async () => (await queue.stats()).delayed,
+      once: 0,
+      refill,
+      spared: 1,
     }
   },
 

@@ -1,0 +1,18 @@
+import type { JSX } from 'preact'
+import type { QueueHistory } from '../../http/dashboard/answers.js'
+import { useAnswer } from '../state/use-answer.js'
+import { urlOf } from '../text/address.js'
+
+/** Warns in a dialog that its new message may delete another. */
+export function DropWarning({ queue }: { queue: string }): JSX.Element | null {
+  const { data } = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']))
+  if (data?.settings.limits.whenFull !== 'dropOldest') return null
+  const { stats, settings } = data
+  const isFull = stats.ready + stats.delayed + stats.claimed >= (settings.limits.maxLength ?? Number.POSITIVE_INFINITY)
+  return (
+    <p class={isFull ? 'invalid' : undefined}>
+      {isFull ? 'This queue is full, so' : 'If this queue or the key is full,'} it deletes its oldest ready message to
+      make room.
+    </p>
+  )
+}

@@ -46,7 +46,8 @@ const resultsOf = (tab: Tab) => tab.page.locator('.notice, dialog [role=alert]')
 async function inExpress(backend: Backend): Promise<string> {
   const ops = dashboard({ backend, authorize: ({ request }) => request.headers.get('cookie') === 'user=ada' })
   onTestFinished(ops.close)
-  const login = (_request, response, next) => next(void response.cookie('user', 'ada'))
+  const login = (request, response, next) =>
+    request.headers.cookie ? next() : response.cookie('user', 'ada').redirect(request.url)
   return `${await listening(express().use(login).use('/ops', ops.listener))}/ops/`
 }
 

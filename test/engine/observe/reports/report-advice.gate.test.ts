@@ -117,7 +117,12 @@ it.each([
   ],
   [
     'a slow branch beside an idle one with a time limit',
-    () => [route(({ payload }) => (payload % 20 ? 'usual' : 'rare'), { usual: save(taking(50), 2), rare: mergeMap(taking(5), 8, { timeoutMs: 1_000 }) })],
+    () => [
+      route(({ payload }) => (payload % 20 ? 'usual' : 'rare'), {
+        usual: save(taking(50), 2),
+        rare: mergeMap(taking(5), 8, { timeoutMs: 1_000 }),
+      }),
+    ],
     /Give it more lanes/,
     'more-lanes',
   ],

@@ -24,6 +24,8 @@ Object.assign(suspects, {
 export interface Network {
   /** One connection keeps the order, as on Redis. Otherwise each request travels alone, as on etcd. */
   readonly isOrdered: boolean
+  /** Default: `isOrdered`. */
+  readonly isPipelined?: boolean
   /** The engine does not poll then, so no poll hides a wake-up that it has lost. */
   readonly hasExactHints: boolean
   readonly latencyMs: number
@@ -72,8 +74,8 @@ export class Link implements Backend {
     readonly network: Network,
     readonly random: Random,
   ) {
-    const { isOrdered, hasExactHints: exactHints } = network
-    this.features = { ...store.features, multiProcess: true, exactHints, ordered: isOrdered, pipelined: isOrdered }
+    const { isOrdered, hasExactHints: exactHints, isPipelined: pipelined = isOrdered } = network
+    this.features = { ...store.features, multiProcess: true, exactHints, ordered: isOrdered, pipelined }
   }
 
   /** Lets a fault meet the link or its process. In a lag, the requests of the next `ms` arrive only then. */

@@ -14,23 +14,18 @@ import type { Bound } from './bounds.js'
 import type { Kind } from './differences.js'
 import type { Seen } from './play.js'
 import type { Seen as SeenOfChain } from './play-chains.js'
-import type { Program, Step } from './program.js'
+import type { Program, Step, Trouble } from './program.js'
 
-/** Whether a batch can fail with another error than a `RetryAfter`. */
-function hasFailingBatches(steps: readonly Step[]): boolean {
-  return steps.some((step) => {
-    if (step.kind === 'route') return step.branches.some(hasFailingBatches)
-    if (step.kind !== 'mapBatch' && step.kind !== 'batchHandler') return false
-    return step.call.troubles.some(({ kind }) => ['poison', 'broken', 'flaky', 'outage'].includes(kind))
+/** The troubles of the steps of these kinds, or of all steps. */
+function troublesOf(steps: readonly Step[], kinds?: readonly Step['kind'][]): Trouble[] {
+  return steps.flatMap((step) => {
+    if (step.kind === 'route') return step.branches.flatMap((branch) => troublesOf(branch, kinds))
+    return 'call' in step && (kinds?.includes(step.kind) ?? true) ? step.call.troubles : []
   })
 }
 
-/** Whether a call can fail with the error of an outage. */
-function meetsOutage(steps: readonly Step[]): boolean {
-  return steps.some((step) => {
-    if (step.kind === 'route') return step.branches.some(meetsOutage)
-    return 'call' in step && step.call.troubles.some((each) => each.kind === 'broken' || 'symptom' in each)
-  })
+function batchMeets(steps: readonly Step[], ...kinds: Trouble['kind'][]): boolean {
+  return troublesOf(steps, ['mapBatch', 'batchHandler']).some(({ kind }) => kinds.includes(kind))
 }
 
 /** For pipelines under `run`, and for services under `runWorker`. */
@@ -44,15 +39,38 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
   {
     changelog: 'A failed batch is repeated in quarters',
     fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
-    when: ({ steps }) => hasFailingBatches(steps),
+    when: ({ steps }) => batchMeets(steps, 'poison', 'broken', 'flaky', 'outage'),
+  },
+  // A 429 for one tenant makes the other rows of its batch wait. Retries now come at other times, so it meets other rows.
+  {
+    changelog: 'get calls apart from new rows',
+    fields: ['longerWaits', 'warnings'],
+    when: ({ steps }) => batchMeets(steps, 'broken'),
+  },
+  {
+    changelog: 'So a `ttlMs` ends the retries after the fifth attempt',
+    fields: ['ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreDead'],
+    when: ({ ttlMs }, before) => ttlMs !== undefined && before.attempts.some((count) => count > 5),
+  },
+  {
+    changelog: 'On Redis, a free lane no longer waits for the claim of another',
+    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
+    when: ({ isPipelined }) => isPipelined,
   },
   {
     changelog: 'so probes come at other times',
-    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
-    when: ({ sink, steps }) => sink === 'runWorker' && meetsOutage(steps),
+    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order', 'warnings'],
+    when: ({ sink, steps }) =>
+      sink === 'runWorker' && troublesOf(steps).some((each) => each.kind === 'broken' || 'symptom' in each),
   },
 ]
 
-const chains: readonly Kind<Plan, SeenOfChain>[] = []
+const chains: readonly Kind<Plan, SeenOfChain>[] = [
+  {
+    changelog: 'Both now claim for all their lanes',
+    fields: ['calledAt', 'endedAt', 'order', 'results'],
+    when: ({ handler, lanes }) => handler === 'handle' && lanes > 2,
+  },
+]
 
 export const ACCEPTED = { programs, chains }

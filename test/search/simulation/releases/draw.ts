@@ -36,6 +36,7 @@ export function drawProgram(seed: number): Program {
     sink,
     workers: random.pick([1, 1, 2]),
     latencyMs: random.pick([0, 1, 5, 20]),
+    isPipelined: seed % 3 === 0,
     queues: random.chance(odds.merge) ? 2 : 1,
     perKey: random.maybe(odds.perKey, random.pick([{}, {}, {}, { concurrency: 1 }, { concurrency: 8 }])),
     tenants: random.pick([2, 3, 6]),

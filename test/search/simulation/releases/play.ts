@@ -76,8 +76,8 @@ class Play {
   }
 
   #open(process: Process, latencyMs: number) {
-    const { queues, perKey, maxDeliveries } = this.program
-    const backend = new Link(process, this.#store, { ...RELIABLE, latencyMs }, steady(0.999))
+    const { queues, perKey, maxDeliveries, isPipelined } = this.program
+    const backend = new Link(process, this.#store, { ...RELIABLE, latencyMs, isPipelined }, steady(0.999))
     const onWarning = ({ code }: { code: string }) => this.#warnings.push(code)
     const options = { backend, ...(maxDeliveries && { maxDeliveries }), ...(perKey && { perKey }), onWarning }
     return { backend, queues: Array.from({ length: queues }, (_, at) => new Queue<Item>(`queue${at}`, options)) }

@@ -6,6 +6,8 @@ export interface Program {
   readonly sink: 'run' | 'runWorker'
   readonly workers: number
   readonly latencyMs: number
+  /** The store takes several claims at once, as Redis does. */
+  readonly isPipelined: boolean
   /** A `merge` joins two queues. Tenants take the queues in turn. */
   readonly queues: 1 | 2
   readonly perKey: { readonly concurrency?: number } | undefined

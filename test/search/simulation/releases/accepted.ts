@@ -37,6 +37,11 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
       (perKey?.concurrency ?? 1) > 1 && maxDeliveries === undefined && before.attempts.includes(5),
   },
   {
+    changelog: 'which frees its place while it waits',
+    fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
+    when: ({ perKey }, before) => (perKey?.concurrency ?? 1) > 1 && before.attempts.some((count) => count > 0),
+  },
+  {
     changelog: 'A failed batch is repeated in quarters',
     fields: ['attempts', 'calls', 'calledAt', 'endedAt', 'order'],
     when: ({ steps }) => batchMeets(steps, 'poison', 'broken', 'flaky', 'outage'),
@@ -69,7 +74,17 @@ const chains: readonly Kind<Plan, SeenOfChain>[] = [
   {
     changelog: 'Both now claim for all their lanes',
     fields: ['calledAt', 'endedAt', 'order', 'results'],
-    when: ({ handler, lanes }) => handler === 'handle' && lanes > 2,
+    when: ({ handler, lanes }) => handler.startsWith('handle') && lanes > 1,
+  },
+  // The wider claim has found the queue empty before the stop, so no work is unfinished.
+  {
+    changelog: 'Both now claim for all their lanes',
+    fields: ['error', 'warnings'],
+    when: ({ handler }, before, after) =>
+      handler === 'handle' &&
+      before.error !== undefined &&
+      after.error === undefined &&
+      Object.keys(after.left).length === 0,
   },
 ]
 

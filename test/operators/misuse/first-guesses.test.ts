@@ -61,6 +61,16 @@ it('a loop over a queue names its source', async () => {
   }).rejects.toThrow('.source()')
 })
 
+it('a release with a delay names requeue, and keeps the claim', async () => {
+  const jobs = new Queue('delays', { backend })
+  await jobs.enqueue('a')
+  const job = await jobs.receive()
+  await expect(job.release({ delayMs: 100 })).rejects.toThrow('requeue({ delayMs, countAttempt: false })')
+  expect(job.settled).toBe(false)
+  await Promise.reject(Object.assign(new Error('later'), { delayMs: 100 })).catch(job.release)
+  expect(await jobs.stats()).toMatchObject({ ready: 1 })
+})
+
 describe('in the TestScheduler of RxJS', () => {
   function notificationsOf(makeFlow) {
     const seen: unknown[] = []

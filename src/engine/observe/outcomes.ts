@@ -28,7 +28,7 @@ export class Outcomes {
   /** The messages that have failed since the last success, although neither they nor their keys had failed before. */
   newFailures = 0
   readonly #failedClaims = new WeakSet<Claim>()
-  #failedSinceWait = 0
+  #otherFailures = 0
   #counts = { ...NO_COUNTS }
   #members = 0
   #failedInARow = 0
@@ -63,7 +63,7 @@ export class Outcomes {
       this.#failedClaims.add(claim)
       this.newFailures += 1
     }
-    this.#failedSinceWait += count
+    this.#otherFailures += count
     this.#counts.failed += count
     if (isTimeout) this.#counts.timedOut += count
     this.#failedInARow += count
@@ -75,8 +75,12 @@ export class Outcomes {
     this.#coolsUntil = Math.max(this.#coolsUntil, until)
   }
 
+  /** A failed call was part of an outage. Where most calls fail for another cause, the count of those stays high. */
+  onFailedInOutage(): void {
+    this.#otherFailures = Math.floor(this.#otherFailures / 2)
+  }
+
   onOutage(service: object, outage: OutageReport, until: number): void {
-    this.#failedSinceWait = 0
     this.#outages.set(service, {
       outage: { ...outage, error: shortError(outage.error) },
       until: Math.max(until, this.#outages.get(service)?.until ?? until),
@@ -114,7 +118,7 @@ export class Outcomes {
       ...(counts.succeeded === 0 && this.#succeededAt !== undefined && { succeededAt: this.#succeededAt }),
       batchSize,
       failedInARow: this.#failedInARow,
-      newFailures: Math.min(this.newFailures, this.#failedSinceWait),
+      newFailures: Math.min(this.newFailures, this.#otherFailures),
       isCoolingDown: counts.refused > 0 || this.#coolsUntil > since,
       ...(this.#lastError !== undefined && { lastError: this.#lastError }),
       ...this.#longestOutage(since),
@@ -130,7 +134,7 @@ export class Outcomes {
       if (entry.until + probeMs < now) this.#outages.delete(service)
     }
     // After a bad deploy, no success shows that the outage of a dead tenant is old. But most calls then fail for another cause.
-    if (this.#succeededAt === undefined && this.#failedSinceWait >= MANY_OTHER_FAILURES) return {}
+    if (this.#succeededAt === undefined && this.#otherFailures >= MANY_OTHER_FAILURES) return {}
     const outages = [...this.#outages.values()].map(({ outage }) => outage)
     return leadingOutage(outages, this.#succeededAt ?? this.#startedAt)
   }

@@ -63,7 +63,6 @@ const CALLS = [
 const GUESSES = [
   ['m.mergeMap((job: m.Delivery<string>) => job.nack(), 1)', 'Call fail(error), requeue() or release()'],
   ['m.mergeMap(({ nack }: m.Delivery<string>) => nack(new Error()), 1)', 'Call fail(error), requeue() or release()'],
-  ['for await (const job of queue) console.log(job)', 'Loop over queue.source()'],
 ]
 const LINES = [...CALLS, ...GUESSES.map(([guess]) => guess)]
 

@@ -7,7 +7,7 @@ import { PipelineError } from '../../../contract/errors.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 
 const STARVED =
-  'an RxJS operator such as bufferCount or toArray holds deliveries, and waits for more than its source will send. ' +
+  'an RxJS operator has dropped a delivery, or waits for more than its source will send, as bufferCount and toArray do. ' +
   'Use batch({ size, withinMs }) of millrace instead. If your code acks in the background, give the source a credit'
 
 /** An unsubscribe, a stop or a `takeUntil` that is due anyway comes first. */

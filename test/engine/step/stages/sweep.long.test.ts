@@ -129,7 +129,7 @@ describe('cancelSweep', () => {
           source,
           rx.concatMap((d) => rx.throwError(() => d).pipe(rx.catchError(() => rx.EMPTY))),
         ),
-      /message a stays claimed/,
+      /has dropped a delivery/,
     ],
     [
       'a save that nobody awaits, with doneWhen',

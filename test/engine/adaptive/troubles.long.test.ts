@@ -106,6 +106,7 @@ it('calls wait out an outage in their lanes, repeat no stage, and the rate is so
     await rateFor(300)
     isDown = false
     while ((await rateFor(1)) === 0);
+    expect(await rateFor(25)).toBeGreaterThan(8)
     expect(await rateFor(20)).toBeGreaterThan(13)
     expect(paid.length).toBe(new Set(paid).size)
     expect(await queue.stats()).toMatchObject({ dead: 0 })

@@ -4,6 +4,7 @@
  *
  * If no call succeeds meanwhile, the whole service may hang. The step then adds one call at a time, and waits twice as long for each.
  */
+import type { Call } from './tuner.js'
 
 /** A call is overdue after this many long calls. A smaller number would add lanes to a service that has only slowed down. */
 const PATIENCE = 8
@@ -12,14 +13,10 @@ const FIRST_PATIENCE_MS = 10_000
 /** A pause of the garbage collector must not make calls overdue. */
 const MIN_PATIENCE_MS = 100
 
-interface Begun {
-  readonly beganAt: number
-}
-
 export class CallsInFlight {
   /** The oldest comes first. */
-  readonly #timely = new Set<Begun>()
-  readonly #odd = new Set<Begun>()
+  readonly #timely = new Set<Call>()
+  readonly #odd = new Set<Call>()
   #overdue = 0
   #patienceMs = FIRST_PATIENCE_MS
   #succeededAt = Number.NEGATIVE_INFINITY
@@ -48,12 +45,12 @@ export class CallsInFlight {
     return this.#isStalled ? Math.max(wanted, this.#overdue + 1) : wanted + this.#overdue
   }
 
-  add(call: Begun, isOdd: boolean): void {
+  add(call: Call, isOdd: boolean): void {
     if (isOdd) this.#odd.add(call)
     this.#timely.add(call)
   }
 
-  delete(call: Begun): void {
+  delete(call: Call): void {
     this.#odd.delete(call)
     if (!this.#timely.delete(call)) this.#overdue -= 1
   }

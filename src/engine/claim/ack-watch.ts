@@ -4,25 +4,22 @@
  *
  *     open ──▶ committed, rolled-back, or stale: the claim has ended in another way
  */
+
 import type { Settlement } from '../../contract/delivery.js'
 import type { PendingAck, SqlTransaction } from '../../contract/driver.js'
 import { deferred } from '../async/deferred.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
-import type { ClaimContext } from './context.js'
-import { type AckState, TransactionWatch, type WatchedAck } from './transaction-watch.js'
+import type { StoreClaim } from './store-claim.js'
+import { type AckState, TransactionWatch } from './transaction-watch.js'
 
-interface Watched extends Pick<ClaimContext, 'queue' | 'reporter'> {
-  onTransactionEnded(state: AckState): void
-}
-
-export class AckWatch implements WatchedAck {
+export class AckWatch {
   readonly #ended = deferred()
   #state: AckState = 'open'
   /** Unknown until the driver has answered the ack. */
   #transaction: TransactionWatch | undefined
 
   constructor(
-    readonly claim: Watched,
+    readonly claim: StoreClaim,
     readonly acking: Promise<PendingAck | undefined>,
     readonly failAttempt: () => Promise<Settlement>,
   ) {

@@ -3,23 +3,16 @@
  *
  * The cursor is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
  */
-import type { Claim, NewCursor } from '../../contract/driver.js'
-import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
 
-export interface OpenSplit {
-  /** The split's first unfinished part is a later one than in any earlier delivery. */
-  readonly hasAdvanced: boolean
-  readonly owner: Pick<StoredSplit, 'name' | 'among' | 'at'>
-  /** The entry with which it has begun. */
-  readonly resumed: StoredSplit | undefined
-  toStored(): StoredSplit
-}
+import type { Claim, NewCursor } from '../../contract/driver.js'
+import type { FinishedParts } from '../splits/finished-parts.js'
+import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
 
 export class Cursor {
   readonly #advancedAtClaim: Uint8Array | undefined
   readonly #splitsAtClaim: readonly StoredSplit[]
   readonly #advanceResetsAttempts: boolean
-  readonly #splits: OpenSplit[] = []
+  readonly #splits: FinishedParts[] = []
   #advanced: Uint8Array | undefined
   #hasSentAdvance = false
   #written = 0
@@ -69,7 +62,7 @@ export class Cursor {
   }
 
   /** The resumable splits that the message has entered in this delivery. */
-  get splits(): readonly OpenSplit[] {
+  get splits(): readonly FinishedParts[] {
     return this.#splits
   }
 
@@ -78,7 +71,7 @@ export class Cursor {
     return this.#splitsAtClaim.filter((entry) => !this.#isResumed(entry))
   }
 
-  addSplit(split: OpenSplit): void {
+  addSplit(split: FinishedParts): void {
     this.#splits.push(split)
   }
 

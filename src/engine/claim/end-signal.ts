@@ -3,11 +3,13 @@
  *
  * The signal of the delivery cannot serve: it aborts when the grace begins, and a handler may still settle then.
  */
+
 import { CancelledError } from '../../contract/errors.js'
+import type { HeldClaim } from './held-claim.js'
 
 const CLAIM_IS_OVER = Symbol('the claim is over')
 
-export function endSignalOf(claim: { whenOver(): Promise<void> }): AbortSignal {
+export function endSignalOf(claim: HeldClaim): AbortSignal {
   const controller = new AbortController()
   void claim.whenOver().then(() => controller.abort(CLAIM_IS_OVER))
   return controller.signal

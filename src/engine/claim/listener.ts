@@ -4,6 +4,7 @@
  * A promise keeps its callbacks until it settles, and a closure keeps all variables that the closures beside it use. So a plain callback
  * for the end of a claim would keep the payload of each earlier step in memory until the ack.
  */
+import type { HeldClaim } from './held-claim.js'
 export class Listener<A = void> {
   #callback: ((value: A) => unknown) | undefined
 
@@ -29,23 +30,11 @@ export class Listener<A = void> {
   }
 }
 
-interface Ending {
-  whenOver(): Promise<void>
-}
-
 /** Calls back when all claims are over. Remove the listener when their deliveries continue. */
-export function onceOver(claims: readonly Ending[], callback: () => unknown): Listener {
+export function onceOver(claims: readonly HeldClaim[], callback: () => unknown): Listener {
   const listener = new Listener<void>(callback)
   const only = claims.length === 1 ? claims[0] : undefined
   const over: Promise<unknown> = only?.whenOver() ?? Promise.all(claims.map((held) => held.whenOver()))
   void over.then(() => listener.call())
   return listener
-}
-
-/** Resolves to `undefined` if the claim ends first. `Promise.race` would keep the answer in memory for as long as the claim. */
-export function unlessOver<A>(claim: Ending, answer: Promise<A>): Promise<A | undefined> {
-  return new Promise((resolve, reject) => {
-    void answer.then(resolve, reject).then(() => onOver.remove())
-    const onOver = onceOver([claim], () => resolve(undefined))
-  })
 }

@@ -1,8 +1,9 @@
 /** The state that the operators upstream of the handler have added to a delivery. */
+
 import { neverPrint } from '../../contract/printing.js'
-import type { LazySignal } from '../async/lazy-signal.js'
 import type { Policies } from '../failure/policies.js'
-import type { PassedLimit } from './passed-limit.js'
+import type { RateCharge } from '../step/rates/rate-charges.js'
+import type { Run } from '../step/time-limit.js'
 
 export type Additions = Partial<Omit<Passage, 'with'>>
 
@@ -11,11 +12,11 @@ export class Passage {
   constructor(
     readonly policies: Policies,
     /** The abort of one call of a function with `timeoutMs`. It can come although the claim is still held. */
-    readonly run?: { readonly lazySignal: LazySignal; readonly reason: unknown; failureOf(error: unknown): unknown },
+    readonly run?: Run,
     /** The function of a `filter` or `mapPayload` has failed. The delivery fails once it has passed all failure policies. */
     readonly failure?: { readonly error: unknown },
     /** One for each `rateLimit`. See `../step/rates/rate-charges.ts`. */
-    readonly charges?: readonly PassedLimit[],
+    readonly charges?: readonly RateCharge[],
     /** For the function of a resumable split: where the split must begin. */
     readonly checkpoint?: { readonly cursor: unknown },
   ) {}

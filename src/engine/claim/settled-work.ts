@@ -10,47 +10,24 @@
  *
  * Each consumer has one such owner, which outlives it, because an operator may pass an acked message on at any time.
  */
+
 import { Subscription } from 'rxjs'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../observe/reporter.js'
+import type { AckedBuffer } from './acked-counts.js'
 import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.js'
 import { warnOfDropped } from './dropped.js'
-import type { Handlers } from './handlers.js'
-
-/** A claim on which user code works. */
-export interface Busy {
-  readonly handlers: Handlers
-  readonly isHeld: boolean
-  /** A subscription that has got the message from an RxJS operator, and is still open. */
-  readonly openSubscription: Subscription | undefined
-}
-
-/** The acked messages that one operator has got, and has not passed on. See `acked-counts.ts`. */
-export interface AckedBuffer {
-  /** A warning has counted its messages. */
-  readonly isDropped: boolean
-  /**
-   * Returns whether the operator is about to pass a message on, or with `mayTakeLong`, may do so some time, as `bufferCount`
-   * may. If so, calls the owner's `onChange` after that wait.
-   */
-  awaitMove(mayTakeLong: boolean): boolean
-  /** One message has moved downstream. */
-  leave(): void
-  /** Counts the messages as dropped, if the operator still holds some. */
-  drop(): void
-  /** Forgets the messages, which the operator has dropped by itself. */
-  clear(): void
-}
+import type { HeldClaim } from './held-claim.js'
 
 export class SettledWork {
   /** The subscription of the steps that read the consumer directly. */
   readonly reading = new Subscription()
   readonly buffers = new Set<AckedBuffer>()
   /** From the consumer's stop on, the claims with running work. Each entry ends the listener and the timer of its claim. */
-  readonly #running = new Map<Busy, Subscription>()
+  readonly #running = new Map<HeldClaim, Subscription>()
   /** The claims whose work has left its lane at the default `maxLeaseMs`. Only a cancel waits for that work. */
-  readonly #withoutLane = new Set<Busy>()
+  readonly #withoutLane = new Set<HeldClaim>()
   readonly #deadline: CancelDeadline
   readonly #alarm: Alarm
   #hasStopped = false
@@ -83,7 +60,7 @@ export class SettledWork {
   }
 
   /** Call it when the consumer stops, for whatever reason, with the claims on which user code works. */
-  onStop(claims: readonly Busy[]): void {
+  onStop(claims: readonly HeldClaim[]): void {
     this.#hasStopped = true
     for (const claim of claims) this.onBegan(claim)
     this.onChange()
@@ -96,7 +73,7 @@ export class SettledWork {
     if (this.isOverdue) this.#onDeadline()
   }
 
-  onBegan(claim: Busy): void {
+  onBegan(claim: HeldClaim): void {
     if (!this.#hasStopped || claim.handlers.abortReason || this.#running.has(claim)) return
     const watch = new Subscription()
     this.#running.set(claim, watch)
@@ -105,7 +82,7 @@ export class SettledWork {
     this.onChange()
   }
 
-  onEnded(claim: Busy): void {
+  onEnded(claim: HeldClaim): void {
     if (!this.#hasStopped) return
     this.#running.get(claim)?.unsubscribe()
     this.#running.delete(claim)
@@ -113,7 +90,7 @@ export class SettledWork {
   }
 
   /** Keeps work within reach of a cancel, although its lane takes the next call. Call the result when that work ends. */
-  keepWithoutLane(claim: Busy): () => void {
+  keepWithoutLane(claim: HeldClaim): () => void {
     this.#withoutLane.add(claim)
     this.onChange()
     return () => {
@@ -123,7 +100,7 @@ export class SettledWork {
   }
 
   /** Stops waiting for the work on this claim, and aborts that work. */
-  giveUp(claim: Busy): void {
+  giveUp(claim: HeldClaim): void {
     claim.handlers.giveUp('closed')
     this.onEnded(claim)
   }
@@ -172,11 +149,11 @@ export class SettledWork {
     if (!this.#hasAborted) this.#alarm.setTo(this.#deadline.at)
   }
 
-  #subscriptionOf(claim: Busy): Subscription | undefined {
+  #subscriptionOf(claim: HeldClaim): Subscription | undefined {
     return claim.openSubscription ?? (this.reading.closed ? undefined : this.reading)
   }
 
-  #cancelWhenUnsubscribed(claim: Busy, watch: Subscription): void {
+  #cancelWhenUnsubscribed(claim: HeldClaim, watch: Subscription): void {
     const subscription = this.#subscriptionOf(claim)
     if (!subscription) return this.#abortAfter(this.bounds.drainMs + this.bounds.graceMs, claim, watch)
     const onClosed = (): void => this.#cancelWhenUnsubscribed(claim, watch)
@@ -184,7 +161,7 @@ export class SettledWork {
     watch.add(() => subscription.remove(onClosed))
   }
 
-  #abortAfter(ms: number, claim: Busy, watch: Subscription): void {
+  #abortAfter(ms: number, claim: HeldClaim, watch: Subscription): void {
     watch.add(this.clock.after(ms, () => this.#abort(claim)).stop)
   }
 
@@ -197,7 +174,7 @@ export class SettledWork {
   }
 
   /** A message that is still claimed must go back first, so the stop gives its work up. */
-  #abort(claim: Busy): void {
+  #abort(claim: HeldClaim): void {
     if (!claim.isHeld) this.giveUp(claim)
   }
 }

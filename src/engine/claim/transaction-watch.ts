@@ -3,29 +3,24 @@
  *
  * The acks share one timer and one store call. With a call for each, a batch would fill the pool, and the store would seem down.
  */
+
 import type { Timer } from '../../contract/clock.js'
 import { gathering } from '../../contract/gathering.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
-import type { AnyQueue, ClaimContext } from './context.js'
+import type { AckWatch } from './ack-watch.js'
+import type { AnyQueue } from './context.js'
 
 const FIRST_POLL_MS = 20
 const MAX_POLL_MS = 500
 
 export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
 
-export interface WatchedAck {
-  readonly claim: Pick<ClaimContext, 'reporter'>
-  readonly ended: Promise<void>
-  read(): Promise<AckState>
-  enter(state: AckState): void
-}
-
 /** The watches that have acks, by the ids of their transactions. */
 const watchesOf = new WeakMap<AnyQueue, Map<string, TransactionWatch>>()
 
 export class TransactionWatch {
-  readonly #open = new Set<WatchedAck>()
-  readonly #check = gathering((boundMs: number, acks: readonly WatchedAck[]) => this.#read(acks, boundMs))
+  readonly #open = new Set<AckWatch>()
+  readonly #check = gathering((boundMs: number, acks: readonly AckWatch[]) => this.#read(acks, boundMs))
   #timer: Timer | undefined
 
   constructor(
@@ -42,23 +37,23 @@ export class TransactionWatch {
     return watch
   }
 
-  add(ack: WatchedAck): void {
+  add(ack: AckWatch): void {
     if (this.#open.add(ack).size === 1) this.#pollAfter(FIRST_POLL_MS)
   }
 
-  delete(ack: WatchedAck): void {
+  delete(ack: AckWatch): void {
     if (!this.#open.delete(ack) || this.#open.size > 0) return
     this.#timer?.stop()
     this.onEmpty?.()
   }
 
   /** Reads the state of an ack, together with those that others check in this tick. Never rejects. */
-  async check(ack: WatchedAck, boundMs: number): Promise<void> {
+  async check(ack: AckWatch, boundMs: number): Promise<void> {
     await this.#check(boundMs, ack)
   }
 
   /** Resolves to no states during an outage, and when all the acks have ended in another way. */
-  async #read(acks: readonly WatchedAck[], boundMs: number): Promise<readonly AckState[]> {
+  async #read(acks: readonly AckWatch[], boundMs: number): Promise<readonly AckState[]> {
     const call = this.queue.send(() => Promise.all(acks.map((ack) => ack.read())), boundMs)
     void Promise.all(acks.map(({ ended }) => ended)).then(() => call.abandon([]))
     try {

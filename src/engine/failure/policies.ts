@@ -10,6 +10,8 @@ import type { Command } from '../claim/commands.js'
 import type { AnyDelivery } from '../claim/delivery.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import type { Outages } from './outages/outages.js'
+import type { Service } from './outages/service.js'
+import type { StepOutages } from './outages/step-outages.js'
 
 export interface DeadLetterRule {
   readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>
@@ -71,7 +73,10 @@ export type Decision =
    */
   | { readonly kind: 'dead-letter'; readonly to: ForwardTarget<never> | undefined; readonly isBlamed?: boolean }
 
+/** A delay that costs no attempt, with the step and the service for which its message waits. */
 export interface OutageDelay {
+  readonly outages: StepOutages
+  readonly service: Service
   readonly kind: 'requeue'
   readonly delayMs: number
   readonly outage: { readonly since: number; readonly stored: MessageOutage & { readonly key?: KeyFailure } }

@@ -17,6 +17,7 @@
  *   scope.ts                  the consumers behind one sink
  *   tail.ts                   what follows their handler, for which a stop waits too
  */
+
 import type { Hint } from '../../contract/driver.js'
 import { CancelledError, type CancelPhase } from '../../contract/errors.js'
 import type { Failure, Released, Summary } from '../../contract/events.js'
@@ -40,6 +41,7 @@ import type { OpenQueue } from '../store/open-queue.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import { ClaimCalls } from './claim-calls.js'
 import { ClaimLoop } from './claim-loop.js'
+import type { Drain } from './drain.js'
 import { FullKeys } from './full-keys.js'
 import { Inbox } from './inbox.js'
 import { Quarantine } from './quarantine.js'
@@ -48,12 +50,16 @@ import { SourceMeter } from './source-meter.js'
 import { StallWatch } from './stalls.js'
 import { noteStop, type StopOptions, Stopping } from './stopping.js'
 import { Claimant, type ClaimThrottle } from './throttles.js'
-import { type Ending, Until } from './until.js'
+import { Until } from './until.js'
 import { Waiter } from './waiter.js'
 import { Workload } from './workload.js'
 
 /** The settings that a consumer takes from the flow behind it. */
-export interface Downstream extends Ending {
+export interface Downstream {
+  /** Ends the source together with the others of this drain. */
+  readonly drain?: Drain | undefined
+  /** Ends the source at the first claim that grants less than it wants, whatever the queue holds. */
+  readonly triesOnce?: boolean
   readonly throttles?: readonly ClaimThrottle[]
   /** How many lanes take the messages side by side, and need no order. Default 1. */
   readonly lanes?: number

@@ -75,7 +75,7 @@ export class Stopping {
     workload.cooldowns.onStop()
     workload.settled.onStop(workload.claims.filter(({ handlers }) => handlers.isAtWork))
     releaseNewestFirst(workload.claims.filter(({ mayGoBack, stagesPassed }) => mayGoBack && stagesPassed === 0))
-    for (const claim of workload.claims) claim.onStop()
+    for (const claim of workload.claims) claim.resumableSplit?.onStop()
 
     // Drain: running handlers continue undisturbed. A phase without work awaits nothing, or an abort would come a tick late.
     if (this.#hasOpenWork && this.#bounds.drainMs > 0) await this.#wait('drainMs')

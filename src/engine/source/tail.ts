@@ -5,21 +5,15 @@
  * A flow cannot know in advance whether a handler stands before it, because `handle` hides in a function. So each handler and each
  * row of RxJS operators has a tail, which becomes active when a handler before it begins.
  */
+
 import { sleep, waitAtMost } from '../../contract/clock.js'
-import type { SinkOptions } from '../../contract/flow.js'
 import { deferred } from '../async/deferred.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { refuseHandlers } from '../claim/second-handler.js'
+import type { Scope } from './scope.js'
 
 /** The consumer whose results a tail gets. */
 export type Origin = Pick<HeldClaim, 'queue' | 'options' | 'reporter'>
-
-/** The part of a scope that a tail needs. The `tail` of its border gets the values of this one. */
-interface Place {
-  readonly border: { readonly tail: Tail | undefined }
-  readonly tails: Set<Tail>
-  readonly options: Pick<SinkOptions, 'whenStopped'>
-}
 
 export class Tail {
   /** `undefined` until the tail is active. */
@@ -44,9 +38,10 @@ export class Tail {
 
   constructor(
     readonly kind: 'handler' | 'operators',
-    readonly place: Place,
+    /** The `tail` of its border gets the values of this one. */
+    readonly scope: Scope,
   ) {
-    place.tails.add(this)
+    scope.tails.add(this)
   }
 
   /**
@@ -60,7 +55,7 @@ export class Tail {
 
   #activate(origin: Origin, emits: 'ends' | 'results'): void {
     const { queue, options, reporter } = origin
-    const next = this.place.border.tail
+    const next = this.scope.border.tail
     this.origin ??= { queue, options, reporter }
     this.#getsOnlyEnds = emits === 'ends'
     this.#mustWarn = emits === 'results' && !options.autoAck
@@ -78,13 +73,13 @@ export class Tail {
   }
 
   end(): void {
-    this.place.tails.delete(this)
+    this.scope.tails.delete(this)
     this.#ended.resolve()
   }
 
   /** Resolves with true when the tail or `work` has ended. At `deadline` it warns, because the caller will cut the tail. */
   async awaitUntil(deadline: number, work: Promise<unknown> = this.#ended.promise): Promise<boolean> {
-    if (!this.origin || !this.place.tails.has(this)) return true
+    if (!this.origin || !this.scope.tails.has(this)) return true
     const { clock } = this.origin.queue
     let isDone = false
     const ending = Promise.race([work, this.#ended.promise]).then(() => {
@@ -100,7 +95,7 @@ export class Tail {
     if (why !== 'unsubscribed') this.#wasCut = true
     else if (this.#wasCut) return
     // A program that asks for cuts gets the event, but no warning.
-    const to = this.place.options.whenStopped === 'cut' ? this.origin?.reporter.events : this.origin?.reporter
+    const to = this.scope.options.whenStopped === 'cut' ? this.origin?.reporter.events : this.origin?.reporter
     to?.emit({ type: 'results-cut', why, wasAtWork: this.isAtWork() })
   }
 }

@@ -8,12 +8,11 @@
  *
  * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
  */
-import type { OpenSplit } from '../claim/cursor.js'
 import type { AnyDelivery } from '../claim/delivery.js'
 import type { SplitCode } from '../source/scope.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
 
-export type Owner = OpenSplit['owner']
+export type Owner = Pick<StoredSplit, 'name' | 'among' | 'at'>
 
 /** Describes a split that a message is about to enter. `later` are the splits downstream of it. */
 export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later: readonly SplitCode[]): Owner {

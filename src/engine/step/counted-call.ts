@@ -6,7 +6,7 @@ import { cooldownMsOf } from '../../contract/checks.js'
 import type { Deliveries } from '../claim/delivery.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { indexesOf } from '../claim/place.js'
-import type { LaneTimer, Meter } from '../observe/meter.js'
+import type { LaneTimer } from '../observe/meter.js'
 import type { CallEnd } from './call-end.js'
 import type { TimeLimit } from './time-limit.js'
 
@@ -20,8 +20,8 @@ export function countCall(
   limit: TimeLimit | undefined,
   isRepeat: boolean,
 ): (end: CallEnd) => void {
-  const { outcomes } = timer.meter
-  const visits = Visits.of(timer.meter)
+  timer.meter.visits ??= new Visits()
+  const { outcomes, visits } = timer.meter
   outcomes.timeoutMs = limit?.timeoutMs
   let repeated = 0
   for (const { held } of members) if (isRepeat || visits.isRepeat(held)) repeated += 1
@@ -48,14 +48,9 @@ interface Visit {
 }
 
 /** The latest messages of a step. A redelivery alone is no repeat: the earlier delivery may have ended upstream. */
-class Visits {
-  static readonly #ofMeter = new WeakMap<Meter, Visits>()
+export class Visits {
   #young = new Map<string, Visit>()
   #old = new Map<string, Visit>()
-
-  static of(meter: Meter): Visits {
-    return Visits.#ofMeter.get(meter) ?? (Visits.#ofMeter.set(meter, new Visits()).get(meter) as Visits)
-  }
 
   isRepeat(held: HeldClaim): boolean {
     const { id, deliveryCount } = held.claim

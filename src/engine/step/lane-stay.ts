@@ -1,20 +1,11 @@
 /**
  * Keeps a lane for the work on one value, until that work ends or the engine gives it up. `../claim/handlers.ts` lists the reasons for that.
  */
-import type { Deliveries } from '../claim/delivery.js'
+
 import type { GiveUp, Why } from '../claim/handlers.js'
 import { Listener } from '../claim/listener.js'
-import type { Endings } from './endings.js'
-import type { Step } from './step.js'
 import type { TimeLimit } from './time-limit.js'
-
-interface Occupant {
-  readonly deliveries: Deliveries
-  readonly step: Step
-  readonly endings: Pick<Endings<never>, 'report'>
-  /** Called once, when the work leaves its lane. */
-  onLeft(): void
-}
+import type { Work } from './work.js'
 
 export class LaneStay {
   isGivenUp = false
@@ -27,7 +18,7 @@ export class LaneStay {
   #hasLeft = false
   #endsWithoutLane: (() => void)[] | undefined
 
-  constructor(readonly work: Occupant) {}
+  constructor(readonly work: Work<unknown, never>) {}
 
   /** Calls `free` when the lane is free again. */
   begin(free: () => void): void {

@@ -4,10 +4,9 @@
 
 import { RecentMap } from '../async/recent-map.js'
 import type { Deliveries } from '../claim/delivery.js'
-import type { CallingStep, StepSite } from '../claim/step-name.js'
 import { FailedBatches } from '../failure/batches/failed-batches.js'
 import { StepCooldowns } from '../failure/cooldowns/step-cooldowns.js'
-import type { StepWithStreaks, Streaks } from '../failure/cooldowns/streaks.js'
+import type { Streaks } from '../failure/cooldowns/streaks.js'
 import { InterruptedRetries } from '../failure/interrupted-retries.js'
 import type { Outcomes } from '../observe/outcomes.js'
 import type { CallEnd } from './call-end.js'
@@ -19,12 +18,21 @@ export interface CallObserver {
   onWait?(deliveries: Deliveries, waiting: Promise<unknown>): Promise<void> | undefined
 }
 
-/** `Stage` is the name of the operator. A handler has none. */
-export class Step<Stage extends string | undefined = string | undefined> implements CallingStep, StepWithStreaks {
+interface StepSite {
+  /** The name of the operator that has the lanes. */
+  readonly operator?: string
+  readonly lanes: () => number
+  /** Only some messages of its queue may reach the step. */
+  readonly isInBranch: boolean
+}
+
+/** A stage, a handler, or a function without lanes. `Stage` is the name of the operator. A handler has none. */
+export class Step<Stage extends string | undefined = string | undefined> {
   readonly callObservers: CallObserver[] = []
   readonly failedBatches = new FailedBatches()
   readonly interruptedRetries = new InterruptedRetries()
   readonly lateRefusals = new RecentMap<string, true>()
+  /** Made at its first refusal. */
   streaks: Streaks | undefined
   /** Even a message without finished work may wait in its lane. This and the next fields tell `inputs.ts` how much to record. */
   expectsRepeats: boolean
@@ -34,8 +42,10 @@ export class Step<Stage extends string | undefined = string | undefined> impleme
   emptiesArrays = false
 
   constructor(
+    /** The option `name`. */
     readonly name: string | undefined,
     readonly stage: Stage,
+    /** Only while the sink wants reports. */
     readonly outcomes?: Outcomes,
     readonly site?: StepSite,
     readonly cooldowns = new StepCooldowns(undefined),
@@ -43,6 +53,7 @@ export class Step<Stage extends string | undefined = string | undefined> impleme
     this.expectsRepeats = cooldowns.expectsRepeats
   }
 
+  /** A call that waits lends its lane to other keys. */
   get lendsLanes(): boolean {
     return this.callObservers.some(({ onWait }) => onWait)
   }

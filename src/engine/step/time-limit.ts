@@ -13,7 +13,7 @@ import { pathOf } from '../claim/place.js'
 const UNREF = { unref: true }
 
 /** The abort of one call for one claim. */
-class Run {
+export class Run {
   #reason: unknown
   #lazySignal: LazySignal | undefined
 

@@ -11,6 +11,7 @@
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { Fifo } from '../async/fifo.js'
+import type { AnyQueue } from '../claim/context.js'
 import { OrderedCalls } from './ordered-calls.js'
 import { ANY_KEY, Overtaking, type Subject } from './overtaking.js'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
@@ -37,16 +38,6 @@ export interface Conditions {
 /** Sends one store call of a task. */
 export type Send = <R>(verb: Verb<R>) => Promise<R>
 
-interface QueueState {
-  /** Returns a promise while the store does not have the queue's settings. */
-  readonly whenReady: (signal?: AbortSignal) => Promise<void> | undefined
-  /** Returns an error once the queue is closed. */
-  readonly closedError: () => Error | undefined
-  /** Sends the settlements that linger, so that no change overtakes them. */
-  readonly endLingering: () => void
-  readonly request: <R>(verb: Verb<R>, options: CallOptions) => Promise<R>
-}
-
 interface QueuedCall {
   /**
    * Marks a call that runs alone, or that searches for a key. Both kinds keep their place in the line until they have
@@ -72,7 +63,7 @@ const READ: QueuedCall = { subjects: [{ key: ANY_KEY }] }
 
 export class CallOrder {
   readonly #orderedCalls: OrderedCalls
-  readonly #queue: QueueState
+  readonly #queue: AnyQueue
   #first: WaitingCall | undefined
   #last: WaitingCall | undefined
   /** How many calls wait for their `before`. */
@@ -84,7 +75,7 @@ export class CallOrder {
   #searches: { last: WaitingCall; readonly rules: Overtaking; readonly passing: Fifo<WaitingCall> } | undefined
   #isOneAlone = false
 
-  constructor(context: CallContext, queue: QueueState) {
+  constructor(context: CallContext, queue: AnyQueue) {
     this.#orderedCalls = new OrderedCalls(context)
     this.#queue = queue
   }
@@ -148,7 +139,7 @@ export class CallOrder {
     const run = async (boundMs: () => number | undefined) => {
       await ordered.whenEnded(boundMs())
       try {
-        return await task((verb) => this.#queue.request(verb, { boundMs: boundMs() }))
+        return await task((verb) => this.#queue.requestInContext(verb, { boundMs: boundMs() }))
       } catch (error) {
         if (error instanceof BackendUnavailableError) ordered.gaveUpAt = ordered.context.clock.now()
         throw error
@@ -158,20 +149,20 @@ export class CallOrder {
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS, signal?: AbortSignal): Promise<R> {
-    this.#queue.endLingering()
-    const error = this.#queue.closedError()
-    return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs, signal)
+    // No change may overtake the settlements that linger.
+    this.#queue.settlements.endLingering()
+    if (this.#queue.isClosed) return Promise.reject(this.#queue.closedError())
+    return this.#orderedCalls.send(verb, boundMs, signal)
   }
 
   /** Sends a read, and repeats it if it may have overtaken an earlier change. */
   #read<R>(verb: Verb<R>, options: CallOptions): Promise<R> {
     const { last, stalls } = this.#orderedCalls
-    const { request } = this.#queue
-    if (!last) return request(verb, options)
-    return request(verb, options).then(async (answer) => {
+    if (!last) return this.#queue.requestInContext(verb, options)
+    return this.#queue.requestInContext(verb, options).then(async (answer) => {
       if (!this.#orderedCalls.isStalled && this.#orderedCalls.stalls === stalls) return answer
       await this.#orderedCalls.whenEnded(options.boundMs, last)
-      return request(verb, options)
+      return this.#queue.requestInContext(verb, options)
     })
   }
 

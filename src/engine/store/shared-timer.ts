@@ -7,14 +7,9 @@
 
 import { inBackground } from '../../contract/background.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
+import type { StoreCall } from './store-call.js'
 
-interface Timed {
-  readonly dueAt: number
-  /** Its index among the calls of the timer, or -1. Only the timer writes it. */
-  timerIndex: number
-  onDue(): void
-  setOwnTimer(): void
-}
+type Timed = Pick<StoreCall<unknown>, 'dueAt' | 'timerIndex' | 'onDue' | 'setOwnTimer'>
 
 export class SharedTimer {
   /** No set, because one that is emptied again and again builds a new table each time. */

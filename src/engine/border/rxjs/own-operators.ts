@@ -8,20 +8,16 @@
  * starts when the enclosing subscribe has returned. It is the input if the Observable then has a teardown, and no other
  * flow feeds that Observable.
  */
+
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
 import { captureContext } from '../../../contract/background.js'
+import type { BaseFlow } from '../flow.js'
 import { Ambient } from './ambient.js'
 import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.js'
 import { Output, subscribing } from './subscribing.js'
 
-export interface AnyFlow {
-  readonly isHandled: boolean
-  /** Only if `pipe` has handed the flow to an operator: the open subscriptions to the result of that operator. */
-  readonly takers?: Set<BoxSubscription> | undefined
-}
-
 interface Candidate {
-  readonly flow: AnyFlow
+  readonly flow: BaseFlow<unknown>
   readonly input: Link
   readonly output: Link
   readonly within: BoxSubscription
@@ -37,7 +33,7 @@ const undecided = new Ambient<Candidate>()
 /** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
 export class BoxSubscription {
   /** The flows that user code has built during the subscribe. */
-  readonly built = new Set<AnyFlow>()
+  readonly built = new Set<BaseFlow<unknown>>()
   readonly #output: Output<unknown>
   readonly #candidates: Candidate[] = []
   /** The subscribers that a flow feeds. */
@@ -47,7 +43,7 @@ export class BoxSubscription {
 
   constructor(
     subscriber: Link,
-    readonly source?: AnyFlow,
+    readonly source?: BaseFlow<unknown>,
   ) {
     this.#output = new Output(subscriber)
     whenSinkIsKnown(undefined, () => this.#output.open())
@@ -94,7 +90,7 @@ export class BoxSubscription {
     return subscribing.during(this.#output, subscribe)
   }
 
-  addCandidate(flow: AnyFlow, input: Link): Candidate {
+  addCandidate(flow: BaseFlow<unknown>, input: Link): Candidate {
     const candidate = { flow, input, output: newestLeafOf(this.#output), within: this, starts: [] }
     this.#candidates.push(candidate)
     return candidate
@@ -128,7 +124,7 @@ export class BoxSubscription {
 
 /** Subscribes a plain observer to a flow: as the input of an operator, as a candidate, or as a sink of its own. */
 export function subscribeObserver<T>(
-  flow: AnyFlow,
+  flow: BaseFlow<unknown>,
   observer: Partial<Observer<T>>,
   subscribe: (input: Subscriber<T>) => Subscription,
 ): Subscription {
@@ -142,14 +138,14 @@ export function subscribeObserver<T>(
 }
 
 /** Finds the operator to which `pipe` has handed this flow. It may subscribe late, after a delay or an error. */
-function operatorOn(flow: AnyFlow, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
+function operatorOn(flow: BaseFlow<unknown>, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
   // Downstream of a handler, a stop would spend its whole grace on an operator that never completes.
   if (current.value?.source === flow) return complete || !flow.isHandled ? current.value : undefined
   return complete && [...(flow.takers ?? [])].find(({ lacksInput }) => lacksInput)
 }
 
 /** Calls `start` as soon as the sink of the present subscription is known, and always within this tick. */
-export function whenSinkIsKnown(flow: AnyFlow | undefined, start: () => void): void {
+export function whenSinkIsKnown(flow: BaseFlow<unknown> | undefined, start: () => void): void {
   if (!undecided.value) return start()
   const { within, starts } = undecided.value
   // An Observable that builds a flow is not an operator on it. But an operator of `pipe` may build on its source.

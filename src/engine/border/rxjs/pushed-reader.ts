@@ -17,7 +17,7 @@ import { unsubscribeIn } from './strays.js'
 import { openSection } from './subscribing.js'
 import { Unread } from './unread.js'
 
-export class PushedReader<T> implements Reader<T>, Outlet {
+export class PushedReader<T> implements Reader<T> {
   readonly #reading = new Subscription()
   readonly #values = new Channel<T>()
   readonly #unread = new Unread()
@@ -32,19 +32,22 @@ export class PushedReader<T> implements Reader<T>, Outlet {
     scope.inputs?.push(this)
   }
 
+  /** False when the readers have left. */
   get isOpen(): boolean {
     return !this.#reading.closed
   }
 
-  /** A loop that is busy with the values of another stream still wants one result. */
+  /** How many calls of `next()` wait. A loop that is busy with the values of another stream still wants one result. */
   get demand(): number {
     return this.#values.demand || (this.#unread.size > 0 && !this.hasValues ? 1 : 0)
   }
 
+  /** Deliveries or results wait for a reader. */
   get hasValues(): boolean {
     return this.#unread.hasResults
   }
 
+  /** Whether a handler upstream with so many lanes must wait, because the reader has not taken its results. */
   isBehind(lanes: number): boolean {
     return this.#unread.isBehind(lanes) && this.#mayPause && this.isOpen
   }
@@ -53,6 +56,7 @@ export class PushedReader<T> implements Reader<T>, Outlet {
     return this.scope.demand.lanes !== undefined
   }
 
+  /** Calls `onChange` when a reader requests a value or leaves, until the returned function is called. */
   watch(onChange: () => void): () => void {
     this.#watchers.add(onChange)
     return () => this.#watchers.delete(onChange)

@@ -5,6 +5,7 @@
  * It also follows an error. If a box fails while it gets a delivery, the operator has thrown for that message. The throw
  * counts an attempt only if the error leaves this section and all later ones, so that no `retry` has caught it.
  */
+
 import { isAbortError } from 'abort-controller-x'
 import type { Subscription } from 'rxjs'
 import { CancelledError } from '../../../contract/errors.js'
@@ -12,9 +13,9 @@ import type { Deliveries } from '../../claim/delivery.js'
 import type { Outlet, Verdict } from '../../source/border.js'
 import type { Scope } from '../../source/scope.js'
 import { Tail, warnOfCut } from '../../source/tail.js'
-import type { Inside } from './inside.js'
+import type { Box } from './box.js'
 import type { Link } from './links.js'
-import { type Offer, offerOf, offersIn } from './offer.js'
+import { type Offer, offersIn } from './offer.js'
 import { adoptStrays } from './strays.js'
 import { letComplete, markWired } from './wiring.js'
 
@@ -25,14 +26,6 @@ export interface SectionReader {
   readonly reading: Subscription
   /** The values wait for lanes, which leave them behind at a cancel. */
   readonly buffersForLanes: boolean
-}
-
-/** See `box.ts`. */
-interface Box extends Readonly<Record<'isAtWork' | 'holdsResults' | 'isBusy', boolean>> {
-  readonly latestIn: number
-  readonly latestOut: number
-  readonly inside: Inside
-  readonly next: { readonly links: readonly Link[] } | undefined
 }
 
 /** The value that a box is getting right now. */
@@ -84,7 +77,7 @@ export class Section {
     const outer = this.passing
     const carried = deliveries.length === 0 && outer ? outer.deliveries : deliveries
     const passing = { box, number: box.latestIn, deliveries: carried, isResult, hasError: false }
-    const latest = deliveries[0] ? offerOf(deliveries[0].held) : this.#latestOffer
+    const latest = deliveries[0] ? deliveries[0].held.offer : this.#latestOffer
     this.#latestOffer = latest
     // A result reaches a subscriber. The promise of a handler completes just after its value.
     if (!deliveries[0] && !box.next && !this.reader && latest) queueMicrotask(() => latest.offers.warnIfLost(latest))
@@ -109,7 +102,7 @@ export class Section {
     const { passing } = this
     if (passing && !passing.hasError && !isAbortError(error) && box.latestOut < passing.number)
       for (const offer of new Set(offersIn(passing.deliveries))) {
-        const members = passing.deliveries.filter(({ held }) => offerOf(held) === offer)
+        const members = passing.deliveries.filter(({ held }) => held.offer === offer)
         this.#crossing.push(offer.offers.onThrown(offer, members, error))
       }
     if (passing) passing.hasError = true

@@ -8,10 +8,8 @@
  */
 import { RecentMap } from '../../async/recent-map.js'
 import { without } from '../../async/without.js'
-import type { DeliveryHandle } from '../../claim/delivery.js'
+import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import { indexesOf } from '../../claim/place.js'
-
-type Member = DeliveryHandle<unknown>
 
 export class FailedBatches {
   /** The size of the largest group in which each member may run. */
@@ -23,26 +21,26 @@ export class FailedBatches {
   }
 
   /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
-  add(members: readonly Member[]): void {
+  add(members: Deliveries): void {
     const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
     const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
     for (const member of members) this.#sizes.set(nameOf(member), maxSize)
   }
 
-  forget(members: readonly Member[]): void {
+  forget(members: Deliveries): void {
     if (this.#sizes.size > 0) for (const member of members) this.#sizes.delete(nameOf(member))
   }
 
-  forgetFinished(members: readonly Member[]): void {
+  forgetFinished(members: Deliveries): void {
     this.forget(members.filter(({ held }) => held.endedAs !== 'released' && held.endedAs !== 'requeued'))
   }
 
-  hasAny(members: readonly Member[]): boolean {
+  hasAny(members: Deliveries): boolean {
     return this.#sizes.size > 0 && members.some((member) => this.#sizes.has(nameOf(member)))
   }
 
   /** Returns the groups in which a batch must run, or `undefined` if it runs whole. */
-  divide(members: readonly Member[]): Member[][] | undefined {
+  divide(members: Deliveries): AnyDelivery[][] | undefined {
     const retries = this.#keepsRetriesApart ? members.filter(({ held }) => held.claim.attempt > 1) : []
     // A stop lets only one call begin.
     const isMixed = retries.length > 0 && retries.length < members.length && !members.some(isStopping)
@@ -51,8 +49,8 @@ export class FailedBatches {
   }
 
   /** Cuts a batch into groups, and keeps its order. */
-  groupsOf(members: readonly Member[]): Member[][] {
-    const groups: Member[][] = []
+  groupsOf(members: Deliveries): AnyDelivery[][] {
+    const groups: AnyDelivery[][] = []
     let maxSize = 0
     for (const member of members) {
       const own = this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY
@@ -68,10 +66,10 @@ export class FailedBatches {
   }
 }
 
-function isStopping({ held }: Member): boolean {
+function isStopping({ held }: AnyDelivery): boolean {
   return held.isStopping
 }
 
-function nameOf({ queue, id, held }: Member): string {
+function nameOf({ queue, id, held }: AnyDelivery): string {
   return JSON.stringify([queue, id, indexesOf(held)])
 }

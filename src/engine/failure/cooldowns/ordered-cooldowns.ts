@@ -18,7 +18,6 @@ import { sendBack } from './refusal.js'
 import {
   canCoolDown,
   MAX_SHORT_WAIT_MS,
-  type OrderRules,
   type RefusedCall,
   type Stay,
   servesOthers,
@@ -32,7 +31,7 @@ import { waitInLane } from './wait.js'
 /** A key that wastes results spends its quota in this many rounds of calls. More rounds would waste less, but take longer. */
 const ROUNDS_PER_QUOTA = 4
 
-export class OrderedCooldowns extends StepCooldowns implements OrderRules {
+export class OrderedCooldowns extends StepCooldowns {
   override readonly expectsRepeats = true
   readonly calls = new UnfinishedCalls()
 
@@ -54,7 +53,7 @@ export class OrderedCooldowns extends StepCooldowns implements OrderRules {
    * A release has already wasted results of this key, and the next one probably would too. If the same holds for each key that the
    * consumer has claimed, a wait blocks no healthy key. So the call waits out the whole cooldown in its lane.
    */
-  staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
+  override staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
     const { followers, groups } = root.workload.cooldowns
     if (!isInOrder(root) || !followers.hasWasted(root) || groups.isCooling(root)) return false
     // Another call of the key stays for good. A release would take that message along, and the results between them would overtake.
@@ -64,14 +63,14 @@ export class OrderedCooldowns extends StepCooldowns implements OrderRules {
   }
 
   /** Message 1 waits for the call of 3, and meanwhile 3 is refused. Then 3 stays too, so that `leavesWithFollowers` decides for both. */
-  staysForLaterCall(member: AnyDelivery): boolean {
+  override staysForLaterCall(member: AnyDelivery): boolean {
     if (!hasFollowers(member) || this.#hasFinalWait(member.held)) return false
     const hasWait = this.cooldowns.of(member.held).some(({ isStored, leftMs }) => !isStored && leftMs > 0)
     return hasWait || this.#awaitsLaterCall(member)
   }
 
   /** Messages 1 and 3 both wait. If 3 left first, its cooldown would release 1 as well. So the first waiting call of a key decides for all. */
-  leavesWithFollowers(delivery: AnyDelivery): boolean | undefined {
+  override leavesWithFollowers(delivery: AnyDelivery): boolean | undefined {
     if (!hasFollowers(delivery)) return undefined
     if (this.calls.hasEarlierWaiter(delivery.root)) return false
     return !workReason(delivery, this) && !this.#awaitsLaterCall(delivery)

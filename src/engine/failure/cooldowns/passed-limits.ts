@@ -1,12 +1,13 @@
 /**
  * The `rateLimit` operators that a delivery has passed, as a `RetryAfter` sees them.
  */
+
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
-import type { PassedLimit } from '../../claim/passed-limit.js'
+import type { RateCharge } from '../../step/rates/rate-charges.js'
 
 /** The limits of the call that works on these deliveries now, each with its members. */
-export function limitsOf(members: Deliveries): ReadonlyMap<PassedLimit, Deliveries> {
-  const limits = new Map<PassedLimit, AnyDelivery[]>()
+export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
+  const limits = new Map<RateCharge, AnyDelivery[]>()
   for (const member of members)
     for (const limit of member.passage.charges ?? [])
       if (limit.payer === undefined || limit.payer === member.held.step)

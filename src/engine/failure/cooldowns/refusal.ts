@@ -1,25 +1,24 @@
 /**
  * The way of each `RetryAfter`, whether a step has thrown it, a function without lanes, or user code has passed it to `delivery.fail`.
  */
+
 import { cooldownMsOf } from '../../../contract/checks.js'
 import { RetryAfter } from '../../../contract/errors.js'
 import { withGuessedWait } from '../../../contract/retry-after.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { Passage } from '../../claim/passage.js'
+import type { Step } from '../../step/step.js'
 import type { Decision } from '../policies.js'
 import { limitsOf } from './passed-limits.js'
 import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
-import { type StepWithStreaks, Streaks } from './streaks.js'
+import { Streaks } from './streaks.js'
 
 /** Tells the limits and the report. Returns `undefined` if the error is a failure. */
 export function meetRefusal(
   members: Deliveries,
   error: unknown,
-  {
-    isFromLane = false,
-    step = members[0]?.held.step,
-  }: { isFromLane?: boolean; step?: StepWithStreaks | undefined } = {},
+  { isFromLane = false, step = members[0]?.held.step }: { isFromLane?: boolean; step?: Step | undefined } = {},
 ): RefusedCall | undefined {
   const askedMs = cooldownMsOf(error)
   const [first] = members

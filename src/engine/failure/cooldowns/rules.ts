@@ -18,16 +18,18 @@
  *   lane-waits.ts           tells a stop and other processes of each wait
  *   consumer-cooldowns.ts   applies the cooldown of a released message to the other claims of its consumer
  */
+
 import type { Command } from '../../claim/commands.js'
 import { releaseCostsDelivery } from '../../claim/context.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { cursorKeepsParts, isUntouched, wouldRepeatParts } from '../../claim/lost-work.js'
 import { PartClaim } from '../../claim/part-claim.js'
-import type { PassedLimit } from '../../claim/passed-limit.js'
 import { keepsRetrying, QUIET_RETURNS } from '../../claim/repeats.js'
+import type { RateCharge } from '../../step/rates/rate-charges.js'
 import { cooldownKeyOf } from './claim-groups.js'
 import { limitsOf } from './passed-limits.js'
+import type { StepCooldowns } from './step-cooldowns.js'
 import { MIN_WAIT_MS, refusalsOf, zeroWaitMs } from './zero-waits.js'
 
 /**
@@ -46,7 +48,7 @@ export interface RefusedCall {
   /** The option of the error. */
   readonly inPlace: boolean | undefined
   /** The limits that block their calls, and for how long. */
-  readonly limits: readonly PassedLimit[]
+  readonly limits: readonly RateCharge[]
   readonly limitMs: number
   /** Only a limit can tell the cooling key from the others, so neither the step nor the queue cools down. */
   readonly isForLimitOnly: boolean
@@ -54,21 +56,6 @@ export interface RefusedCall {
   readonly laneMs: number
   /** How long the queue or the message waits, if the message is released. */
   readonly queueMs: number
-}
-
-/** The rules that only an ordered stage has. `ordered-cooldowns.ts` explains them. */
-export interface OrderRules {
-  staysForGood(member: AnyDelivery, queueMs: number): boolean
-  staysForLaterCall(member: AnyDelivery): boolean
-  /** Returns `undefined` if a release of this delivery would take no other message along. */
-  leavesWithFollowers(delivery: AnyDelivery): boolean | undefined
-}
-
-/** The step whose call was refused. */
-export interface RefusedStep extends Partial<OrderRules> {
-  readonly hasSeveralQueues: boolean
-  /** How often the step has let this claim wait, and how long ago the first wait began. */
-  waitsOf(held: HeldClaim): { readonly count: number; readonly sinceMs: number }
 }
 
 // --- 1. the limits
@@ -129,7 +116,7 @@ export interface Stay {
  *
  * A call that Millrace cannot repeat never stays: after `delivery.fail`, in a loop, in `through`, or in a split that has made a part.
  */
-export function reasonToStay(members: Deliveries, refusal: RefusedCall, step: RefusedStep): Stay | undefined {
+export function reasonToStay(members: Deliveries, refusal: RefusedCall, step: StepCooldowns): Stay | undefined {
   const found = findReason(members, refusal, step)
   if (!found) return undefined
   const { held, root } = found.member
@@ -139,7 +126,7 @@ export function reasonToStay(members: Deliveries, refusal: RefusedCall, step: Re
   return sinceMs + Math.max(ms, refusal.queueMs) < held.options.maxLeaseMs ? { ...found, ms } : undefined
 }
 
-function findReason(members: Deliveries, refusal: RefusedCall, step: RefusedStep): Omit<Stay, 'ms'> | undefined {
+function findReason(members: Deliveries, refusal: RefusedCall, step: StepCooldowns): Omit<Stay, 'ms'> | undefined {
   const { inPlace, isForLimitOnly, queueMs } = refusal
   if (inPlace === false || !members[0]) return undefined
   if (inPlace) return { reason: 'in-place', member: members[0], isFinal: true }
@@ -167,7 +154,7 @@ function hasWastedTooOften({ root }: AnyDelivery): boolean {
  * A file has 100 rows, and the service allows 50 calls a minute. If row 51 released the file, each delivery would spend the quota on the
  * same 50 rows. So a call stays if a release would repeat the message's own parts or retries.
  */
-export function workReason(member: AnyDelivery, step: RefusedStep, isForLimitOnly = false): WorkReason | undefined {
+export function workReason(member: AnyDelivery, step: StepCooldowns, isForLimitOnly = false): WorkReason | undefined {
   if (wouldRepeatParts(member.held)) return 'keeps-parts'
   // If only a `rateLimit` knows the keys, a wait in the lane blocks the healthy keys too. Retries are not worth that.
   if (isForLimitOnly) return undefined
@@ -176,7 +163,7 @@ export function workReason(member: AnyDelivery, step: RefusedStep, isForLimitOnl
 }
 
 /** A stage may use up the quota that the handler needs. Only the first refusals release the message, and so pause all workers. */
-function keepsStages(member: AnyDelivery, step: RefusedStep): boolean {
+function keepsStages(member: AnyDelivery, step: StepCooldowns): boolean {
   const { stagesPassed, claim } = member.held
   return stagesPassed > 0 && claim.deliveryCount - claim.attempt >= MAX_WASTEFUL_RELEASES && !servesOthers(member, step)
 }
@@ -185,12 +172,12 @@ function keepsStages(member: AnyDelivery, step: RefusedStep): boolean {
  * A `RetryAfter` has ended a `retryInPlace`, and the message has come back ten times. If its wait would block other keys, the message is
  * released all the same, and `interrupted-retries.ts` continues its count.
  */
-function keepsRetries(member: AnyDelivery, step: RefusedStep): boolean {
+function keepsRetries(member: AnyDelivery, step: StepCooldowns): boolean {
   return keepsRetrying(member.root) && !servesOthers(member, step)
 }
 
 /** The step can get messages for which this cooldown does not hold. */
-export function servesOthers({ root }: AnyDelivery, step: RefusedStep): boolean {
+export function servesOthers({ root }: AnyDelivery, step: StepCooldowns): boolean {
   return step.hasSeveralQueues || cooldownKeyOf(root) !== undefined
 }
 
@@ -204,7 +191,7 @@ export function servesOthers({ root }: AnyDelivery, step: RefusedStep): boolean 
 export function reasonToLeave(
   delivery: AnyDelivery,
   { isFinal, leftMs }: { readonly isFinal: boolean; readonly leftMs: number },
-  step: RefusedStep,
+  step: StepCooldowns,
 ): 'cursor-keeps-work' | 'no-work-yet' | 'no-later-call' | undefined {
   if (isFinal || leftMs <= 0 || !canCoolDown(delivery.root) || mayNeverAdvance(delivery, step)) return undefined
   if (leftMs > MAX_SHORT_WAIT_MS && cursorKeepsParts(delivery)) return 'cursor-keeps-work'
@@ -221,7 +208,7 @@ export function reasonToLeave(
  * left, the download would use up the quota in each delivery. So in each tenth delivery, a resumable message without a finished part
  * stays for a few waits.
  */
-function mayNeverAdvance(delivery: AnyDelivery, step: RefusedStep): boolean {
+function mayNeverAdvance(delivery: AnyDelivery, step: StepCooldowns): boolean {
   const { held, root } = delivery
   if (!root.isResumable || hasDonePart(held)) return false
   if (keepsRetries(delivery, step)) return true

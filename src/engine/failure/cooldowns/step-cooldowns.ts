@@ -8,10 +8,10 @@ import type { StageOrder } from '../../claim/store-claim.js'
 import { CooldownWaits } from './cooldown-waits.js'
 import { notePath } from './followers.js'
 import { sendBack } from './refusal.js'
-import { type RefusedCall, type RefusedStep, reasonToLeave, reasonToStay, type Stay, withoutLimits } from './rules.js'
+import { type RefusedCall, reasonToLeave, reasonToStay, type Stay, withoutLimits } from './rules.js'
 import { tryCut, waitInLane } from './wait.js'
 
-export class StepCooldowns implements RefusedStep {
+export class StepCooldowns {
   /** Even a message without finished work may wait in its lane. */
   readonly expectsRepeats: boolean = false
   protected readonly cooldowns = new CooldownWaits()
@@ -22,10 +22,17 @@ export class StepCooldowns implements RefusedStep {
   /** A handler has no `stage`. */
   constructor(readonly stage: StageOrder | undefined) {}
 
+  // Only an ordered stage has these three rules. `ordered-cooldowns.ts` explains them.
+  staysForGood?(member: AnyDelivery, queueMs: number): boolean
+  staysForLaterCall?(member: AnyDelivery): boolean
+  /** Returns `undefined` if a release of this delivery would take no other message along. */
+  leavesWithFollowers?(delivery: AnyDelivery): boolean | undefined
+
   get hasSeveralQueues(): boolean {
     return this.#hasSeveralQueues
   }
 
+  /** How often the step has let this claim wait, and how long ago the first wait began. */
   waitsOf(held: HeldClaim): { readonly count: number; readonly sinceMs: number } {
     const now = held.queue.clock.now()
     const { count = 0, firstAt = now } = this.#waits.get(held) ?? {}

@@ -4,7 +4,6 @@
  */
 import { RecentMap } from '../../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
-import type { StepName } from '../../claim/step-name.js'
 import { cooldownKeyOf } from './claim-groups.js'
 
 /** A guessed wait is this share of the waits so far. So the work continues soon after a short refusal has ended. */
@@ -23,11 +22,6 @@ interface Streak {
   /** The waits of calls that were refused together count once. */
   waitedMs: number
   until: number
-}
-
-export interface StepWithStreaks extends StepName {
-  /** Made at its first refusal. */
-  streaks?: Streaks | undefined
 }
 
 export class Streaks {

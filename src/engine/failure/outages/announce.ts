@@ -4,17 +4,18 @@
  * A log keeps few lines. So the more often a message returns, the more rarely it gets a line. A claim that waits in a lane gets one line
  * at the start of its wait, and another at the end.
  */
+
 import { RecentMap } from '../../async/recent-map.js'
 import type { AnyDelivery } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { keyOf } from '../../claim/place.js'
-import type { CallingStep } from '../../claim/step-name.js'
 import type { StoreClaim } from '../../claim/store-claim.js'
 import type { Extent } from '../../observe/causes/failures.js'
 import { type Outcomes, shortError } from '../../observe/outcomes.js'
 import { WARN_EVERY_MS } from '../../observe/warnings.js'
 import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
 import { looksLikeBug } from '../symptoms/stored-errors.js'
+import type { CallingStep } from './outages.js'
 import { returnsOf } from './overdue.js'
 import { type Service, STREAK } from './service.js'
 import { MAX_PROBE_WAIT_MS } from './waits.js'

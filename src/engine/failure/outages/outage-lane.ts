@@ -15,7 +15,7 @@ import { report } from '../failed-event.js'
 import type { OutageDelay } from '../policies.js'
 import { fail, outageCommand } from '../settle.js'
 import type { Service } from './service.js'
-import type { ServiceDelay, StepOutages } from './step-outages.js'
+import type { StepOutages } from './step-outages.js'
 import { MAX_WAIT_MS, probeWaitMs } from './waits.js'
 
 /** A branch of a `broadcast` keeps all its lanes for this long. After that, it looks for a healthy key behind those that are down. */
@@ -50,8 +50,7 @@ export class OutageLane {
   }
 
   /** The member's call has failed, and costs no attempt. */
-  onOutage(member: AnyDelivery, error: unknown, decision: OutageDelay): void {
-    const delay = decision as ServiceDelay
+  onOutage(member: AnyDelivery, error: unknown, delay: OutageDelay): void {
     const { outages, service } = delay
     const now = member.held.queue.clock.now()
     this.#since ??= now
@@ -87,7 +86,7 @@ export class OutageLane {
     return members
   }
 
-  #blocksNoWork(member: AnyDelivery, delay: ServiceDelay, now: number): boolean {
+  #blocksNoWork(member: AnyDelivery, delay: OutageDelay, now: number): boolean {
     const { outages, service } = delay
     const { held, root, key } = member
     const failsAlone = outages.historyOf(member)?.failsAlone === true
@@ -122,7 +121,7 @@ function holdsSplit({ held, root }: AnyDelivery): boolean {
 }
 
 /** Each release would repeat the other branches of a `broadcast`. So a branch in which nothing succeeds keeps its lanes. */
-function stopsBroadcast(held: HeldClaim, { outages, outage }: ServiceDelay, now: number): boolean {
+function stopsBroadcast(held: HeldClaim, { outages, outage }: OutageDelay, now: number): boolean {
   return isBroadcastCopy(held) && outages.worker.provenAt <= outage.since && now - outage.since < MAX_BROADCAST_STOP_MS
 }
 

@@ -1,16 +1,17 @@
 /**
  * Checks a concurrency: a number at once, and an Observable at each value.
  */
+
 import { isObservable, Observable, tap, throwIfEmpty } from 'rxjs'
 import type { Clock } from '../../../contract/clock.js'
 import { InvalidOptionError, PipelineError } from '../../../contract/errors.js'
 import type { Concurrency } from '../../../contract/handler.js'
 import { integer, type Rule } from '../../../contract/options.js'
-import type { Pool } from './admission.js'
+import type { LanePool } from './lane-pool.js'
 
 /** The result of `adaptive`. Each running step tunes a limit of its own, so a plain subscription fails. */
 export class AdaptiveConcurrency extends Observable<number> {
-  constructor(readonly tune: (pool: Pool, clock: Clock) => Observable<number>) {
+  constructor(readonly tune: <V>(pool: LanePool<V>, clock: Clock) => Observable<number>) {
     super(() => {
       throw new PipelineError(
         'adaptive() measures the calls of a step, so pass it as a concurrency without pipe(). To pause the step, make its max an Observable',

@@ -9,22 +9,39 @@
  *   prefetch.ts          decides which messages may wait
  *   waiting-room.ts      holds waiting messages, here and in all other operators
  *   recheck.ts           asks the store whether a waiting message may still start
- *   admission.ts         lets a sink choose which value gets the next lane
  *   key-watch.ts         warns when one key takes the lanes, if blocked-keys.ts finds others that wait
+ *   ../shares/           chooses which value gets the next lane, under `isolateKeys`
  */
+
 import { BehaviorSubject } from 'rxjs'
+import type { Concurrency } from '../../../contract/handler.js'
 import { type Deferred, deferred } from '../../async/deferred.js'
 import type { Reader, Result } from '../../async/reader.js'
 import type { BaseFlow } from '../../border/flow.js'
 import type { Deliveries } from '../../claim/delivery.js'
+import type { StepCooldowns } from '../../failure/cooldowns/step-cooldowns.js'
 import type { Meter } from '../../observe/meter.js'
 import type { StepLanes } from '../../source/demand.js'
 import type { Scope } from '../../source/scope.js'
+import type { SharedLanes } from '../shares/shared-lanes.js'
 import { Step } from '../step.js'
-import type { LaneAdmission, LaneOptions, LanePlan, Pool } from './admission.js'
 import { AdaptiveConcurrency } from './concurrency.js'
 import { Dispatcher, type LaneWorker, type OnSettling } from './dispatcher.js'
 import { LaneWatch } from './key-watch.js'
+
+export interface LanePlan {
+  readonly kind: 'stage' | 'handler'
+  readonly operator: string
+  readonly name: string | undefined
+  /** Default: one lane, unless the admission wants more. */
+  readonly concurrency: Concurrency | undefined
+  readonly prefetch: number
+  readonly isOrdered: boolean
+  /** Default: those of a handler. */
+  readonly cooldowns?: StepCooldowns
+  /** The values are the results of a handler, and have no keys. */
+  readonly takesResults?: boolean
+}
 
 /** The stage or the handler that has the lanes. */
 interface Owner<V> {
@@ -36,13 +53,13 @@ interface Owner<V> {
   readonly work: LaneWorker<V>
 }
 
-export class LanePool<V> implements Pool {
+export class LanePool<V> {
   readonly step: Step
   readonly meter: Meter | undefined
   readonly lanes: BehaviorSubject<number>
   /** Tells the operators upstream about these lanes. */
   readonly demand: { readonly step: StepLanes; readonly lanes: number }
-  readonly admission: LaneAdmission<V> | undefined
+  readonly admission: SharedLanes<V> | undefined
   readonly #plan: LanePlan
   readonly #owner: Owner<V>
   readonly #work: LaneWorker<V>
@@ -63,8 +80,7 @@ export class LanePool<V> implements Pool {
     this.lanes = new BehaviorSubject(isFixed ? concurrency : 0)
     this.lanes.subscribe((count) => meter?.setLanes(count))
 
-    const { admissionOf }: LaneOptions = scope.options
-    this.admission = admissionOf?.(plan, this)
+    this.admission = scope.options.shareLanes?.(plan, this)
     this.#work = this.admission?.around(owner.work) ?? owner.work
     this.demand = {
       step: { concurrency: isFixed ? concurrency : this.lanes, meter, keyGate: this.admission },

@@ -4,10 +4,11 @@
  * The operator paces the values that pass it. But a value may then wait in a `prefetch`, a batch or a branch, and a call may be
  * repeated. So each value carries a charge, which the next step pays right before each call.
  */
+
 import { deferred } from '../../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
-import type { PassedLimit } from '../../claim/passed-limit.js'
 import { waitInLane } from '../../failure/cooldowns/wait.js'
+import type { Step } from '../step.js'
 import { type RateGate, RatePayment } from './rate-window.js'
 
 /** The state of one limit, or of one of its keys. */
@@ -27,14 +28,26 @@ export interface Quota {
   isIdle(now: number): boolean
 }
 
-/** The cost that one delivery or batch owes to one limit. */
-export interface RateCharge extends PassedLimit {
+/** A `rateLimit` that a delivery or a batch has passed, for its key, and the cost that it owes there. */
+export interface RateCharge {
+  readonly key: string | undefined
+  readonly isShared: boolean
+  /** How much of the limit the call takes, in the same unit as `burst`. */
+  readonly cost: number
+  readonly burst: number
+  /** How long the limit takes to save up its `burst`. */
+  readonly burstMs: number
+  /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
+  payer: Step | undefined
+  /** The end of its cooldown. It may have passed. */
+  coolsUntil(): number
+  coolDown(ms: number): void
+  endCooldown(): void
   readonly quota: () => Quota
   /** The operator has paid for the first call. */
   readonly isPrepaid: boolean
   /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
   costOf: ((members: Deliveries) => number | undefined) | undefined
-  payer: object | undefined
 }
 
 /** The charges of the work on one value. */
@@ -43,11 +56,11 @@ export class RateCharges {
   #hasCalled = false
 
   /** Takes the charges that no earlier step has taken. Returns `undefined` if there is none. */
-  static take(deliveries: Deliveries, payer: object): RateCharges | undefined {
+  static take(deliveries: Deliveries, payer: Step): RateCharges | undefined {
     let charges: Set<RateCharge> | undefined
     for (const delivery of deliveries) {
       if (!delivery.passage.charges) continue
-      for (const charge of chargesOf(delivery)) {
+      for (const charge of delivery.passage.charges) {
         if (!charge.payer) charges = (charges ?? new Set()).add(charge)
         charge.payer ??= payer
       }
@@ -57,7 +70,7 @@ export class RateCharges {
 
   /** A function without lanes takes no charge. But the repeat of its call counts, and so waits for a cooldown of the limit. */
   static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
-    const charges = new RateCharges(new Set(chargesOf(delivery).filter(({ payer }) => !payer)))
+    const charges = new RateCharges(new Set(delivery.passage.charges?.filter(({ payer }) => !payer)))
     charges.#hasCalled = true
     return charges.#charges.size > 0 ? charges.#pay([delivery], ['passes']) : undefined
   }
@@ -92,7 +105,7 @@ export class RateCharges {
   #of(deliveries: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
     const members = new Map<RateCharge, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
-      for (const charge of chargesOf(delivery))
+      for (const charge of delivery.passage.charges ?? [])
         if (this.#charges.has(charge)) (members.get(charge) ?? members.set(charge, []).get(charge))?.push(delivery)
     return members
   }
@@ -106,11 +119,6 @@ export class RateCharges {
     }
     return new RatePayment(costs, (deliveries[0] as DeliveryHandle<unknown>).held.queue.clock)
   }
-}
-
-/** `rateLimit` adds only whole charges. A delivery cannot name their type, because `../../claim` must not import this folder. */
-function chargesOf({ passage }: DeliveryHandle<unknown>): readonly RateCharge[] {
-  return (passage.charges ?? []) as readonly RateCharge[]
 }
 
 async function waitFor(turns: readonly RatePayment[], deliveries: Deliveries): Promise<void> {

@@ -7,24 +7,18 @@
  * - If the store can skip keys, a long line makes its key *full*. Claims then skip the key, and its splits pause.
  * - Otherwise the line grows with each request. So the step bypasses that line only while no call of its key succeeds.
  */
+
 import { type AnyDelivery, deliveriesOf } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
-import { canSkipKeys, type FullKeys } from '../../source/full-keys.js'
+import { canSkipKeys } from '../../source/full-keys.js'
 import { releaseNewestFirst } from '../../source/inbox.js'
-import type { SplitTurns } from '../../source/split-turns.js'
 import { RECHECK_MS } from '../lanes/recheck.js'
 import type { BufferedValue } from '../lanes/waiting-room.js'
-import type { Share, Shares } from './shares.js'
+import type { KeyGate } from './key-gate.js'
+import type { Share } from './shares.js'
 
 /** A quicker line needs no bypass, because the store gives other keys their turns. A claim that skips the only key would be wasted. */
 const QUICK_MS = 50
-
-/** All lines of a step share these. */
-interface Surroundings {
-  readonly shares: Shares
-  readonly fullKeys: FullKeys
-  readonly splitTurns: SplitTurns
-}
 
 export class KeyLine<V> {
   readonly waits: BufferedValue<V>[] = []
@@ -39,7 +33,7 @@ export class KeyLine<V> {
 
   constructor(
     readonly share: Share,
-    readonly step: Surroundings,
+    readonly step: KeyGate<V>,
     prefetch: number,
   ) {
     this.#reserve = prefetch

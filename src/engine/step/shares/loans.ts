@@ -6,23 +6,14 @@
  * The lane simply goes on to its next value. The work comes back as a *ticket*: a copy of its value, which passes the gate like any other.
  * The lane that gets a ticket lets the old work go on. So no step runs more calls than it has lanes.
  */
+
 import { type Deferred, deferred } from '../../async/deferred.js'
 import { YoungSet } from '../../async/young-set.js'
 import { type AnyDelivery, type Deliveries, deliveriesOf } from '../../claim/delivery.js'
 import { onceOver } from '../../claim/listener.js'
 import type { LaneWorker, OnSettling } from '../lanes/dispatcher.js'
-import type { Share, Shares } from './shares.js'
-
-interface Lender<V> {
-  readonly shares: Shares
-  readonly maxLoans: number
-  shareOf(value: V): Share
-  /** Returns the function that frees the lane. */
-  enter(value: V): () => void
-  accept(ticket: V): void
-  update(): void
-  stop(end: { readonly error: unknown }): void
-}
+import type { KeyGate } from './key-gate.js'
+import type { Share } from './shares.js'
 
 interface Lane {
   readonly leave: () => void
@@ -41,7 +32,7 @@ export class Loans<V> {
   readonly #lenders = new Set<Job<V>>()
   readonly #tickets = new WeakMap<object, { readonly job: Job<V>; readonly goOn: () => void }>()
 
-  constructor(readonly gate: Lender<V>) {}
+  constructor(readonly gate: KeyGate<V>) {}
 
   get areOpen(): boolean {
     return this.#lenders.size > 0

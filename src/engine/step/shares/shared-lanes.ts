@@ -1,23 +1,24 @@
 /**
  * Lets the lanes of a stage or a handler read from a `KeyGate`. Each pending `next()` is a free lane.
  */
+
 import { Channel } from '../../async/channel.js'
 import { type Reader, type Result, stopAndRelease } from '../../async/reader.js'
 import type { BaseFlow } from '../../border/flow.js'
 import type { Deliveries } from '../../claim/delivery.js'
 import type { Scope } from '../../source/scope.js'
-import type { LaneAdmission, LanePlan, Pool } from '../lanes/admission.js'
 import type { LaneWorker } from '../lanes/dispatcher.js'
+import type { LanePlan, LanePool } from '../lanes/lane-pool.js'
 import { KEYS_AT_ONCE, KeyGate } from './key-gate.js'
 
 /** Returns `undefined` for a step that must start its values in their order. */
-export function shareLanes<V>(plan: LanePlan, pool: Pool): LaneAdmission<V> | undefined {
+export function shareLanes<V>(plan: LanePlan, pool: LanePool<V>): SharedLanes<V> | undefined {
   const { concurrency, prefetch, isOrdered, takesResults } = plan
   if (takesResults || isOrdered || concurrency === 1 || (concurrency === undefined && prefetch > 0)) return undefined
   return new SharedLanes(plan, pool)
 }
 
-export class SharedLanes<V> implements LaneAdmission<V>, Reader<V> {
+export class SharedLanes<V> implements Reader<V> {
   /** Absent until `read` returns. The operators upstream may ask before that. */
   gate!: KeyGate<V>
   readonly #free = new Channel<V>()
@@ -26,13 +27,15 @@ export class SharedLanes<V> implements LaneAdmission<V>, Reader<V> {
 
   constructor(
     readonly plan: LanePlan,
-    readonly pool: Pool,
+    readonly pool: LanePool<V>,
   ) {}
 
+  /** How many lanes to run. */
   get width(): number {
     return this.plan.concurrency === undefined ? KEYS_AT_ONCE : this.pool.lanes.value
   }
 
+  /** How many of those lanes the values so far can use. */
   get usable(): number {
     return this.gate.shares.hasKeys ? this.width : this.pool.lanes.value
   }
@@ -78,10 +81,12 @@ export class SharedLanes<V> implements LaneAdmission<V>, Reader<V> {
     this.#onLeft.push(listener)
   }
 
+  /** A value has left without any work. */
   onDropped(value: V): void {
     this.gate.enter(value)()
   }
 
+  /** Wraps the worker of the lanes, to see when each value leaves its lane. */
   around(worker: LaneWorker<V>): LaneWorker<V> {
     return (value, onSettling) => this.gate.loans.work(worker, value, onSettling)
   }

@@ -3,17 +3,20 @@
  *
  * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
  * the same loads in longer rounds, with their spread and their processor times.
+ * `--brief` measures only `runWorker` and its like on Redis and PostgreSQL. `--distance 1` also puts those stores 1 ms away.
  */
+import { parseArgs } from 'node:util'
 import { headerOf } from './support/header.js'
 import { installPeers, installServers } from './support/peers.js'
 import { entrantsOn, withPrefetch } from './support/recommended/entrants.js'
 import { Fleet, type Load } from './support/recommended/fleet.js'
-import { STORES, type StoreName } from './support/recommended/stores.js'
+import { atDistance, STORES, type StoreName } from './support/recommended/stores.js'
 import { formatTable } from './support/report.js'
 import { record } from './support/results.js'
 import { roundsUpTo } from './support/runner.js'
 import type { Sample } from './support/scenario.js'
 import { quantile } from './support/statistics.js'
+import { isTrial } from './support/trial.js'
 
 const ROUNDS = 7
 /** The length of a round, as a share of one in `recommended`. */
@@ -23,8 +26,15 @@ const README_LOAD: Load = { keys: 1_000, lanes: 10, ms: 0, workers: 1 }
 const PREFETCH = 54
 const ALL_LOADS: readonly Load[] = [{ ...README_LOAD, lanes: 1 }, README_LOAD, { ...README_LOAD, lanes: 64 }]
 
+/** The compiler needs some seconds of work first, and more for the library with more code. */
+const WARM_UP_ROUNDS = isTrial ? 0 : 3
+
+const { values: options } = parseArgs({ options: { brief: { type: 'boolean' }, distance: { type: 'string' } } })
+const isBrief = options.brief || options.distance !== undefined
+
 async function measure(name: StoreName, loads: readonly Load[]): Promise<void> {
-  const store = await STORES[name]()
+  const nextDoor = await STORES[name]()
+  const store = options.distance ? atDistance(nextDoor, Number(options.distance)) : nextDoor
   const all = entrantsOn(name, [])
   const entrants =
     loads === ALL_LOADS
@@ -33,8 +43,7 @@ async function measure(name: StoreName, loads: readonly Load[]): Promise<void> {
   const rows = entrants.map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
   for (const { fleet } of rows) {
     await fleet.start(1)
-    // The compiler needs some work first.
-    await fleet.run(README_LOAD)
+    for (let round = 0; round < WARM_UP_ROUNDS; round += 1) await fleet.run(README_LOAD)
   }
   for (const _ of roundsUpTo(ROUNDS)) {
     for (const [column, load] of loads.entries()) {
@@ -74,7 +83,7 @@ console.log(
     scenarios: [],
   }),
 )
-for (const name of ['redis', 'postgres'] as const) await measure(name, ALL_LOADS)
-for (const name of ['sqlite', 'etcd', 'memory'] as const) await measure(name, [README_LOAD])
+for (const name of ['redis', 'postgres'] as const) await measure(name, isBrief ? ALL_LOADS.slice(1) : ALL_LOADS)
+if (!isBrief) for (const name of ['sqlite', 'etcd', 'memory'] as const) await measure(name, [README_LOAD])
 // This also ends the servers.
 process.exit()

@@ -31,7 +31,7 @@ const { values: options } = parseArgs({
   },
 })
 
-function numbersOf(option: keyof Load, min: number): number[] {
+function numbersOf(option: Exclude<keyof Load, 'isFromStart'>, min: number): number[] {
   const numbers = options[option].split(',').map(Number)
   if (numbers.every((each) => Number.isInteger(each) && each >= min)) return numbers
   throw new RangeError(`--${option} must list integers of at least ${min}, not ${options[option]}`)
@@ -75,7 +75,7 @@ await runBench({
   notes: [
     'Each worker is a process, and has all the lanes. The servers run on loopback.',
     'Only runWorker with keys gives the keys fair turns. Releases before 0.11.0 have no perKey on etcd.',
-    'groupmq runs one job of a key at a time, and pg-boss bounds the jobs of a key. The other contenders get no keys.',
+    'groupmq runs one job of a key at a time, and pg-boss with groups bounds the jobs of a key. The other contenders get no keys.',
   ],
   rounds: ROUNDS,
   scenarios,

@@ -1,19 +1,25 @@
 /** The goals for the figures of the manual. */
+import { BUSY, IDLE } from '../recommended/fleet.js'
 import { formatTable } from '../report.js'
-import { KEYED, ratioOf, requestMsOf, shareOf } from './places.js'
+import { KEYED, ratioOf } from './places.js'
 import type { Run } from './plan.js'
 
-export function goalsOf(run: Run): string {
-  const ratios = (store: 'redis' | 'postgres', contender: string): string =>
-    [10, 64].map((lanes) => ratioOf(run, store, contender, lanes).toFixed(2)).join(' and ')
-  const shares = `${shareOf(run, 'etcd', 'plain')} and ${shareOf(run, 'etcd', 'keys')}`
+const FAR = '2 ms away: 64 lanes'
+
+export function goalsOf({ overview, distant, ways }: Run): string {
+  const ratios = (store: 'redis' | 'postgres', ours: 'runWorker' | typeof KEYED): string =>
+    [10, 64].map((lanes) => ratioOf(overview, store, ours, lanes).toFixed(2)).join(' and ')
   return formatTable([
     ['load', 'reached', 'goal'],
+    [
+      "RxJS's mergeMap, as a share of ours",
+      ways.ratio(FAR, "RxJS's `mergeMap` with `handle`", '`mergeMap`', BUSY).toFixed(2),
+      '0.8',
+    ],
+    ['the idle time of a lane, times that in BullMQ', ways.ratio(FAR, '`mergeMap`', 'BullMQ', IDLE).toFixed(2), '1'],
     ['Redis, no keys, 10 and 64 lanes, times BullMQ', ratios('redis', 'runWorker'), '2 and 3'],
-    ['Redis, 1,000 keys, times BullMQ', ratios('redis', KEYED), '1.3 and 2'],
-    ['PostgreSQL, no keys, times pg-boss with groups', ratios('postgres', 'runWorker'), '1.5 and 1.2'],
-    ['PostgreSQL, 1,000 keys, times the same', ratios('postgres', KEYED), '1.1 and 0.8'],
-    ['etcd, 16 workers, share of the ideal, without and with keys', shares, '0.85 and 0.75'],
-    ['a request on PostgreSQL, one at a time, in ms', requestMsOf(run, 'postgres'), '7'],
+    ['Redis, 1,000 keys, times BullMQ', ratios('redis', KEYED), '1.2 and 1.8'],
+    ['PostgreSQL, no keys, times pg-boss', ratios('postgres', 'runWorker'), '1 and 0.9'],
+    ['the same 1 ms away, with 10 lanes', ratioOf(distant, 'postgres', 'runWorker', 10).toFixed(2), '1.3'],
   ])
 }

@@ -29,7 +29,7 @@ const PAGES: Readonly<Record<string, readonly Place[]>> = {
       rateAfter(`^\\| \`${store}Backend\\(.*\\| (?=[\\d,.]+ \\|$)`, store, 'runWorker'),
     ),
     rateAfter('BullMQ\\sdid\\s', 'redis', 'BullMQ'),
-    rateAfter('pg-boss\\swith\\sgroups\\s', 'postgres', 'pg-boss with groups'),
+    rateAfter('and\\spg-boss\\s', 'postgres', 'pg-boss'),
   ],
 }
 

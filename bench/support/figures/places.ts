@@ -1,14 +1,20 @@
 /** The texts that `figures.ts` writes. Each has a place of its name in the page on performance. */
 import { COLUMNS, hasMeasuredMachine, type LoadName, type StoreName, titleOf } from '../fleet/loads.js'
 import { versionOf } from '../header.js'
-import type { Run } from './plan.js'
+import { BUSY } from '../recommended/fleet.js'
+import { NEWEST_NODE, type Run } from './plan.js'
 import { factor, figure, type Results, table } from './results.js'
 
 const STORES = { redis: 'Redis', postgres: 'PostgreSQL', sqlite: 'SQLite', etcd: 'etcd', memory: 'memory' }
 type Store = keyof typeof STORES
 
 export const KEYED = 'runWorker with keys'
-const RIVALS = { redis: 'BullMQ', postgres: 'pg-boss with groups' }
+/** The library that does the same job as each of ours: it claims only for free lanes, and has keys if it can. */
+const RIVALS = {
+  redis: { runWorker: 'BullMQ', [KEYED]: 'BullMQ' },
+  postgres: { runWorker: 'pg-boss', [KEYED]: 'pg-boss with groups' },
+}
+type Ours = keyof typeof RIVALS.redis
 const PEERS = ['bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob']
 const WORKERS = 16
 /** Marks a figure that the cores of the machine have limited. */
@@ -47,29 +53,47 @@ export function rateOf({ overview }: Run, store: string, contender: string, lane
   return overview.median(`${store}: ${lanes} lanes`, contender)
 }
 
-/** A rate, divided by that of the store's best-known library. */
-export function ratioOf({ overview }: Run, store: keyof typeof RIVALS, contender: string, lanes: number): number {
-  return overview.ratio(`${store}: ${lanes} lanes`, contender, RIVALS[store])
+export function ratioOf(results: Results, store: keyof typeof RIVALS, ours: Ours, lanes: number): number {
+  return results.ratio(`${store}: ${lanes} lanes`, ours, RIVALS[store][ours])
 }
 
-export function shareOf({ fleet }: Run, store: StoreName, load: LoadName, library = 'Millrace'): string {
+function shareOf({ fleet }: Run, store: StoreName, load: LoadName, library = 'Millrace'): string {
   const figureOf = (column: string): number => fleet.median(titleOf(store, load, WORKERS), library, column)
   return figureOf(COLUMNS.share).toFixed(2) + (hasMeasuredMachine(figureOf) ? MARK : '')
 }
 
-export function requestMsOf({ request }: Run, store: Store, quantity = 'p50 ms'): string {
+function requestMsOf({ request }: Run, store: Store, quantity = 'p50 ms'): string {
   return figure(request.median(`${store}:`, 'Millrace', quantity))
 }
 
-function summary(run: Run): string {
-  const rows = (['runWorker', KEYED] as const).flatMap((contender) =>
-    (['redis', 'postgres'] as const).map((store) => [
-      `${STORES[store]}, ${contender === KEYED ? '1,000 keys' : 'no keys'}`,
-      RIVALS[store],
-      ...[10, 64].map((lanes) => factor(ratioOf(run, store, contender, lanes))),
-    ]),
+function summary({ overview, newest, distant, setting: { programs } }: Run): string {
+  const cellsOf = (ratioAt: (results: Results, lanes: number) => number): string[] =>
+    [overview, newest, distant].map((results) => [10, 64].map((lanes) => factor(ratioAt(results, lanes))).join(' and '))
+  const rows = (['redis', 'postgres'] as const).flatMap((store) => {
+    const scenarioOf = (lanes: number): string => `${store}: ${lanes} lanes`
+    const peers = overview.contenders(scenarioOf(10)).filter((name) => !labelOf(name).includes('Millrace'))
+    const rateOfPeer = (name: string): number => overview.median(scenarioOf(10), name)
+    const best = peers.reduce((one, other) => (rateOfPeer(other) > rateOfPeer(one) ? other : one))
+    const rowOf = (ours: Ours, peer: string, remark = ''): string[] => [
+      `${STORES[store]}, ${ours === KEYED ? '1,000 keys' : 'no keys'}`,
+      peer + remark,
+      ...cellsOf((results, lanes) => results.ratio(scenarioOf(lanes), ours, peer)),
+    ]
+    const { runWorker, [KEYED]: keyed } = RIVALS[store]
+    return [rowOf('runWorker', runWorker), rowOf(KEYED, keyed), rowOf('runWorker', best, ', the fastest peer')]
+  })
+  const node = String(programs[0]).split('.')[0] as string
+  return table(
+    ['the rate of `runWorker` on', 'divided by that of', node, `Node ${NEWEST_NODE}`, `${node}, 1 ms away`],
+    rows,
   )
-  return table(['the rate of `runWorker` on', 'divided by that of', '10 lanes', '64 lanes'], rows)
+}
+
+function ways({ ways: results }: Run): string {
+  const rows = results
+    .contenders('1 ms away: 4 lanes')
+    .map((way) => [way, ...[4, 64].map((lanes) => results.median(`1 ms away: ${lanes} lanes`, way, BUSY).toFixed(2))])
+  return withCaption(table(['way', '4 lanes', '64 lanes'], rows), 'The share of the lanes that work', results)
 }
 
 function setting({ setting: { version, date, host, programs } }: Run): string {
@@ -130,4 +154,4 @@ function coldStart({ coldStart: results }: Run): string {
   return table(['library', 'files of code', 'ms of CPU time'], rows)
 }
 
-export const PLACES = { summary, setting, rates, fleet, waking, request, coldStart }
+export const PLACES = { summary, setting, rates, ways, fleet, waking, request, coldStart }

@@ -1,15 +1,22 @@
 /** The benches behind the figures of the manual. */
 import type { Results } from './results.js'
 
-interface Step {
+export interface Step {
   /** The name of a bench, and its arguments. */
   readonly command: readonly [bench: string, ...args: string[]]
   /** The time for the measured rounds of each of its scenarios. A slow machine runs fewer rounds, but at least one. */
   readonly seconds: number
+  /** Its workers run on `NEWEST_NODE`. */
+  readonly isOnNewestNode?: boolean
 }
+
+export const NEWEST_NODE = 26
 
 export const PLAN = {
   overview: { command: ['overview'], seconds: 90 },
+  newest: { command: ['overview', '--brief'], seconds: 35, isOnNewestNode: true },
+  distant: { command: ['overview', '--distance', '1'], seconds: 35 },
+  ways: { command: ['ways'], seconds: 30 },
   fleet: { command: ['fleet', 'plain', 'keys', '16'], seconds: 4 },
   request: { command: ['request'], seconds: 5 },
   waking: { command: ['waking', 'latency'], seconds: 15 },

@@ -13,12 +13,15 @@ import type { Product, Store } from '../redis/store.js'
 import { importFrom } from '../release/last.js'
 import { plainjob } from '../sqlite/plainjob.js'
 import type { StoreName } from './stores.js'
+import { WAYS } from './ways.js'
 
 /** Departures from the recommended path. */
 export interface Tuning {
   /** The queue has no `perKey`, and the messages have no keys. */
   readonly isKeyless?: boolean
   readonly prefetch?: number
+  /** One of `WAYS`, instead of `runWorker`. */
+  readonly way?: string
 }
 
 /** A library, or one way to use a build of Millrace. */
@@ -43,7 +46,8 @@ const PEERS: Partial<Record<StoreName, Record<string, Open>>> = {
   sqlite: { plainjob: async (path) => withoutKeys(await needed(await plainjob()).open(path, 'full')) },
   redis: { BullMQ: onRedis(bullmq), groupmq: openGroupmq, 'bee-queue': onRedis(beeQueue) },
   postgres: {
-    'pg-boss with groups': openPgBoss,
+    'pg-boss': (url) => openPgBoss(url, { hasGroups: false }),
+    'pg-boss with groups': (url) => openPgBoss(url, { hasGroups: true }),
     'graphile-worker': (url) => openGraphile(url, { hasBatches: false }),
     'graphile-worker with batches': (url) => openGraphile(url, { hasBatches: true }),
   },
@@ -67,10 +71,14 @@ export function withPrefetch(store: StoreName, prefetch: number): Entrant {
   return { name: 'runWorker with prefetch', store, millrace: { root: ROOT, isPlain: false, isKeyless: true, prefetch } }
 }
 
+export function waysOn(store: StoreName): Entrant[] {
+  return Object.keys(WAYS).map((way) => ({ name: way, store, millrace: { root: ROOT, isPlain: true, way } }))
+}
+
 export async function openClient(entrant: Entrant, target: string, queue: string): Promise<Client> {
   const { name, store, millrace } = entrant
   if (!millrace) return needed(PEERS[store]?.[name])(target, queue)
-  const { root, isPlain, isKeyless = isPlain, prefetch } = millrace
+  const { root, isPlain, isKeyless = isPlain, prefetch, way } = millrace
   const { Queue } = await importFrom<typeof import('millrace')>(root, '.')
   const factories = await importFrom<Record<string, (target: unknown) => Backend>>(root, `sources/${store}`)
   const backend = needed(factories[`${store}Backend`])(store === 'etcd' ? { hosts: target } : target || undefined)
@@ -82,9 +90,11 @@ export async function openClient(entrant: Entrant, target: string, queue: string
   return {
     add: (keys, payload) => jobs.enqueueAll(keys.map((key) => (isKeyless ? { payload } : { payload, key }))),
     consume: (concurrency, handler, signal) =>
-      isPlain
-        ? jobs.work(({ payload }) => handler(payload), { concurrency, signal, ...options })
-        : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, ...options }),
+      way
+        ? needed(WAYS[way])({ queue: jobs, lanes: concurrency, job: () => handler(), signal })
+        : isPlain
+          ? jobs.work(({ payload }) => handler(payload), { concurrency, signal, ...options })
+          : jobs.runWorker((job) => handler(job.payload, job.signal), { concurrency, signal, ...options }),
   }
 }
 
@@ -133,17 +143,17 @@ async function openGroupmq(url: string, namespace: string): Promise<Client> {
 }
 
 /** The bound of a group is wider than all lanes, so it holds no job back. */
-async function openPgBoss(url: string): Promise<Client> {
+async function openPgBoss(url: string, { hasGroups }: { hasGroups: boolean }): Promise<Client> {
   const boss = await startBoss(url)
   await boss.createQueue('jobs')
   return {
     add: (keys, payload) =>
       boss.insert(
         'jobs',
-        keys.map((id) => ({ data: payload, group: { id } })),
+        keys.map((id) => ({ data: payload, ...(hasGroups && { group: { id } }) })),
       ),
     consume: (batchSize, handler, signal) =>
-      stopAtAbort(pgBossLoop(boss, { batchSize, groupConcurrency: 1_000 }, handler), signal),
+      stopAtAbort(pgBossLoop(boss, { batchSize, ...(hasGroups && { groupConcurrency: 1_000 }) }, handler), signal),
   }
 }
 

@@ -8,8 +8,11 @@ import type { Entrant } from './entrants.js'
 import type { Place, Store } from './stores.js'
 import type { Verbs } from './worker-process.js'
 
-/** `ms` is the time for which a handler waits. */
-export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & {}
+/** `ms` is the time for which a handler waits. With `isFromStart`, the measurement begins at the worker's first message. */
+export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & { readonly isFromStart?: boolean }
+
+export const BUSY = 'share of busy lanes'
+export const IDLE = 'idle ms of a lane for each job'
 
 const WORKER = new URL('worker-process.ts', import.meta.url)
 const WINDOW_MS = scaled(1_500)
@@ -39,7 +42,7 @@ export class Fleet {
 
   /** Tops the backlog up, and measures one round. A `share` below 1 shortens the round. */
   async run(
-    { keys, lanes, ms, workers }: Load,
+    { keys, lanes, ms, workers, isFromStart }: Load,
     share = 1,
   ): Promise<Sample & Record<'operations' | 'elapsedMs', number>> {
     const { entrant, store } = this
@@ -50,17 +53,21 @@ export class Fleet {
     const amounts = await this.#fillTo(keys + workers * (most + 3 * skipped), keys)
     await this.#place?.tidy?.()
     const serverUs = (await store.serverCpuUs?.()) ?? 0
-    const round = { lanes, ms, skipped, most, windowMs: share * WINDOW_MS }
+    const round = { lanes, ms, skipped: isFromStart ? 1 : skipped, most, windowMs: share * WINDOW_MS }
     const results = await Promise.all(this.#children.slice(0, workers).map((child) => child.ask('work', round)))
     const handled = sum(results.map((result) => result.handled))
     this.#backlog -= handled
     if (store.serverCpuUs) amounts['server CPU µs per message'] = ((await store.serverCpuUs()) - serverUs) / handled
-    return {
-      operations: sum(results.map(({ first, last }) => last.handled - first.handled)),
-      elapsedMs: Math.max(...results.map(({ last }) => last.at)) - Math.min(...results.map(({ first }) => first.at)),
-      cpuUs: sum(results.map(({ first, last }) => last.cpuUs - first.cpuUs)),
-      amounts,
+    const grown = (field: 'handled' | 'cpuUs' | 'busyMs'): number =>
+      sum(results.map(({ first, last }) => last[field] - first[field]))
+    const elapsedMs =
+      Math.max(...results.map(({ last }) => last.at)) - Math.min(...results.map(({ first }) => first.at))
+    if (ms > 0) {
+      const laneMs = workers * lanes * elapsedMs
+      amounts[BUSY] = grown('busyMs') / laneMs
+      amounts[IDLE] = (laneMs - grown('busyMs')) / grown('handled')
     }
+    return { operations: grown('handled'), elapsedMs, cpuUs: grown('cpuUs'), amounts }
   }
 
   async stop(): Promise<void> {
@@ -84,12 +91,12 @@ export class Fleet {
 }
 
 /** A fleet that has the same load in all rounds. */
-export function contender(entrant: Entrant, store: Store, load: Load, bytes?: number): Contender {
+export function contender(entrant: Entrant, store: Store, load: Load, bytes?: number, share?: number): Contender {
   const fleet = new Fleet(entrant, store, bytes)
   return {
     name: entrant.name,
     setUp: () => fleet.start(load.workers),
-    run: () => fleet.run(load),
+    run: () => fleet.run(load, share),
     tearDown: () => fleet.stop(),
   }
 }

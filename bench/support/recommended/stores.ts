@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import pg from 'pg'
 import { startPostgres } from '../../../test/support/servers/postgres/server.js'
 import { cpuUsOf } from '../../../test/support/servers/redis-info.js'
+import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.js'
 import { Server as EtcdServer } from '../etcd/server.js'
 import { cpuUsOfPostgres } from '../postgres/cpu.js'
 import { Server } from '../redis/server.js'
@@ -72,6 +73,20 @@ async function etcd(): Promise<Store> {
     backlog: 5_000,
     newPlace: async () => ({ target: server.url, tidy: () => server.compact() }),
     serverCpuUs: () => server.cpuUs(),
+  }
+}
+
+/** Puts a proxy before a server, which delays each reply by `ms`. */
+export function atDistance(store: Store, ms: number): Store {
+  return {
+    ...store,
+    async newPlace(name) {
+      const place = await store.newPlace(name)
+      const target = new URL(place.target)
+      const proxy = await startTcpProxy(Number(target.port))
+      proxy.delay(ms)
+      return { ...place, target: Object.assign(target, { port: proxy.port }).href }
+    },
   }
 }
 

@@ -8,14 +8,22 @@ const [BATCH, BATCH_BYTES] = [500, 1_000_000]
 
 /** The measurement begins after `skipped` messages, and ends after `most` more, or after `windowMs`. */
 type Round = Readonly<Record<'lanes' | 'ms' | 'skipped' | 'most' | 'windowMs', number>>
-type Reading = Readonly<Record<'handled' | 'at' | 'cpuUs', number>>
+type Reading = Readonly<Record<'handled' | 'at' | 'cpuUs' | 'busyMs', number>>
 
 let client: Client
 let added = 0
+/** The handlers that are waiting, and the time of all handlers until `since`. */
+const busy = { lanes: 0, ms: 0, since: 0 }
+
+function changeBusyLanes(by: number): void {
+  const now = performance.now()
+  Object.assign(busy, { lanes: busy.lanes + by, ms: busy.ms + busy.lanes * (now - busy.since), since: now })
+}
 
 function readingOf(handled: number): Reading {
   const { user, system } = process.cpuUsage()
-  return { handled, at: performance.timeOrigin + performance.now(), cpuUs: user + system }
+  changeBusyLanes(0)
+  return { handled, at: performance.timeOrigin + busy.since, cpuUs: user + system, busyMs: busy.ms }
 }
 
 const verbs = {
@@ -52,7 +60,10 @@ const verbs = {
         last = readingOf(handled)
         stop.abort()
       }
-      if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms))
+      if (ms === 0) return
+      changeBusyLanes(1)
+      await new Promise((resolve) => setTimeout(resolve, ms))
+      changeBusyLanes(-1)
     }
     await client.consume(lanes, handle, stop.signal)
     if (!first || !last) throw new Error('the worker has ended before the measurement')

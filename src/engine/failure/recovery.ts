@@ -1,5 +1,5 @@
 /**
- * All that follows a failed call begins here, and leads to a settlement or to the next call. Read this folder from the top down:
+ * A failed call comes here, and leads to a settlement or to the next call. Read this folder from the top down:
  *
  *     a call throws ──▶ recover ──▶ decide ──▶ fail ──▶ settle ──▶ the store ──a delay, and a new claim──▶ admit ──▶ the next call
  *                                              └──work that has passed a stage waits in its lane──▶ outlast ──┘

@@ -5,6 +5,7 @@ import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { adviseOnMessage } from '../../../src/diagnosis/advice.js'
+import { describeOutlook } from '../../../src/diagnosis/outlook.js'
 import { quiet, stopAt, wait } from '../../support/pipelines.js'
 import { HOUR, MINUTE } from '../../support/service-outages/kit.js'
 
@@ -26,6 +27,11 @@ it.each([
   expect((await queue.get('a'))?.retries).toEqual(retries)
   expect(why.retries).toEqual(retries)
   expect(why.advice.notes).toContainEqual(expect.stringMatching(note))
+})
+
+it('promises no more attempts after the deadline', () => {
+  const text = describeOutlook({ rule: 'ttlMs', attemptsLeft: 20, deadlineAt: HOUR }, HOUR + 4_000)
+  expect(text).toBe('Its deadline passed 4 s ago, so it gets no attempt after its 5th.')
 })
 
 it('does not count the attempt that is under way, and says nothing after the end', async () => {

@@ -43,7 +43,7 @@ it('finds a run that waits for a value, and offers the line that sends it', asyn
   await expect.poll(async () => (await order.status('a'))?.steps).toHaveLength(1)
   const { out } = await millrace('status', url)
   expect(out).toMatch(
-    /\n\[note] workflow order: Run "a" has waited .*\n {2}Next: send the value: .* order a approval JSON\n/,
+    /\n\[note] workflow order: Run "a" has waited .*\n {2}Next: send the value: .* order a approval JSON --step approval --instance \S+\n/,
   )
   const workflows = JSON.parse((await millrace('status', url, '--workflows', '--json')).out)
   expect(workflows[0]).toMatchObject({ workflow: 'order', findings: [{ code: 'waiting' }] })

@@ -56,17 +56,19 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
         .map(({ workflow, state }) => `${workflow} ${state}`)
         .sort(),
     ).toEqual([...['order done', 'order failed', 'order running', 'parcel running', 'parcel running']])
+    const { instance } = await order.status('slow')
     expect(why.out.replace(/run-\S+/, 'CHILD').split('\n')).toEqual([
       'Run slow is running, and waits for 3 steps.',
       '  Step parcels waits for workflow parcel: 0 of 2 have ended.',
       '    Run CHILD is running, and waits for one step.',
       '      Step ship waits for queue ship.',
       '        Its oldest open message is ready, but its queue is paused.',
+      '        It has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
       `        Next: resume the queue: npx millrace resume ${shellWord(url)} ship`,
       "  Step 'a week' sleeps, and ends in 7 d.",
       '  Next: wait.',
       '  Step approval waits for a value.',
-      `  Next: send the value: npx millrace send ${shellWord(url)} order slow approval JSON`,
+      `  Next: send the value: npx millrace send ${shellWord(url)} order slow approval JSON --step approval --instance ${instance}`,
       '',
     ])
     expect(status.out).not.toContain('@workflow')

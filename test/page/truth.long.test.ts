@@ -150,6 +150,7 @@ describe('a workflow', () => {
     await order.cancel('a')
     await tab.confirm('Send value')
     await tab.sees('does not wait for this value any more. Nothing changed.')
+    await tab.confirm('Close')
     await tab.lists(tab.get('button', 'Send value'), [])
   })
 

@@ -63,7 +63,8 @@ function sumDetails(rows: readonly Row[]): StepDetails {
     fill: meanOf(rows, 'fill', 'calls'),
     crowded: meanOf(rows, 'crowded', 'calls'),
     failedInARow: rows.some((row) => row.succeeded > 0 && row.failedInARow === 0) ? 0 : sumOf(rows, 'failedInARow'),
-    newFailures: rows.reduce((sum, row) => sum + row.newFailures, 0),
+    // A report that was stored before 0.16.0 lacks this count.
+    newFailures: rows.reduce((sum, row) => sum + (row.newFailures ?? row.failedInARow), 0),
     isCoolingDown: rows.some((row) => row.isCoolingDown),
     runningMs: Math.max(...rows.map(({ runningMs }) => runningMs)),
     settling: meanOf(rows, 'settling', 'lanes'),

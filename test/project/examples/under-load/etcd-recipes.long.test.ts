@@ -47,7 +47,7 @@ function loops(send, next: string) {
     const settle = (delivery) =>
       service.perform(delivery.payload).then(
         async () => expect(await delivery.ack()).toBe('settled'),
-        () => delivery.requeue(),
+        () => delivery.requeue({ delayMs: 0 }),
       )
     const consuming = onLanes(async () => {
       while (!isClosing) {

@@ -1,4 +1,4 @@
-/** An ack names the key of its message, so that the script need not read the payload. */
+/** The ack of a large message names its key, so that the script need not read the payload. */
 import { afterAll, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { backendOn, Client, inspect, stopTidying } from '../../support/sources/redis/harness.js'
@@ -22,14 +22,14 @@ async function withClaims(settings = {}) {
   return { queue, claims: await queue.claim(10), redis: inspect(server), prefix: `millrace:{${queue.name}}` }
 }
 
-it('reads no message', async () => {
+it('reads only the small messages', async () => {
   const { queue, claims, redis, prefix } = await withClaims()
   await stopTidying(redis, queue.name)
   await redis.config('SET', 'slowlog-log-slower-than', '0')
   await queue.ack(...claims)
   const commands = ((await redis.slowlog('GET', 128)) as string[][][]).map((entry) => entry[3])
   const reads = commands.filter(([name, key]) => name.endsWith('GET') && key === `${prefix}:messages`)
-  expect(reads.flatMap((command) => command.slice(2))).toEqual([])
+  expect(reads.flatMap((command) => command.slice(2))).toEqual(['first 2'])
 })
 
 it.each([{}, { history: { keepMs: 60_000, maxMessages: 10 } }])('opens each key again, with %j', async (settings) => {
@@ -41,7 +41,7 @@ it.each([{}, { history: { keepMs: 60_000, maxMessages: 10 } }])('opens each key 
 
 it('does not believe the key in a token of another process', async () => {
   const { queue, claims } = await withClaims()
-  const changed = claims.map(({ id, token }) => ({ id, token: token.replace(/\n.*/s, '\n') }))
+  const changed = claims.map(({ id, token }) => ({ id, token: token.replace(/,[^:]*/, ',') }))
   await new Client(backendOn(server.url), queue.name).ack(...changed)
   expect(await queue.drain()).toHaveLength(KEYS.length)
 })

@@ -51,22 +51,21 @@ afterAll(async () => {
   }
 })
 
-/** The keys, and the fields of a key, that today's code adds to the format of the last release. */
-const ADDED = /:(retries|paused)$|:queue (failed|pauses|indexedAt)$/
-
 async function contentOf(admin: Redis, key: string): Promise<unknown> {
   const textOf = (bytes: Buffer): string => bytes.toString('latin1')
   const type = await admin.type(key)
-  // Today's blank entries of `:ended` have a time. Each release takes them for the ids of outcomes that are gone.
-  if (type === 'list') return (await admin.lrangeBuffer(key, 0, -1)).map((id) => textOf(id).replace(/^\xff\d+$/, ''))
+  if (type === 'list') return (await admin.lrangeBuffer(key, 0, -1)).map(textOf)
   if (type === 'zset') return (await admin.zrangeBuffer(key, 0, '-1', 'WITHSCORES')).map(textOf)
-  const fields = Object.entries(await admin.hgetallBuffer(key)).filter(([name]) => !ADDED.test(`${key} ${name}`))
-  // Today's sessions have a dot before their names.
-  return Object.fromEntries(fields.map(([name, bytes]) => [name.replace(/^a:\./, 'a:'), textOf(bytes)]))
+  const fields = Object.entries(await admin.hgetallBuffer(key))
+  // A state ends with the time of the next tidying, which today's code brings forward to check the room for outcomes.
+  const isState = (name: string) => key.endsWith(':queue') && name === 'state'
+  return Object.fromEntries(
+    fields.map(([name, bytes]) => [name, textOf(isState(name) ? bytes.subarray(0, -8) : bytes)]),
+  )
 }
 
 async function dump(admin: Redis): Promise<object> {
-  const keys = (await admin.keys('*')).filter((key) => !ADDED.test(key))
+  const keys = await admin.keys('*')
   return Object.fromEntries(await Promise.all(keys.map(async (key) => [key, await contentOf(admin, key)])))
 }
 

@@ -152,6 +152,7 @@ function textOf(answer: unknown): string {
   return String(JSON.stringify(answer))
     .replace(/[\w/.-]*millrace-sqlite-\w+/g, 'FOLDER')
     .replace(/ +/g, ' ')
+    .replace(/(?<="instance":")[^"]+/g, 'N')
     .replace(
       /[\w-]{20,}|[\w-]{12}-1\b|\d{4}-\d\d-\d\d[T ][\d:.]+|\d{4,}(\.\d+)?|(?<=Ms\\?":)[\d.]+|[\d.]+ ?(ms|s|min|h)\b/g,
       'N',

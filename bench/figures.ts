@@ -2,21 +2,20 @@
  * Measures all figures of the page on performance and of the README, and writes them there. Needs an idle machine.
  *
  * It runs the benches of `support/figures/plan.ts` one after the other, which takes about twenty minutes. At the end it prints
- * the rates, and how far the run is from each goal. The newest Node comes from conda-forge, by `micromamba`.
+ * the rates, and how far the run is from each goal.
  * `--into FOLDER` writes the copies of both pages in that folder instead, and a trial needs this option.
  * `--resume` keeps the results of the benches that the last run has finished.
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { condaCommand, ETCD, POSTGRES, pathOf, REDIS } from '../scripts/programs.js'
+import { ETCD, POSTGRES, pathOf, REDIS } from '../scripts/programs.js'
 import { ROOT } from '../test/support/releases/live/build-release.js'
 import { goalsOf } from './support/figures/goals.js'
 import { checkPages, writePages } from './support/figures/pages.js'
 import { PLACES } from './support/figures/places.js'
-import { NEWEST_NODE, PLAN, type Run, type Setting, type Step, type StepName } from './support/figures/plan.js'
+import { PLAN, type Run, type Setting, type Step, type StepName } from './support/figures/plan.js'
 import { Results } from './support/figures/results.js'
 import { describeHost, versionOf } from './support/header.js'
 import { installPeers, installServers } from './support/peers.js'
@@ -40,15 +39,8 @@ function keptIn(name: string, write: (file: string) => void): string {
   return readFileSync(file, 'utf8')
 }
 
-function newestNode(): string {
-  const prefix = join(homedir(), '.cache', 'millrace', `node-${NEWEST_NODE}`)
-  const [installer, ...args] = condaCommand(prefix, [`nodejs=${NEWEST_NODE}`])
-  if (!existsSync(prefix)) execFileSync(installer as string, args, { stdio: 'inherit' })
-  return join(prefix, 'bin', 'node')
-}
-
 function resultsOf(name: StepName): Results {
-  const { command, seconds, isOnNewestNode }: Step = PLAN[name]
+  const { command, seconds }: Step = PLAN[name]
   const [bench, ...args] = command
   const lines = keptIn(`${name}.jsonl`, (file) => {
     const beganAt = performance.now()
@@ -56,7 +48,6 @@ function resultsOf(name: StepName): Results {
       ...process.env,
       BENCH_RESULTS: file,
       BENCH_SECONDS: String(seconds),
-      ...(isOnNewestNode && { BENCH_NODE: newestNode() }),
     }
     const program = [...process.execArgv, join(ROOT, 'bench', `${bench}.ts`), ...args]
     execFileSync(process.execPath, program, { cwd: ROOT, env, stdio: 'inherit' })

@@ -3,7 +3,7 @@
  *
  * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
  * the same loads in longer rounds, with their spread and their processor times.
- * `--brief` measures only `runWorker` and its like on Redis and PostgreSQL. `--distance 1` also puts those stores 1 ms away.
+ * `--distance 1` measures only `runWorker` and its like, with Redis and PostgreSQL 1 ms away.
  */
 import { parseArgs } from 'node:util'
 import { headerOf } from './support/header.js'
@@ -29,8 +29,8 @@ const ALL_LOADS: readonly Load[] = [{ ...README_LOAD, lanes: 1 }, README_LOAD, {
 /** The compiler needs some seconds of work first, and more for the library with more code. */
 const WARM_UP_ROUNDS = isTrial ? 0 : 3
 
-const { values: options } = parseArgs({ options: { brief: { type: 'boolean' }, distance: { type: 'string' } } })
-const isBrief = options.brief || options.distance !== undefined
+const { values: options } = parseArgs({ options: { distance: { type: 'string' } } })
+const isBrief = options.distance !== undefined
 
 async function measure(name: StoreName, loads: readonly Load[]): Promise<void> {
   const nextDoor = await STORES[name]()

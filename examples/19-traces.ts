@@ -1,12 +1,17 @@
 /** One line gives a queue its traces. A trace follows the message through a retry and into the next queue. */
-import { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node'
+import { context, propagation, trace } from '@opentelemetry/api'
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks'
+import { W3CTraceContextPropagator } from '@opentelemetry/core'
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import { mergeMap, pipe, Queue, retryLater, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { openTelemetry } from 'millrace/otel'
 
 // Your application has an SDK already, with an exporter for its collector.
 const exporter = new InMemorySpanExporter()
-new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).register()
+trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }))
+context.setGlobalContextManager(new AsyncLocalStorageContextManager())
+propagation.setGlobalPropagator(new W3CTraceContextPropagator())
 
 const options = { backend: memoryBackend(), middleware: [openTelemetry()] }
 await using orders = new Queue<string>('orders', options)

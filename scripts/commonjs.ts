@@ -47,6 +47,4 @@ for (const entry of Object.values<string | { require?: string; default: string }
   // With a second set of declarations, a `Queue` of one build would not be assignable to a `Queue` of the other.
   const types = `// @ts-ignore: with "module": "node16", CommonJS may not import an ES module.\nexport * from '${original}'\n`
   append(entry.require.replace(/js$/, 'd.ts'), types)
-  const why = '// Never called. On Node 20, file tracers find this file, while Node loads the ES module.'
-  append(entry.require, `${why}\n;() => require('${original}')\n`)
 }

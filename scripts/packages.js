@@ -65,14 +65,13 @@ export function isShared(reason) {
   return isLink
 }
 
-export function npm(reason, folder, args, env) {
+function npm(reason, folder, args) {
   console.log(`setup: ${reason}, running npm ${args.join(' ')}`)
   // `npm run` names its own npm. Without it, take the npm on the PATH.
   const own = process.env.npm_execpath
   const command = own?.endsWith('.js') ? [process.execPath, own] : ['npm']
   return run([...command, ...args, '--no-audit', '--no-fund'], {
     cwd: join(ROOT, folder),
-    env: { ...process.env, ...env },
     shell: command[0] === 'npm' && process.platform === 'win32',
   })
 }
@@ -84,7 +83,7 @@ export async function run([command, ...args], options) {
 }
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
-export function staleBecause(folder) {
+function staleBecause(folder) {
   const installed = readJson(`${folder}/node_modules/.package-lock.json`)?.packages
   if (installed === undefined) return `${join(folder, 'node_modules')} is missing`
   for (const [path, locked] of Object.entries(lockedIn(folder))) {

@@ -13,9 +13,6 @@ export const RABBITMQ: Program
 export const RABBITMQ_4: Program
 export const MOTO: Program
 export const IS_CI: boolean
-export const HAS_NODE_SQLITE: boolean
-export const SQLITE_ADVICE: string
-export function sqliteLoadsIn(folder: string): boolean
 export function isMissing(program: Program): boolean
 export function isThere(program: string): boolean
 export function pathOf(program: Program): string

@@ -1,7 +1,6 @@
 /** The programs that tests and benches need beside Node. This file uses only Node, because the set-up reads it first. */
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
-import { isBuiltin } from 'node:module'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -67,16 +66,6 @@ export const CLIENTS = [
 
 /** In CI a missing server fails the tests. Otherwise a run could be green that has not tested a backend. */
 export const IS_CI = !['', '0', 'false'].includes(process.env.CI ?? '')
-
-export const HAS_NODE_SQLITE = isBuiltin('node:sqlite')
-export const SQLITE_ADVICE = 'Use Node 22.13 or later, or install python3, make and a C++ compiler.'
-
-/** Whether the better-sqlite3 in the `node_modules` of a folder loads on this Node. */
-export function sqliteLoadsIn(folder) {
-  // Version 13 crashes a process of Node 20.
-  const open = `new (require('./node_modules/better-sqlite3'))(':memory:').close()`
-  return spawnSync(process.execPath, ['--eval', open], { cwd: folder }).status === 0
-}
 
 export function isMissing(program) {
   return findUsable(program) === undefined

@@ -2,7 +2,6 @@
  * Connects `queue.diagnose()` to `diagnosis/`. It stands beside `queue.ts`, because `queue/` must not import the diagnosis.
  */
 import type { Finding } from './contract/finding.js'
-import { deferred } from './engine/async/deferred.js'
 import { cancelled, onAbort } from './engine/async/signals.js'
 import type { OpenQueue } from './engine/store/open-queue.js'
 
@@ -16,7 +15,7 @@ export function loadDiagnosis(): NonNullable<typeof loading> {
 
 export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | undefined): Promise<Finding[]> {
   queue.assertUsable()
-  const { promise, resolve, reject } = deferred<Finding[]>()
+  const { promise, resolve, reject } = Promise.withResolvers<Finding[]>()
   const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   loadDiagnosis()
     .then(async ({ diagnoseQueue, readPipelines, withStoreFindings }) => {

@@ -7,13 +7,12 @@ type Verbs = Readonly<Record<string, (...args: never[]) => unknown>>
 /** While a process awaits its turn, V8 would discard its optimised code. A busy worker keeps that code. */
 const STAY_WARM = ['--retain-maps-for-n-gc=1000', '--no-memory-reducer', '--no-flush-bytecode']
 
-/** A process whose program calls `serve`, on the Node that `BENCH_NODE` names, or on this one. If that process fails, the bench fails too. */
+/** A process whose program calls `serve`. If that process fails, the bench fails too. */
 export class Remote<V extends Verbs> {
   readonly #child: ChildProcess
 
   constructor(program: URL, name: string) {
     this.#child = fork(program, {
-      execPath: process.env['BENCH_NODE'] ?? process.execPath,
       execArgv: [...process.execArgv, ...STAY_WARM],
     }).on('exit', (code) => {
       if (code !== 0 && !this.#child.killed) throw new Error(`a process of ${name} has failed`)

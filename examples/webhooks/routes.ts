@@ -10,8 +10,9 @@ export function routes(hooks: Queue<string>, endpoints: Endpoints, liveness: Liv
     .use(csrf())
     .get('/live', (c) => c.body(null, liveness.isAlive ? 200 : 503))
     .put('/endpoints/:name{[\\w-]{1,64}}', async (c) => {
-      const { url, owner } = (await c.req.json().catch(() => null)) ?? {}
-      if (!/^https?:/.test(url) || !URL.canParse(url)) return c.text('url must be an HTTP address', 400)
+      const { url, owner } = (await c.req.json<Record<string, unknown>>().catch(() => null)) ?? {}
+      if (typeof url !== 'string' || !/^https?:/.test(url) || !URL.canParse(url))
+        return c.text('url must be an HTTP address', 400)
       if (typeof owner !== 'string') return c.text('owner must be a mail address', 400)
       await endpoints.save(c.req.param('name'), { url, owner })
       return c.body(null, 204)

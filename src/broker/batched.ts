@@ -1,5 +1,3 @@
-import { deferred } from '../engine/async/deferred.js'
-
 /** `previous` fulfils when the previous batch has succeeded or failed. */
 export type WhenDue = (previous: Promise<unknown>) => Promise<void>
 
@@ -18,7 +16,7 @@ export function batched<Item, Answer>(
   return async (item) => {
     if (!open || open.items.length === max) {
       const items: Item[] = []
-      const { promise: due, resolve: flush } = deferred()
+      const { promise: due, resolve: flush } = Promise.withResolvers<void>()
       if (whenDue) void whenDue(Promise.allSettled([answer])).then(flush)
       else flush()
       answer = due.then(() => {

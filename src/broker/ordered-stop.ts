@@ -5,7 +5,6 @@
  * and then go to the broker, oldest first. The messages that the adapter still holds are the newest, and follow.
  */
 import type { Clock, Timer } from '../contract/clock.js'
-import { type Deferred, deferred } from '../engine/async/deferred.js'
 import { type Arrival, releaseInOrder } from './arrival.js'
 import type { Shelf } from './shelf.js'
 
@@ -14,8 +13,8 @@ const GATHER_MS = 1_000
 
 export class OrderedStop {
   /** The engine awaits these answers, and repeats a release that fails. */
-  readonly #answers = new Map<Arrival, Deferred<unknown>>()
-  #adaptersTurn = deferred()
+  readonly #answers = new Map<Arrival, PromiseWithResolvers<unknown>>()
+  #adaptersTurn = Promise.withResolvers<void>()
   #timer: Timer | undefined
   #outlastsDrain = false
 
@@ -32,7 +31,7 @@ export class OrderedStop {
   /** Settles with the broker's answer. */
   release(arrival: Arrival): Promise<unknown> {
     // A consumer that has started meanwhile may have taken the message from the shelf, and may release it again.
-    const answer = this.#answers.get(arrival) ?? deferred<unknown>()
+    const answer = this.#answers.get(arrival) ?? Promise.withResolvers<unknown>()
     this.#answers.set(arrival, answer)
     this.shelf.add(arrival, 0)
     this.#startTimer()
@@ -59,7 +58,7 @@ export class OrderedStop {
   /** Lets the adapter release its own messages. */
   passTurn(): void {
     this.#adaptersTurn.resolve()
-    this.#adaptersTurn = deferred()
+    this.#adaptersTurn = Promise.withResolvers<void>()
   }
 
   #startTimer(): void {

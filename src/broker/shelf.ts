@@ -8,7 +8,6 @@
  * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
  */
 import type { Clock, Timer } from '../contract/clock.js'
-import { deferred } from '../engine/async/deferred.js'
 import { type Arrival, releaseInOrder } from './arrival.js'
 import { KeyCooldowns } from './keys.js'
 import { Load } from './load.js'
@@ -88,7 +87,7 @@ export class Shelf {
 
   /** Settles as `work` does. Fulfils with `undefined` if a message becomes due first. */
   async unlessDue<R>(work: Promise<R>): Promise<R | undefined> {
-    const { promise: due, resolve } = deferred<undefined>()
+    const { promise: due, resolve } = Promise.withResolvers<undefined>()
     const onDue = (): void => resolve(undefined)
     this.#listeners.add(onDue)
     try {

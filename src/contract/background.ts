@@ -5,7 +5,7 @@
  */
 import { AsyncResource } from 'node:async_hooks'
 
-/** The symbols under which a resource holds its context: before Node 24, and since. */
+/** The symbols under which a resource holds its context: under `--no-async-context-frame`, and by default. */
 const CONTEXT_KEYS = ['kResourceStore', 'context_frame']
 
 interface DenoCore {

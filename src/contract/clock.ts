@@ -85,7 +85,7 @@ function realTimer(delayMs: number, work: () => void, options?: TimerOptions): T
     else timeout = setTimeout(arm, MAX_TIMER_MS, leftMs - MAX_TIMER_MS)
     if (options?.unref) timeout.unref?.()
   }
-  // Node 24 warns of a negative delay.
+  // Node warns of a negative delay.
   arm(Math.max(0, delayMs))
   return {
     stop() {

@@ -1,6 +1,6 @@
 /**
- * Reads JSON without rounding its numbers. `JSON.parse` checks the syntax, but Node 20 does not give it the text of a number.
- * So a second pass walks the tokens of the valid text, and copies them.
+ * Reads JSON without rounding its numbers. `JSON.parse` checks the syntax, and a second pass walks the tokens of the valid text,
+ * and copies them. A reviver would get each number's text too, but no repeated name, and deep nesting would overflow its stack.
  */
 import { describeValue, PayloadError } from './errors.js'
 import { MAX_DEPTH, tooDeep } from './json-depth.js'

@@ -8,7 +8,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isAbortError } from 'abort-controller-x'
 import { stringify } from '../contract/codec.js'
 import { ClosedError } from '../contract/errors.js'
-import { deferred } from '../engine/async/deferred.js'
 import { onAbort } from '../engine/async/signals.js'
 import type { Warnings } from '../engine/observe/warnings.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -54,7 +53,7 @@ export class HttpCall {
   warnings: Warnings | undefined
   /** The request is for an event stream. The path decides, because a request may fail before the server finds its route. */
   isForEvents: boolean
-  readonly #finished = deferred()
+  readonly #finished = Promise.withResolvers<void>()
   /** Runs while the response is an event stream. */
   #heartbeat: NodeJS.Timeout | undefined
 
@@ -138,7 +137,7 @@ export class HttpCall {
 
   /** Fulfils with true when the bytes have left for the client. After false, the response is cut. */
   async write(bytes: Buffer): Promise<boolean> {
-    const written = deferred<boolean>()
+    const written = Promise.withResolvers<boolean>()
     const forget = onAbort(this.signal, () => written.resolve(false))
     // Without a deadline, the client could keep its room for ever.
     if (!this.signal.aborted) void this.transport.write(bytes, this.shared.options.bodyTimeoutMs).then(written.resolve)

@@ -7,7 +7,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Claim } from '../contract/driver.js'
 import { BackendUnavailableError, ClosedError } from '../contract/errors.js'
 import type { SourceEvent } from '../contract/events.js'
-import { deferred } from '../engine/async/deferred.js'
 import { consumerOptions } from '../engine/claim/context.js'
 import { Consumer } from '../engine/source/consumer.js'
 import { type Delivered, deliverNext } from './claims.js'
@@ -88,7 +87,7 @@ function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
 /** Counts the unsettled messages of a stream. No hint says that another server has settled one, so it polls too. */
 class Credit {
   readonly #watches = new Set<AbortController>()
-  #room = deferred()
+  #room = Promise.withResolvers<void>()
 
   constructor(
     readonly context: Context,
@@ -97,7 +96,7 @@ class Credit {
 
   /** Fulfils when the client has room for another message. */
   async add(claim: Delivered): Promise<void> {
-    this.#room = deferred()
+    this.#room = Promise.withResolvers<void>()
     void this.#watch(claim.id, encodeToken(claim), claim.claimedAt)
     if (this.#watches.size >= this.limit) await this.#room.promise
   }

@@ -2,7 +2,6 @@
  * Waits until a queue is idle. No hint says that the last message has ended, so this polls the counts.
  */
 import { BackendUnavailableError } from '../contract/errors.js'
-import { deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import { OutcomeWatch, type Waiter } from './outcome-watch.js'
 
@@ -17,7 +16,7 @@ export class IdleWatch<T> extends OutcomeWatch<T> {
     queue.assertUsable()
     if (signal?.aborted) throw cancelled(signal)
 
-    const idle = deferred<void>()
+    const idle = Promise.withResolvers<void>()
     const read = async (leaving: AbortSignal): Promise<void> => {
       try {
         const { ready, delayed, claimed } = await queue.call((driver) => driver.stats(), leaving)

@@ -17,7 +17,6 @@ import {
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { requestId } from '../contract/names.js'
 import type { Outcome, RequestOptions } from '../contract/queue.js'
-import { deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -53,7 +52,7 @@ export class Requester<T> implements Member {
     const id = requestId(timeoutMs, queue.session.nextId())
     const beganAt = queue.clock.now()
     const endsAt = beganAt + timeoutMs - ROUNDING_MS
-    const { promise, resolve, reject } = deferred<Outcome>()
+    const { promise, resolve, reject } = Promise.withResolvers<Outcome>()
     const waiter: Waiter = { id, resolve, reject, read: (left) => this.#read(waiter, stored, left) }
     let hasFailed = false
     const tries = queue.storeWaits && new AbortController()

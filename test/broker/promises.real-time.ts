@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BackendError, collect, consume, mergeMap, pipe } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { brokerConformance } from 'millrace/testing'
@@ -86,7 +86,7 @@ export async function keepsPromises(
   it.each(kinds)(
     'stops at random instants leave no claim in a %s queue, and each message is done once',
     async (kind) => {
-      const instants = fc.sample(fc.noBias(fc.nat(30)), { seed: 1, numRuns: scaled(stops) })
+      const instants = await fc.sample(fc.noBias(fc.nat(30)), { seed: 1, numRuns: scaled(stops) })
       const count = 25 * instants.length
       const queue = await filled(`${kind}-stops`, count)
       const done: number[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { consume, deadLetter, json, pipe } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { memoryQueue, queueOn } from '../support/queues.js'
@@ -7,13 +7,13 @@ const textOf = (value: unknown) => Buffer.from(json().encode(value)).toString()
 const nested = (depth: number, inner = '1') => `${'{"a":'.repeat(depth)}${inner}${'}'.repeat(depth)}`
 
 describe('json()', () => {
-  it('gives every JSON value back, at any depth and beside -0', () => {
+  it('gives every JSON value back, at any depth and beside -0', async () => {
     const roundTrip = (value: unknown, depth: number) => {
       const text = nested(depth, `[${JSON.stringify(value)},-0]`)
       expect(textOf(JSON.parse(text))).toBe(text)
       expect(json().decode(json().encode(value))).toEqual(value)
     }
-    fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), fc.nat(100), roundTrip), { seed: 1 })
+    await fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), fc.nat(100), roundTrip), { seed: 1 })
   })
 
   it('takes 5 000 levels, refuses more, and still reads more', () => {

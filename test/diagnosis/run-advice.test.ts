@@ -3,7 +3,6 @@ import { Workflow } from 'millrace/workflow'
 import { aroundEach, expect, it } from 'vitest'
 import { onRecords } from '../../src/diagnosis/open.js'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
-import { deferred } from '../../src/engine/async/deferred.js'
 import { retryFailedRun } from '../../src/repair/retry-runs.js'
 import { retryStep } from '../../src/repair/retry-step.js'
 import { shop, workOn } from '../support/diagnosis/shop.js'
@@ -71,7 +70,7 @@ it('has no status for an unknown run, and creates no workflow', async () => {
 
 it('follows the attempts of a closure, which no retry hastens', async () => {
   const backend = memoryBackend()
-  const reply = deferred()
+  const reply = Promise.withResolvers<void>()
   const order = workOn(new Workflow('order', { backend }), async (run) => {
     await run.do('load', () => 1)
     await run.do('call', () => reply.promise, { retry: { baseMs: 60_000, maxMs: 60_000, jitter: 0 } })

@@ -1,7 +1,7 @@
 /** Requests as people and other languages write them. Each gives the result of the clean form, or names the cause. */
 import { once } from 'node:events'
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { json, MillraceError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { parseExactly } from '../../src/contract/exact-json.js'
@@ -191,15 +191,15 @@ describe('the parsers', () => {
     }
   }
 
-  it('copy each value token for token', () => {
+  it('copy each value token for token', async () => {
     const copies = ([first, firstCopy]: string[], [second, secondCopy]: string[]) => {
       const members = [...membersOf(`{"a": ${first}, "b":${second} }`)].map(([name, bytes]) => [name, String(bytes)])
       expect(Object.fromEntries(members)).toEqual({ a: firstCopy, b: secondCopy })
     }
-    fc.assert(fc.property(value, value, copies), runs)
+    await fc.assert(fc.property(value, value, copies), runs)
   })
 
-  it('read a damaged body as JSON.parse does, or refuse it', () => {
+  it('read a damaged body as JSON.parse does, or refuse it', async () => {
     const reads = ([text = '']: string[], at: number, damage: Uint8Array) => {
       const body = Buffer.from(`{"a":${text}}`)
       body.set(damage, at % body.length)
@@ -209,18 +209,21 @@ describe('the parsers', () => {
         expect(Object.fromEntries(members)).toEqual(JSON.parse(decoded))
       })
     }
-    fc.assert(fc.property(value, fc.nat(), fc.uint8Array({ maxLength: 1 }), reads), runs)
+    await fc.assert(fc.property(value, fc.nat(), fc.uint8Array({ maxLength: 1 }), reads), runs)
   })
 
-  it('take each number that JavaScript prints, and keep the digits of each whole number', () => {
+  it('take each number that JavaScript prints, and keep the digits of each whole number', async () => {
     const takes = (double: number, whole: bigint) => {
       expect(parseExactly(double.toExponential(), 'n')).toBe(double || 0)
       expect(String(parseExactly(String(whole), 'n'))).toBe(String(whole))
     }
-    fc.assert(fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.bigInt(0n, 2n ** 56n), takes), runs)
+    await fc.assert(
+      fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.bigInt(0n, 2n ** 56n), takes),
+      runs,
+    )
   })
 
-  it('read a token, or refuse it', () => {
+  it('read a token, or refuse it', async () => {
     const forged = fc.array(fc.oneof(fc.string(), fc.nat(), fc.jsonValue()), { maxLength: 4 })
     const reads = (text: string) =>
       answerOrRefusal(() => {
@@ -229,7 +232,7 @@ describe('the parsers', () => {
         expect(decodeToken(encodeToken(token))).toEqual(token)
       })
     const encoded = forged.map((parts) => Buffer.from(JSON.stringify(parts)).toString('base64url'))
-    fc.assert(fc.property(fc.oneof(fc.string(), encoded), reads), runs)
+    await fc.assert(fc.property(fc.oneof(fc.string(), encoded), reads), runs)
   })
 
   it('answer any arguments without a fault of the server, and without the key', async () => {
@@ -254,6 +257,6 @@ describe('the parsers', () => {
       expect(reply).not.toMatch(/sesame|INTERNAL/)
     }
     const action = fc.constantFrom('push', 'ack', 'peek', 'explain')
-    await fc.assert(fc.asyncProperty(action, query, body, answers), { ...runs, numRuns: runs.numRuns / 4 })
+    await fc.assert(fc.property(action, query, body, answers), { ...runs, numRuns: runs.numRuns / 4 })
   })
 })

@@ -1,5 +1,5 @@
 /** The pure parts of the page: addresses, formats, the layout of JSON, the order of the overview, and the stages of a run. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { LimitError } from '../../src/contract/errors.js'
 import type { Severity } from '../../src/contract/finding.js'
@@ -20,7 +20,7 @@ import { stagesOf } from '../../src/page/views/workflows/stages.js'
 const SEEDED = { seed: 1, numRuns: 200 }
 
 describe('an address', () => {
-  it('gives back any name, id and filter, after a browser has parsed it', () => {
+  it('gives back any name, id and filter, after a browser has parsed it', async () => {
     const name = fc.oneof(
       fc.constantFrom('a/b', '#', '%2F', '50%', '?x=1&y', '..', 'a+b c', '🙂', '\u202eabc', 'key=1'),
       fc.string({ unit: 'binary', minLength: 1, maxLength: 200 }),
@@ -30,7 +30,7 @@ describe('an address', () => {
       expect(parsed(links.message(queue, text)).path).toEqual(['queues', queue, 'messages', text])
       expect(parsed(links.queue(queue, { search: text }))).toEqual({ path: ['queues', queue], query: { search: text } })
     })
-    fc.assert(roundTrip, SEEDED)
+    await fc.assert(roundTrip, SEEDED)
   })
 
   it('leaves out empty filters', () => {
@@ -53,11 +53,11 @@ describe('the layout of JSON', () => {
       .map(({ text }) => text)
       .join('')
 
-  it('is that of JSON.stringify with two spaces', () => {
+  it('is that of JSON.stringify with two spaces', async () => {
     const agrees = fc.property(fc.jsonValue({ maxDepth: 5 }), (value) => {
       expect(laidOut(JSON.stringify(value))).toBe(JSON.stringify(value, undefined, 2))
     })
-    fc.assert(agrees, SEEDED)
+    await fc.assert(agrees, SEEDED)
   })
 
   it('keeps each digit of a number', () => {

@@ -49,7 +49,7 @@ export async function bundle(programs: readonly URL[]): Promise<{ folder: string
       ssr: true,
       outDir: folder,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rolldownOptions: {
         // A name that is gone must break only those samples of the last release that use it.

@@ -49,9 +49,9 @@ export function pass(ms: number): Promise<void> {
 export function block(ms: number): void {
   assertFake()
   // Vitest has no call for this. `setSystemTime` would move the timers too.
-  const { clock } = setTimeout as unknown as { clock: { now: number; timers?: Record<number, { callAt: number }> } }
+  const { clock } = setTimeout as unknown as { clock: { now: number; timers?: Map<number, { callAt: number }> } }
   clock.now += ms
-  for (const timer of Object.values(clock.timers ?? {})) timer.callAt = Math.max(timer.callAt, clock.now)
+  for (const timer of clock.timers?.values() ?? []) timer.callAt = Math.max(timer.callAt, clock.now)
 }
 
 /** Returns a function that gives the fake milliseconds since this call. */

@@ -1,8 +1,8 @@
 /** A warning of Node fails the test that is running: a deprecation, a leak of listeners, or a timer with an impossible delay. */
 import { afterAll, afterEach } from 'vitest'
 
-/** Millrace's own warnings, the plain notes of libraries such as `pg`, and what Node 22 says of `node:sqlite`. */
-const EXPECTED = /^Millrace|^Warning: |^ExperimentalWarning: SQLite /
+/** Millrace's own warnings, and the plain notes of libraries such as `pg`. */
+const EXPECTED = /^Millrace|^Warning: /
 
 const unexpected: Error[] = []
 

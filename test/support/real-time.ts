@@ -9,7 +9,7 @@ export const HANG_MS = 100_000
 
 /** Lets time pass. Only for checks that an event does not happen. Every other test has an event to wait for. */
 export function pause(ms: number): Promise<void> {
-  // The rest of a time span is negative on a slow machine, and Node 24 warns of that.
+  // The rest of a time span is negative on a slow machine, and Node warns of that.
   return new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)))
 }
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { consume } from 'millrace'
 import type { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
@@ -24,7 +24,7 @@ const program = await bundled(new URL('children/worker.ts', import.meta.url))
 /** Longer than a lease. */
 const FREEZE_MS = 1_500
 /** A fault meets a worker after so many steps, and so many milliseconds more. */
-const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: Math.max(60, RUNS) }), fc.nat(20)), {
+const LIVES = await fc.sample(fc.tuple(fc.integer({ min: 1, max: Math.max(60, RUNS) }), fc.nat(20)), {
   seed: 1,
   numRuns: 999,
 })

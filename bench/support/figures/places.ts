@@ -2,7 +2,7 @@
 import { COLUMNS, hasMeasuredMachine, type LoadName, type StoreName, titleOf } from '../fleet/loads.js'
 import { versionOf } from '../header.js'
 import { BUSY } from '../recommended/fleet.js'
-import { NEWEST_NODE, type Run } from './plan.js'
+import type { Run } from './plan.js'
 import { factor, figure, type Results, table } from './results.js'
 
 const STORES = { redis: 'Redis', postgres: 'PostgreSQL', sqlite: 'SQLite', etcd: 'etcd', memory: 'memory' }
@@ -66,9 +66,9 @@ function requestMsOf({ request }: Run, store: Store, quantity = 'p50 ms'): strin
   return figure(request.median(`${store}:`, 'Millrace', quantity))
 }
 
-function summary({ overview, newest, distant, setting: { programs } }: Run): string {
+function summary({ overview, distant }: Run): string {
   const cellsOf = (ratioAt: (results: Results, lanes: number) => number): string[] =>
-    [overview, newest, distant].map((results) => [10, 64].map((lanes) => factor(ratioAt(results, lanes))).join(' and '))
+    [overview, distant].map((results) => [10, 64].map((lanes) => factor(ratioAt(results, lanes))).join(' and '))
   const rows = (['redis', 'postgres'] as const).flatMap((store) => {
     const scenarioOf = (lanes: number): string => `${store}: ${lanes} lanes`
     const peers = overview.contenders(scenarioOf(10)).filter((name) => !labelOf(name).includes('Millrace'))
@@ -82,11 +82,7 @@ function summary({ overview, newest, distant, setting: { programs } }: Run): str
     const { runWorker, [KEYED]: keyed } = RIVALS[store]
     return [rowOf('runWorker', runWorker), rowOf(KEYED, keyed), rowOf('runWorker', best, ', the fastest peer')]
   })
-  const node = String(programs[0]).split('.')[0] as string
-  return table(
-    ['the rate of `runWorker` on', 'divided by that of', node, `Node ${NEWEST_NODE}`, `${node}, 1 ms away`],
-    rows,
-  )
+  return table(['the rate of `runWorker` on', 'divided by that of', 'next door', '1 ms away'], rows)
 }
 
 function ways({ ways: results }: Run): string {

@@ -6,15 +6,10 @@ export interface Step {
   readonly command: readonly [bench: string, ...args: string[]]
   /** The time for the measured rounds of each of its scenarios. A slow machine runs fewer rounds, but at least one. */
   readonly seconds: number
-  /** Its workers run on `NEWEST_NODE`. */
-  readonly isOnNewestNode?: boolean
 }
-
-export const NEWEST_NODE = 26
 
 export const PLAN = {
   overview: { command: ['overview'], seconds: 90 },
-  newest: { command: ['overview', '--brief'], seconds: 35, isOnNewestNode: true },
   distant: { command: ['overview', '--distance', '1'], seconds: 35 },
   ways: { command: ['ways'], seconds: 30 },
   fleet: { command: ['fleet', 'plain', 'keys', '16'], seconds: 4 },

@@ -59,7 +59,7 @@ async function enqueue(): Promise<void> {
 
 /** Jobs arrive at random at the ideal rate, and none waits for another. While the backlog is full, they are left out. */
 async function produce(): Promise<never> {
-  for (let dueAt = performance.now(); ; ) {
+  for (let dueAt = performance.now(); ;) {
     const lanes = workers * LANES
     dueAt -= ((MEAN_JOB_MS * slow) / lanes) * Math.log(1 - Math.random())
     if (dueAt > performance.now()) await sleep(dueAt - performance.now())

@@ -5,12 +5,11 @@
  * an auto-delete queue, and RabbitMQ would delete that queue.
  */
 import { REAL_CLOCK as clock } from '../../contract/clock.js'
-import { deferred } from '../../engine/async/deferred.js'
 import type { ReceiveTerms } from '../broker.js'
 import type { Subscription } from './subscription.js'
 
 export class Opening {
-  readonly #winner = deferred<Subscription>()
+  readonly #winner = Promise.withResolvers<Subscription>()
   readonly #open = new Set<Subscription>()
   #tries = 0
   #triesAgainAt = 0

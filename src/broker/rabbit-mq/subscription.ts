@@ -6,7 +6,6 @@
  * queues refuse a fetch by closing the channel. Two channels keep no order, so no settlement may cause a push during a fetch.
  */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
-import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
 import { type Arrived, RabbitChannel, type Window } from './channel.js'
@@ -50,7 +49,7 @@ export class Subscription {
   #pinging: Promise<void> | undefined
   /** A whole wait has shown an empty queue, and no message has come since. An idle worker sends no pings. */
   #isIdle = false
-  #change: Deferred<void> | undefined
+  #change: PromiseWithResolvers<void> | undefined
 
   constructor(
     readonly client: RabbitMqClient,
@@ -230,7 +229,7 @@ export class Subscription {
     })
     const fetching = this.#fetching
     while (this.#fetching === fetching && this.#mustWait(signal)) {
-      this.#change ??= deferred()
+      this.#change ??= Promise.withResolvers<void>()
       await Promise.race([fetching, this.#change.promise])
     }
     const obstacle = this.#mustWait(signal) ? await fetching : undefined
@@ -281,7 +280,7 @@ export class Subscription {
   }
 
   async #awaitChange(ms: number): Promise<void> {
-    this.#change ??= deferred()
+    this.#change ??= Promise.withResolvers<void>()
     const change = this.#change
     await waitAtMost(clock, ms, change.promise)
     // Otherwise the promise would gather a callback for each empty wait.

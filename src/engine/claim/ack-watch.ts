@@ -7,13 +7,12 @@
 
 import type { Settlement } from '../../contract/delivery.js'
 import type { PendingAck, SqlTransaction } from '../../contract/driver.js'
-import { deferred } from '../async/deferred.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { StoreClaim } from './store-claim.js'
 import { type AckState, TransactionWatch } from './transaction-watch.js'
 
 export class AckWatch {
-  readonly #ended = deferred()
+  readonly #ended = Promise.withResolvers<void>()
   #state: AckState = 'open'
   /** Unknown until the driver has answered the ack. */
   #transaction: TransactionWatch | undefined

@@ -13,7 +13,6 @@
 
 import { Subscription } from 'rxjs'
 import { Alarm, type Clock } from '../../contract/clock.js'
-import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../observe/reporter.js'
 import type { AckedBuffer } from './acked-counts.js'
 import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.js'
@@ -32,7 +31,7 @@ export class SettledWork {
   readonly #alarm: Alarm
   #hasStopped = false
   #hasAborted = false
-  #changed: Deferred<void> | undefined
+  #changed: PromiseWithResolvers<void> | undefined
   #warning: Promise<void> | undefined
 
   constructor(
@@ -131,7 +130,7 @@ export class SettledWork {
   async whenIdle(): Promise<void> {
     while (this.#running.size > 0 || this.#awaitBuffers()) {
       this.#setAlarm()
-      this.#changed ??= deferred()
+      this.#changed ??= Promise.withResolvers<void>()
       await this.#changed.promise
     }
     if (this.isOverdue) this.#onDeadline()

@@ -3,7 +3,6 @@
  */
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
-import { deferred } from '../async/deferred.js'
 import { without } from '../async/without.js'
 import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
 import { wouldRepeatParts } from '../claim/lost-work.js'
@@ -80,7 +79,7 @@ export async function waitForRetry(caller: Caller, members: Deliveries, delayMs:
   for (const { root } of caller.deliveries) root.lease.allowUntil(root.queue.clock.now() + delayMs)
   if (delayMs <= 0 || members.some(({ isHeldBack }) => isHeldBack)) return
   const { held } = members[0] as AnyDelivery
-  const due = deferred()
+  const due = Promise.withResolvers<void>()
   const timer = held.queue.clock.after(delayMs, due.resolve)
   await abortable(held.signal, due.promise).catch(() => timer.stop())
 }

@@ -24,7 +24,6 @@ import type { Failure, Released, Summary } from '../../contract/events.js'
 import { holdsRecords } from '../../contract/names.js'
 import { neverPrint } from '../../contract/printing.js'
 import { Channel } from '../async/channel.js'
-import { deferred } from '../async/deferred.js'
 import { asOrdinaryEnd } from '../async/ordinary-ends.js'
 import type { Reader, Result, StandingOrder } from '../async/reader.js'
 import { onAbort } from '../async/signals.js'
@@ -83,10 +82,10 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   readonly #calls: ClaimCalls
   readonly #until: Until
   readonly #loop: ClaimLoop
-  readonly #closed = deferred<Released>()
+  readonly #closed = Promise.withResolvers<Released>()
   /** Resolves when the consumer holds nothing any more, and the work on its settled messages has ended. */
   readonly closed = this.#closed.promise
-  readonly #ended = deferred()
+  readonly #ended = Promise.withResolvers<void>()
   /** Resolves when the readers get their end. Work on settled messages may continue after that. */
   readonly ended = this.#ended.promise
   #stopping: Stopping | undefined

@@ -13,7 +13,6 @@
  */
 
 import { type Clock, waitAtMost } from '../../contract/clock.js'
-import { type Deferred, deferred } from '../async/deferred.js'
 import { retriesOfClaim } from '../claim/attempts.js'
 import type { ClaimContext } from '../claim/context.js'
 import type { HeldClaim } from '../claim/held-claim.js'
@@ -38,7 +37,7 @@ export const suspects = new WeakMap<Clock, readonly StoreClaim[]>()
 
 export class Quarantine {
   #room = Number.POSITIVE_INFINITY
-  #ended: Deferred<void> | undefined
+  #ended: PromiseWithResolvers<void> | undefined
   /** A running group that has room for more. A stage claims for few lanes at once, so several claims may fill one group. */
   #open: StoreClaim[] = []
 
@@ -144,7 +143,7 @@ export class Quarantine {
     const { queue, options, workload } = this.context
     const endsAt = queue.clock.now() + options.leaseMs
     while (!isDone() && (workload.hasHandlers || queue.clock.now() < endsAt) && workload.isOpen) {
-      this.#ended = deferred()
+      this.#ended = Promise.withResolvers<void>()
       await waitAtMost(queue.clock, options.leaseMs, this.#ended.promise)
     }
   }

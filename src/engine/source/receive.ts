@@ -5,7 +5,6 @@ import type { Clock } from '../../contract/clock.js'
 import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors.js'
 import type { SourceEvent } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
-import { deferred } from '../async/deferred.js'
 import { onAbort } from '../async/signals.js'
 import { consumerOptions } from '../claim/context.js'
 import type { DeliveryHandle } from '../claim/delivery.js'
@@ -34,7 +33,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
   if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
   let down: unknown
   let codecOutage: unknown
-  const timeUp = deferred<never>()
+  const timeUp = Promise.withResolvers<never>()
   const events = {
     isObserved: false,
     emit: (event: SourceEvent) => {

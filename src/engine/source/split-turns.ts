@@ -4,7 +4,6 @@
  * Without turns, the first split answers all requests of a `batch` in one go, and a small file gets only one row into each batch.
  */
 import type { Clock } from '../../contract/clock.js'
-import { deferred } from '../async/deferred.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 
 export class SplitTurns {
@@ -23,7 +22,7 @@ export class SplitTurns {
 
   /** Returns the function that resumes the split of this claim. */
   pause(whole: HeldClaim): () => void {
-    const { promise, resolve } = deferred()
+    const { promise, resolve } = Promise.withResolvers<void>()
     const pauses = this.#pauses.get(whole) ?? new Set()
     this.#pauses.set(whole, pauses.add(promise))
     return () => {

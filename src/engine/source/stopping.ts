@@ -14,7 +14,6 @@
 
 import { type Clock, type Timer, waitAtMost } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
-import { deferred } from '../async/deferred.js'
 import type { ClaimContext } from '../claim/context.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'
@@ -135,7 +134,7 @@ export class Stopping {
   }
 
   async #wait(phase: Phase | undefined): Promise<void> {
-    const over = deferred()
+    const over = Promise.withResolvers<void>()
     this.#endWait = over.resolve
     this.#phase = phase
     this.#phaseBeganAt = this.#now

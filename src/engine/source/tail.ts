@@ -7,7 +7,6 @@
  */
 
 import { sleep, waitAtMost } from '../../contract/clock.js'
-import { deferred } from '../async/deferred.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { refuseHandlers } from '../claim/second-handler.js'
 import type { Scope } from './scope.js'
@@ -28,7 +27,7 @@ export class Tail {
   surelyGetsResults: () => boolean = () => true
   /** Whether results are about to come out, even without a completion. */
   isBusy: () => boolean = () => this.holdsResults()
-  readonly #ended = deferred()
+  readonly #ended = Promise.withResolvers<void>()
   #mustWarn = false
   #wasCut = false
   /** This tail, or one downstream, is a second handler. */

@@ -4,11 +4,10 @@
  * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
-import { type Deferred, deferred } from '../async/deferred.js'
 import type { AnyQueue } from '../claim/context.js'
 
 export class Waiter {
-  #resumed: Deferred<void> | undefined
+  #resumed: PromiseWithResolvers<void> | undefined
   #hasUnusedHint = false
   #timer: Timer | undefined
 
@@ -41,7 +40,7 @@ export class Waiter {
   untilThrottleOpens(): Promise<void> {
     // A consumer without this throttle may have room for the message.
     this.passHintOn()
-    this.#resumed = deferred()
+    this.#resumed = Promise.withResolvers<void>()
     return this.#resumed.promise
   }
 
@@ -55,7 +54,7 @@ export class Waiter {
   /** Waits for a hint, or for `pollMs` at most. */
   async untilHint(pollMs: number | undefined): Promise<void> {
     const { hints, clock } = this.queue
-    this.#resumed = deferred()
+    this.#resumed = Promise.withResolvers<void>()
     hints.waiting.set(this, hints.count)
     if (pollMs !== undefined) this.#timer = clock.after(pollMs, () => this.wake(), { upkeep: 'poll' })
     await this.#resumed.promise

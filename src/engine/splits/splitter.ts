@@ -2,7 +2,7 @@
  * Reads the items of one call of a split's function, as fast as the downstream operators take the parts.
  */
 import type { Clock } from '../../contract/clock.js'
-import { isThenable } from '../async/deferred.js'
+import { isThenable } from '../async/thenable.js'
 import type { DeliveryHandle } from '../claim/delivery.js'
 import type { TimeToLive } from '../claim/time-to-live.js'
 import type { LaneTimer } from '../observe/meter.js'

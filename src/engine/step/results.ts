@@ -4,7 +4,7 @@
 import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
-import { isThenable } from '../async/deferred.js'
+import { isThenable } from '../async/thenable.js'
 import { isError } from './returned-errors.js'
 
 export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>

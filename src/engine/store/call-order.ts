@@ -9,7 +9,6 @@
  */
 
 import { BackendUnavailableError } from '../../contract/errors.js'
-import { deferred } from '../async/deferred.js'
 import { Fifo } from '../async/fifo.js'
 import type { AnyQueue } from '../claim/context.js'
 import { OrderedCalls } from './ordered-calls.js'
@@ -188,7 +187,7 @@ export class CallOrder {
     // it.
     const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? fullMs - (clock.now() - madeAt) : turn.boundMs)
 
-    const { promise, resolve, reject } = deferred<R>()
+    const { promise, resolve, reject } = Promise.withResolvers<R>()
     const unblock = () => {
       call.isBlocked = false
       this.#startNext()

@@ -11,7 +11,6 @@ import { MiddlewareError } from '../../contract/errors.js'
 import type { EnqueueCall } from '../../contract/middleware.js'
 import { headers as headersRule } from '../../contract/options.js'
 import { around } from '../async/around.js'
-import { deferred } from '../async/deferred.js'
 import type { Hook, HookedQueue } from './hooks.js'
 
 type Entries = readonly Entry<unknown>[]
@@ -106,7 +105,7 @@ export function passAhead(
   whenStored: () => Promise<readonly string[]>,
 ): Promise<NewMessage[]> {
   if (!queue.hooks.enqueue) return Promise.resolve(messages)
-  const { promise, resolve, reject } = deferred<NewMessage[]>()
+  const { promise, resolve, reject } = Promise.withResolvers<NewMessage[]>()
   let isPassed = false
   let storeError: unknown
   const store: Store = async (passed) => {
@@ -160,7 +159,7 @@ export function withHeaders(messages: readonly NewMessage[], passed: Entries): N
   })
 }
 
-/** No spread: on Node 20 such a copy gets a layout of its own when it is frozen or extended, and each later use of it is slow. */
+/** No spread: such a copy may get a layout of its own when it is frozen or extended, and each later use of it is slow. */
 export function frozenCopyOf(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.freeze(Object.fromEntries(Object.entries(headers)))
 }

@@ -5,7 +5,6 @@
  * blocks no other. While the whole queue is full, the keys take turns too, so one call polls however many wait.
  */
 import type { Clock } from '../../contract/clock.js'
-import { deferred } from '../async/deferred.js'
 import { cancelled, onAbort } from '../async/signals.js'
 import { isTransientRefusal, LONGEST_PAUSE_MS, pause, retryWhileFull } from './room.js'
 
@@ -61,7 +60,7 @@ export class RoomWaits {
 
   /** Runs a task when the earlier tasks of all its keys have ended, and in this tick if there are none. */
   async #inTurn<R>(keys: readonly Key[], signal: AbortSignal | undefined, task: () => Promise<R>): Promise<R> {
-    const turn = deferred()
+    const turn = Promise.withResolvers<void>()
     const isFirst = (): boolean => keys.every((key) => this.#firstOf(key) === call)
     const call = (): void => {
       if (isFirst()) turn.resolve()

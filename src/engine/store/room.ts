@@ -7,7 +7,6 @@ import { sizeOf } from '../../contract/ceilings.js'
 import type { Clock } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { QueueFullError } from '../../contract/errors.js'
-import { deferred } from '../async/deferred.js'
 import { onAbort } from '../async/signals.js'
 
 const FIRST_PAUSE_MS = 5
@@ -53,7 +52,7 @@ export function rethrowRefusal(error: unknown, messages: readonly NewMessage[]):
 
 /** Fulfils after `ms`, or when one of the signals aborts. */
 export async function pause(clock: Clock, ms: number, ...signals: (AbortSignal | undefined)[]): Promise<void> {
-  const { promise, resolve } = deferred()
+  const { promise, resolve } = Promise.withResolvers<void>()
   const timer = clock.after(ms, resolve)
   const listeners = signals.map((signal) => onAbort(signal, resolve))
   await promise

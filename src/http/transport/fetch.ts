@@ -2,8 +2,7 @@
  * Answers a `Request` with a `Response`. Its body buffers nothing, so a chunk has left when the application's server reads it.
  * A `Response` gives no later sign, although the server may still hold the chunk in its own buffer.
  */
-import type { UnderlyingSource } from 'node:stream/web'
-import { deferred } from '../../engine/async/deferred.js'
+import type { UnderlyingDefaultSource } from 'node:stream/web'
 import type { Head, HeaderValues, Transport } from './transport.js'
 
 /** The server takes a chunk whole, however slow its client is. So a large body goes out in parts of this size. */
@@ -22,7 +21,7 @@ export class FetchTransport implements Transport {
   readonly headers: Head['headers']
   readonly #request: Request
   readonly #gone = new AbortController()
-  readonly #response = deferred<Response>()
+  readonly #response = Promise.withResolvers<Response>()
   readonly #responseHeaders = new Headers()
   readonly #chunks: Chunk[] = []
   #status: number | undefined
@@ -86,7 +85,7 @@ export class FetchTransport implements Transport {
   flush(): void {
     if (this.#body || this.#isOver) return
     if (this.method === 'HEAD') return this.end()
-    const source: UnderlyingSource<Uint8Array> = {
+    const source: UnderlyingDefaultSource<Uint8Array> = {
       start: (controller) => {
         this.#body = controller
       },

@@ -10,7 +10,6 @@
  */
 import { callSync } from '../../contract/arguments.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
-import { deferred } from '../../engine/async/deferred.js'
 import type { AnyDelivery } from '../../engine/claim/delivery.js'
 import type { KeyOrder } from '../../engine/source/demand.js'
 import { canAffordCrash } from '../../engine/step/lanes/prefetch.js'
@@ -79,7 +78,7 @@ export class EarlyResults implements KeyOrder {
   }
 
   async wait({ held }: AnyDelivery, turn: Promise<void>, keepsLane: boolean): Promise<void> {
-    const overdue = deferred()
+    const overdue = Promise.withResolvers<void>()
     const wait = this.#waiting.add(overdue.resolve, [held])
     const risk = held.parent || canAffordCrash(held) ? 0 : 1
     this.#atRisk += risk

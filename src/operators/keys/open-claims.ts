@@ -1,19 +1,18 @@
 /**
  * Knows the claims that are on their way to a `oneAtATime`. It is a throttle that admits everything.
  */
-import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import type { HeldClaim } from '../../engine/claim/held-claim.js'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
 
 export class OpenClaims implements ClaimThrottle {
-  readonly #answers = new Map<Claimant, Deferred<void>>()
+  readonly #answers = new Map<Claimant, PromiseWithResolvers<void>>()
 
   admit(_claimant: Claimant, wanted: number): number {
     return wanted
   }
 
   onClaim(_requested: number, claimant: Claimant): void {
-    if (!this.#answers.has(claimant)) this.#answers.set(claimant, deferred())
+    if (!this.#answers.has(claimant)) this.#answers.set(claimant, Promise.withResolvers<void>())
   }
 
   onAnswer(_requested: number, _granted: readonly HeldClaim[], claimant: Claimant): void {

@@ -5,7 +5,6 @@
 import type { Observable } from 'rxjs'
 import type { Delivery } from '../../contract/delivery.js'
 import { PipelineError } from '../../contract/errors.js'
-import { type Deferred, deferred } from '../../engine/async/deferred.js'
 import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/border/flow.js'
 import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claim/delivery.js'
@@ -94,7 +93,7 @@ class TransformReader<T, R> implements Reader<R> {
   #index = 0
   /** How many calls of `next()` wait for an async change. */
   #changing = 0
-  #allChanged: Deferred<void> | undefined
+  #allChanged: PromiseWithResolvers<void> | undefined
 
   constructor(
     readonly source: Reader<T>,
@@ -124,7 +123,7 @@ class TransformReader<T, R> implements Reader<R> {
 
   /** After `take`, the end comes while the last values are being changed. A reader such as `batch` would leave without them. */
   async #endAfterChanges(): Promise<Result<R>> {
-    this.#allChanged ??= deferred()
+    this.#allChanged ??= Promise.withResolvers<void>()
     await this.#allChanged.promise
     return DONE
   }

@@ -21,8 +21,7 @@ function explainMissing(entry: string, name: string): (cause: unknown) => never 
 }
 
 /**
- * Loads a CommonJS package at once, by the function of a `.cjs` file. It must not be a `.cts` file: Node 20 gives a file that
- * tsx has compiled a `require` that cannot load the clients.
+ * Loads a CommonJS package at once, by the function of a `.cjs` file.
  */
 export function clientPackage<T>(entry: string, name: string, load: (fail: (cause: unknown) => never) => T): T {
   return withCommonJsGlobals(() => load(explainMissing(entry, name)))

@@ -12,7 +12,7 @@ const GROWTH = 8
 /** Deletes up to `limit` dead letters. Returns whether more are due. */
 export function trimDeadLetters(queue: QueueStore, limit: number): boolean {
   const { counters } = queue
-  for (let deleted = 0; mayHaveDue(queue); ) {
+  for (let deleted = 0; mayHaveDue(queue);) {
     const wanted = Math.min(limit - deleted, Math.max(surplusOf(queue), GROWTH * deleted))
     const letters = queue.oldestDead(Math.max(1, wanted))
     if (letters.length === 0) break

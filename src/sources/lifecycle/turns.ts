@@ -15,7 +15,7 @@ export function* inTurn(
 ): Generator<Message> {
   const skipped = skipKeys && new Set(skipKeys)
   let readsAhead = keyQueues.behind !== undefined
-  for (let left = max; left > 0; ) {
+  for (let left = max; left > 0;) {
     const round = keyQueues.nextRound(left, skipped)
     if (round.length === 0) return
     const repeats = readsAhead ? repeatsOf(queue, keyQueues, round, left) : 0

@@ -44,7 +44,7 @@ export interface SqliteBackendOptions {
 }
 
 /**
- * A backend that keeps its queues in a SQLite file. Needs the package `better-sqlite3`, or Node 22.13 or later.
+ * A backend that keeps its queues in a SQLite file. Uses the package `better-sqlite3` if it is installed, and otherwise `node:sqlite`.
  *
  * Many processes on one host may share the file, but not over a network file system. The backend opens the file at
  * first use, and closes it with the last queue. It creates tables named `millrace_*` and touches no others, so the
@@ -76,7 +76,6 @@ export interface SqliteBackendOptions {
  * Time is the host's clock, also under the fake timers of a test. When that clock jumps, leases keep their remaining time. A jump
  * forward counts as time that has passed for delays and rates, and a jump back lengthens the delays of stored messages.
  *
- * On Node 22, `node:sqlite` prints an `ExperimentalWarning`, and cuts a string at its first NUL, so ids and keys must have none.
  * A database of `node:sqlite` does not show whether it is read-only, so the backend's own connection to its file can write.
  *
  * Do not `terminate()` a worker thread that uses the file, because `better-sqlite3` may then abort the whole process. Let the

@@ -2,7 +2,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
-import { deferred } from '../../engine/async/deferred.js'
 import type { BrokerAddress } from './fixture.js'
 
 /** A slow link passes an answer on in pieces, as a network does. */
@@ -13,8 +12,8 @@ export const BODY_BYTES = 4_000
 
 /** After so many bodies, the connection that carries the next one stands still. */
 class Hang {
-  readonly began = deferred()
-  readonly ended = deferred()
+  readonly began = Promise.withResolvers<void>()
+  readonly ended = Promise.withResolvers<void>()
   connection: Socket | undefined
   /** Since then, a body has passed on another connection. */
   hasOthers = false

@@ -3,7 +3,6 @@ import type { Broker, DeliveryLimit } from '../../broker/broker.js'
 import { Alarm } from '../../contract/clock.js'
 import type { Claim, ClaimReply } from '../../contract/driver.js'
 import { SettlementUnknownError } from '../../contract/errors.js'
-import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
 import { ACK, type Command, RELEASE } from '../../engine/claim/commands.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
@@ -43,7 +42,7 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
     endsAt: number,
     signal: AbortSignal,
   ): Promise<readonly Claim[]> {
-    const { promise: woken, resolve: wake } = deferred()
+    const { promise: woken, resolve: wake } = Promise.withResolvers<void>()
     const hints = queue.driver.arrivals().subscribe((hint) => ['ready', 'due'].includes(hint.kind) && wake())
     const forgetSignal = onAbort(signal, wake)
     const alarm = new Alarm(clock, () => wake(), { upkeep: 'store' })

@@ -5,7 +5,6 @@ import type { SchedulerAction, Subscription } from 'rxjs'
 import { inBackground } from '../../contract/background.js'
 import { clockOf, sleep } from '../../contract/clock.js'
 import { duration } from '../../contract/options.js'
-import { deferred } from '../../engine/async/deferred.js'
 import { MemoryBackend } from '../../sources/memory/backend.js'
 import { readCallSite } from '../../workflow/replay/stack.js'
 import { VirtualTime } from '../virtual-time.js'
@@ -67,7 +66,7 @@ export class World {
   /** The step of the last disturbance. In the undisturbed case, the latest step. */
   step: string | undefined
   isOver = false
-  readonly #mistake = deferred<Mistake>()
+  readonly #mistake = Promise.withResolvers<Mistake>()
   readonly #visits = new Map<string, number>()
   readonly #quietInstants = new Set<number>()
   #failing: string | undefined

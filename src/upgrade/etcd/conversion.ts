@@ -128,7 +128,7 @@ export class Conversion {
   }
 
   async *#convert(all: readonly Listed[]): AsyncGenerator<number> {
-    for (let from = 0, wanted = FIRST_IDS; from < all.length; ) {
+    for (let from = 0, wanted = FIRST_IDS; from < all.length;) {
       const some = all.slice(from, from + wanted)
       const stored = await readKeys(
         this.client,

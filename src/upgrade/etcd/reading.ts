@@ -16,7 +16,7 @@ export async function readKeys(client: EtcdClient, keys: readonly string[]): Pro
 
 /** All keys that begin with a prefix, page by page. */
 export async function* readRange(client: EtcdClient, prefix: string): AsyncGenerator<KeyValue> {
-  for (let get = prefix; ; ) {
+  for (let get = prefix; ;) {
     const { found } = await client.txn([], [{ get, end: endOf(prefix), limit: ROWS_AT_ONCE }], [])
     const [rows = []] = found
     yield* rows

@@ -28,7 +28,7 @@ export function oldStoreOf(backend: RedisBackend): OldStore {
   }
 
   async function findReserved(queue: string): Promise<string | undefined> {
-    for (let cursor = '0'; ; ) {
+    for (let cursor = '0'; ;) {
       const { id, cursor: next } = (await call(queue, 'find_reserved', { cursor })) ?? {}
       if (id) return textIn(id)
       cursor = next ? textIn(next) : '0'

@@ -89,13 +89,10 @@ const PIPES: [string, Pipe][] = [
     'ReadableStream.from',
     (rows, write, signal) => ReadableStream.from(rows).pipeTo(webWritableOf(write, 16), { signal }),
   ],
-  // The flow needs the signal too, because the TransformStream of Node 20 turns an abort into a TypeError.
   [
     'ReadableStream.from before a TransformStream',
     (rows, write, signal) =>
-      ReadableStream.from(merge([rows], { signal }))
-        .pipeThrough(new TransformStream())
-        .pipeTo(webWritableOf(write, 1), { signal }),
+      ReadableStream.from(rows).pipeThrough(new TransformStream()).pipeTo(webWritableOf(write, 1), { signal }),
   ],
 ]
 
@@ -235,18 +232,15 @@ describe.each<[string, (stream: Readable, write: Write) => Promise<unknown>]>([
     }),
   )
 
-  // An idle compose of Node 20 misses the abort of any stream.
-  it.each(name === 'compose' ? [30] : [1, 30])(
-    'counts no attempt at the signal of toReadable, with %i messages',
-    (count) =>
-      marbles(async (helpers) => {
-        const { queue, stats } = await queueOf(helpers, count)
-        const reading = read(toReadable(queue.source(), { whenLeft, signal: stopAt(7) }), save)
-        await expect(reading).rejects.toMatchObject({ name: 'AbortError' })
-        await queue.enqueue(99)
-        await frames(1)
-        expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
-      }),
+  it.each([1, 30])('counts no attempt at the signal of toReadable, with %i messages', (count) =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, count)
+      const reading = read(toReadable(queue.source(), { whenLeft, signal: stopAt(7) }), save)
+      await expect(reading).rejects.toMatchObject({ name: 'AbortError' })
+      await queue.enqueue(99)
+      await frames(1)
+      expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
+    }),
   )
 })
 

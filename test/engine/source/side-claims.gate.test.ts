@@ -108,7 +108,7 @@ describe('eight lanes with a backlog', () => {
 
   it('never hold more than eight claims, at whatever step of a tick their handlers end', () =>
     fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(5), { minLength: 20, maxLength: 20 }), (steps) =>
+      fc.property(fc.array(fc.nat(5), { minLength: 20, maxLength: 20 }), (steps) =>
         marbles(async ({ testQueue }) => {
           const queue = pipelined(testQueue(BACKLOG, undefined, { latencies: { claim: '-sr', settle: '-sr' } }))
           const held: number[] = []

@@ -98,7 +98,7 @@ it.each(Object.entries(scenarios))(
   'a cancel at any instant loses nothing on a random store: %s',
   (name, scenarioOf) => {
     const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
-    const property = fc.asyncProperty(
+    const property = fc.property(
       // A sweep over many messages takes many times as long.
       fc.oneof({ arbitrary: few, weight: 4 }, many),
       latencies,
@@ -112,7 +112,11 @@ it.each(Object.entries(scenarios))(
         )
       },
     )
-    return fc.assert(property, { numRuns: scaled(1), seed: Object.keys(scenarios).indexOf(name), unbiased: true })
+    return fc.assert(property, {
+      numRuns: scaled(1),
+      seed: Object.keys(scenarios).indexOf(name),
+      plugins: [fc.unbiased()],
+    })
   },
 )
 

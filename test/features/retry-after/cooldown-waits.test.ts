@@ -3,7 +3,6 @@
 import { type Delivery, drain, mergeMap, pipe, RetryAfter, retryInPlace } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { deferred } from '../../../src/engine/async/deferred.js'
 import { CooldownWaits } from '../../../src/engine/failure/cooldowns/cooldown-waits.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { quiet, wait } from '../../support/pipelines.js'
@@ -14,7 +13,7 @@ function cooling(msByKey: Record<string, number>) {
   const start = clock.now()
   const queue = { name: 'orders', clock, settings: { perKey: {} } }
   function claimOf(key: string) {
-    const over = deferred()
+    const over = Promise.withResolvers<void>()
     const held = { queue, claim: { key }, isHeld: true, whenOver: () => over.promise, end }
     function end() {
       held.isHeld = false

@@ -48,7 +48,7 @@ it.each(PLACES)('the report, the warning and the log say who waits in %s', (_, u
 /** Returns when a probe has just failed, so that the next is half a minute away. The service is up from then on. */
 async function afterLateProbe(call, state): Promise<void> {
   await wait(5 * MINUTE)
-  for (const before = call.failures; call.failures === before; ) await wait(100)
+  for (const before = call.failures; call.failures === before;) await wait(100)
   await wait(SECOND)
   state.isDown = false
 }

@@ -20,7 +20,7 @@ it('one row of 1,000 that kills its process becomes the only dead letter, within
   await queue.enqueueAll(upTo(1_000).map((payload) => ({ payload })))
 
   const sizes: number[] = []
-  for (let isKilled = true; isKilled; ) {
+  for (let isKilled = true; isKilled;) {
     const child = new Child<number>(program, [url])
     const [, signal] = await once(child.process, 'close')
     sizes.push(...child.said)

@@ -67,7 +67,7 @@ export async function measure({ args, keepNames = false }: Case): Promise<Cost> 
       splitting: true,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       keepNames,
     })
     return { ...(await run('counts')), ...(!keepNames && (await run('heap'))) }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { unpackServers } from '../../../scripts/debian.js'
-import { ETCD, HAS_NODE_SQLITE, isThere, POSTGRES, REDIS } from '../../../scripts/programs.js'
+import { ETCD, isThere, POSTGRES, REDIS } from '../../../scripts/programs.js'
 import { ROOT, run } from '../../support/package/run.js'
 
 function freshClone(): string {
@@ -12,13 +12,6 @@ function freshClone(): string {
   cpSync(ROOT, clone, { recursive: true, filter: (path) => !/^(node_modules|\.cache|\.git)$/.test(basename(path)) })
   return clone
 }
-
-it.skipIf(HAS_NODE_SQLITE)('without a compiler, the demo runs in memory, and says once what is missing', async () => {
-  const noCompiler = ['env', 'CC=false', 'CXX=false', 'npm_config_build_from_source=true']
-  const output = await run(freshClone(), [...noCompiler, 'sh', '-c', 'npm run demo -- demo 2>&1'])
-  expect(output).toMatch(/^[1-9]\d* done, 1 dead, 0 left/m)
-  expect(output.match(/.*(compiler|gyp).*/g)).toEqual([expect.stringContaining('SQLite is missing')])
-})
 
 it('the demo runs in a fresh clone, and installs no tool of the tests', async () => {
   const clone = freshClone()

@@ -7,7 +7,6 @@ import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { BARE_ENTRIES, Project } from './project.js'
 
-const node = inject('nodes')[24]
 const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres({ tls: true })])
 afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop()]))
 
@@ -24,8 +23,8 @@ sqlite
 
 const WORKER = new URL('worker.mjs', import.meta.url)
 /** It has no better-sqlite3, so its worker runs on `node:sqlite`. */
-const bare = Project.sharing('bare', { node })
-const full = Project.sharing('full', { node })
+const bare = Project.sharing('bare')
+const full = Project.sharing('full')
 for (const { folder } of [bare, full]) cpSync(WORKER, join(folder, 'worker.mjs'))
 
 describe.each([
@@ -34,7 +33,7 @@ describe.each([
 ])('a bundle of esbuild in the format %s', (format, file) => {
   /** Bundles the worker of a project, and runs it in an empty folder. */
   async function runBundle(project: Project): Promise<string> {
-    const empty = new Project({ node })
+    const empty = new Project()
     const flags = ['--bundle', '--platform=node', `--format=${format}`, `--outfile=${join(empty.folder, file)}`]
     await project.run(ESBUILD, 'worker.mjs', ...flags)
     return empty.run('node', file, ...WAYS)
@@ -73,30 +72,30 @@ it('a worker that is not bundled works with the clients, and says what to instal
 })
 
 /** Makes a project of the files that a tracer finds for a program. */
-async function traceProgram(name: string, code: string, node: string): Promise<Project> {
+async function traceProgram(name: string, code: string): Promise<Project> {
   const trace = `require('@vercel/nft').nodeFileTrace(['${name}']).then(({ fileList }) => console.log([...fileList].join('\\n')))`
   // The tracer follows no link out of its folder, so it runs in the install itself.
   const folder = join(inject('projects'), 'full')
   writeFileSync(join(folder, name), code)
-  const files = (await run(folder, [node, '--eval', trace])).trim().split('\n')
-  const traced = new Project({ node })
+  const files = (await run(folder, ['node', '--eval', trace])).trim().split('\n')
+  const traced = new Project()
   for (const file of files) cpSync(join(folder, file), join(traced.folder, file))
   return traced
 }
 
 it('a file tracer finds the build that Node takes for require', async () => {
-  const traced = await traceProgram('main.cjs', `console.log(require('millrace').Queue.name)`, process.execPath)
+  const traced = await traceProgram('main.cjs', `console.log(require('millrace').Queue.name)`)
   expect(await traced.run('node', 'main.cjs')).toBe('Queue\n')
 })
 
 it('a file tracer finds the files of RxJS that Node takes', async () => {
   const program = readFileSync(new URL('with-rxjs.mjs', import.meta.url), 'utf8')
-  const traced = await traceProgram('with-rxjs.mjs', program, process.execPath)
+  const traced = await traceProgram('with-rxjs.mjs', program)
   expect(await traced.run('node', 'with-rxjs.mjs')).toBe('one RxJS\n')
 })
 
 it('a file tracer finds all that the worker needs', async () => {
-  const traced = await traceProgram('worker.mjs', readFileSync(WORKER, 'utf8'), node)
+  const traced = await traceProgram('worker.mjs', readFileSync(WORKER, 'utf8'))
   expect(await traced.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
   // The worker would fall back to node:sqlite in silence.
   await expect(traced.run('node', '--eval', `new (require('better-sqlite3'))(':memory:')`)).resolves.toBe('')

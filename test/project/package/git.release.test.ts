@@ -21,6 +21,5 @@ it('installs from a git URL without a compiler, and runs the worker of the guide
   const project = new Project({ env: NO_COMPILER })
   project.write('.npmrc', 'allow-git=root\n')
   await project.install(await commitWorkingTree(), 'rxjs')
-  project.linkBetterSqlite()
   await project.expectGuideToWork()
 })

@@ -1,19 +1,18 @@
 /**
- * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry and micromamba.
+ * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry.
  *
- *   global-setup.ts            fetches other versions of Node, and makes the two installs that the tests share
+ *   global-setup.ts            makes the two installs that the tests share
  *   pack.ts                    packs the tarball
  *   run.ts                     runs a program
  *   project.ts                 a stranger's project
- *   tarball.long.test.ts       the install from the tarball, on each Node
- *   readme.long.test.ts        the commands of the README and of the guide, on each Node
+ *   tarball.long.test.ts       the install from the tarball
+ *   readme.long.test.ts        the commands of the README and of the guide
  *   types.long.test.ts         the published types, under each setting of the compiler
  *   editor.long.test.ts        what an editor shows of the published types
  *   bundle.long.test.ts        worker.mjs: as it is, bundled and traced
  *   joined.long.test.ts        what a program loads of the joined files, and its stacks
  *   rxjs.long.test.ts          with-rxjs.mjs on the newest RxJS, with each loader and bundler of rxjs-set-ups.ts
  *   upgrade.long.test.ts       the code for old formats loads only for an old store
- *   node-sqlite.long.test.ts   the quick tests of SQLite, on Node 24
  *   signals/                   signals beside Fastify and Nest, and under npm and node --watch
  *   orms/outage.long.test.ts   Prisma and Sequelize, while their PostgreSQL stops
  *
@@ -30,7 +29,6 @@ import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { condaCommand, isThere } from '../../../scripts/programs.js'
 import { packed } from '../../support/package/pack.js'
 import { CLIENTS, INSTALL, run, TRACE_SDK } from '../../support/package/run.js'
 
@@ -39,30 +37,24 @@ declare module 'vitest' {
     tarball: string
     /**
      * The folder for all projects, which goes with the run. The tests share two of them, and must not change their packages.
-     * `bare` has only the tarball and RxJS. `full` is made by Node 24, and also has the newest clients and the tools below.
+     * `bare` has only the tarball and RxJS. `full` also has the newest clients and the tools below.
      */
     projects: string
-    /** The program of each major version: 22, 24 and the one that runs the tests. */
-    nodes: Record<string, string> & Record<'24', string>
   }
 }
 
-const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', 'webpack@5', TRACE_SDK]
+const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@26', 'webpack@5', ...TRACE_SDK]
 
 export async function setup(project: TestProject): Promise<void> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
   const [bare, full] = [emptyProject(folder, 'bare'), emptyProject(folder, 'full')]
-  const node24 = installNode(24, folder)
-  const [tarball, node22] = await Promise.all([
+  const [tarball] = await Promise.all([
     packed(),
-    node24.then(() => installNode(22, folder)),
-    node24.then((node) => installFull(full, node)),
+    installFull(full),
     packed().then((tarball) => run(bare, [...INSTALL, tarball, 'rxjs'])),
   ])
   project.provide('tarball', tarball)
   project.provide('projects', folder)
-  const own = Number.parseInt(process.versions.node, 10)
-  project.provide('nodes', { 22: node22, 24: await node24, [own]: process.execPath })
 }
 
 function emptyProject(parent: string, name: string): string {
@@ -72,17 +64,8 @@ function emptyProject(parent: string, name: string): string {
   return folder
 }
 
-async function installFull(folder: string, node: string): Promise<void> {
-  await run(folder, [...INSTALL, 'rxjs', ...CLIENTS, 'better-sqlite3', ...TOOLS], { node })
+async function installFull(folder: string): Promise<void> {
+  await run(folder, [...INSTALL, 'rxjs', ...CLIENTS, 'better-sqlite3', ...TOOLS])
   // In one command, npm would choose the clients by our peer ranges, and hide a range that is too narrow.
-  await run(folder, [...INSTALL, await packed()], { node })
-}
-
-/** Fulfils with the program of conda-forge's build. Node's makers publish none on npm. */
-async function installNode(major: number, folder: string): Promise<string> {
-  if (!isThere('micromamba'))
-    throw new Error(`the package tests take Node ${major} from conda-forge: install micromamba`)
-  const prefix = join(folder, `node-${major}`)
-  await run(tmpdir(), condaCommand(prefix, [`nodejs=${major}`]))
-  return join(prefix, 'bin/node')
+  await run(folder, [...INSTALL, await packed()])
 }

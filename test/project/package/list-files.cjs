@@ -4,7 +4,6 @@ const { Session } = require('node:inspector')
 const { fileURLToPath } = require('node:url')
 
 const files = new Set()
-// Node 20 has no hook that sees both `import` and `require`.
 const session = new Session()
 session.connect()
 session.post('Debugger.enable')

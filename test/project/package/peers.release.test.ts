@@ -26,13 +26,13 @@ afterAll(() => Promise.all([cluster.stop(), sentinel.stop()]))
 async function installLowest(): Promise<Project> {
   const project = new Project({ env: QUICK_COMPILE })
   project.write('package.json', JSON.stringify({ allowScripts: { 'better-sqlite3': true } }))
-  await project.install(inject('tarball'), ...LOWEST, TRACE_SDK)
+  await project.install(inject('tarball'), ...LOWEST, ...TRACE_SDK, '--legacy-peer-deps')
   return project
 }
 
 describe.each([
   ['lowest', installLowest],
-  ['highest', () => Project.sharing('full', { node: inject('nodes')[24] })],
+  ['highest', () => Project.sharing('full')],
 ])('with the %s version of each peer', (_, install) => {
   let project: Project
   beforeAll(async () => {
@@ -43,7 +43,7 @@ describe.each([
     '%s prints what it says',
     async (name) => {
       const source = join(ROOT, `examples/${name}.ts`)
-      await project.run(ESBUILD, source, '--target=node20', `--outfile=${name}.mjs`)
+      await project.run(ESBUILD, source, '--target=node26', `--outfile=${name}.mjs`)
       expect(await project.run('node', `${name}.mjs`)).toBe(expectation(readFileSync(source, 'utf8')))
     },
   )

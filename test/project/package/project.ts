@@ -53,12 +53,6 @@ export class Project {
     await this.run(...INSTALL, ...packages)
   }
 
-  /** Links the better-sqlite3 of the checkout, which saves a minute of compiling. A later install removes the link. */
-  linkBetterSqlite(): void {
-    const path = 'node_modules/better-sqlite3'
-    symlinkSync(join(ROOT, path), join(this.folder, path), 'junction')
-  }
-
   /** Runs the worker of the guide until its first mails are sent, and then the command on its file. */
   async expectGuideToWork(): Promise<void> {
     this.write('worker.mjs', GUIDE_WORKER)

@@ -9,10 +9,10 @@ import { Project } from './project.js'
 const CLONE = 'git+file:///path/to/millrace'
 const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
 
-describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
+describe('in an empty folder', () => {
   /** Saves the files of the page, and runs its block of commands that installs Millrace. `output` is that of the last command. */
   async function follow(page: string): Promise<{ project: Project; output: string }> {
-    const project = new Project({ node, env: { npm_config_prefer_offline: 'true', npm_config_audit: 'false' } })
+    const project = new Project({ env: { npm_config_prefer_offline: 'true', npm_config_audit: 'false' } })
     rmSync(join(project.folder, 'package.json'))
     const files = blocksOf(page, 'ts').filter((code) => code.startsWith('// '))
     for (const code of files) project.write(code.slice('// '.length, code.indexOf('\n')), code)
@@ -20,10 +20,8 @@ describe.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => 
     let output = ''
     for (const command of commands.replace(CLONE, inject('tarball')).trim().split('\n')) {
       const isWorker = command.startsWith('node ')
-      if (isWorker) output = await run(project.folder, ['sh', '-c', `exec ${command}`], { node, isWorker })
-      // Only Node 20 needs better-sqlite3, and the link saves a minute of compiling.
-      else if (!command.includes('better-sqlite3')) output = await project.run('sh', '-c', command)
-      else if (version === '20') project.linkBetterSqlite()
+      if (isWorker) output = await run(project.folder, ['sh', '-c', `exec ${command}`], { isWorker })
+      else output = await project.run('sh', '-c', command)
     }
     return { project, output }
   }

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
 import { brokenLinksOf, documentsIn } from '../../support/house/documents.js'
-import { CLIENTS, ROOT, run } from '../../support/package/run.js'
+import { ROOT, run } from '../../support/package/run.js'
 import { BARE_ENTRIES, Project } from './project.js'
 
 const tarball = inject('tarball')
@@ -13,34 +13,23 @@ const WAYS_TO_LOAD = [
   ['--no-experimental-require-module', 'require'],
 ]
 
-/** From Node 22 on, npm chooses the packages of the shared install. On Node 20 it would compile an older better-sqlite3. */
-async function projectWithClients(version: string, node: string): Promise<Project> {
-  if (version !== '20') return Project.sharing('full', { node })
-  const project = new Project({ node })
-  await project.install('rxjs', ...CLIENTS)
-  await project.install(tarball)
-  project.linkBetterSqlite()
-  return project
-}
-
-describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
+describe.concurrent('the tarball', () => {
   it('installs beside the newest clients, and runs the worker of the guide and the command', async () => {
-    const project = await projectWithClients(version, node)
-    await project.expectGuideToWork()
+    await Project.sharing('full').expectGuideToWork()
   })
 
   it.each(WAYS_TO_LOAD)('loads each entry without a client, with %s', async (flag, load) => {
     const lines = BARE_ENTRIES.map(
       (entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`,
     )
-    const loaded = await bare.run(node, flag, '--eval', lines.join('\n'))
+    const loaded = await bare.run('node', flag, '--eval', lines.join('\n'))
     expect(loaded.trim().split('\n')).toEqual(BARE_ENTRIES)
   })
 
   it('gives require and import the same copy of each entry', async () => {
     const lines = BARE_ENTRIES.map((entry) => `import('${entry}').then((all) => all === require('${entry}'))`)
     const program = `Promise.all([${lines}]).then((same) => console.log(same.every(Boolean)))`
-    expect(await bare.run(node, '--eval', program)).toBe('true\n')
+    expect(await bare.run('node', '--eval', program)).toBe('true\n')
   })
 })
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import { expect, inject, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { fileOf } from '../../support/releases/stores/dumps.js'
 import { BARE_ENTRIES, Project } from './project.js'
 
-const project = Project.sharing('bare', { node: inject('nodes')['24'] })
+const project = Project.sharing('bare')
 
 /** Imports the entries, takes a message from a file, and prints it. */
 const WORKER = `

@@ -1,5 +1,5 @@
 /** A fixed sample of the round trips of dead letters, on each server. `play-trip.ts` has the property. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { it } from 'vitest'
 import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.js'
 import { startStores } from '../../support/releases/stores/stores.js'
@@ -15,7 +15,7 @@ const betweenCodecs = trips.filter(
   ({ backends, wayOut, homeCodec, otherCodec }) =>
     !backends.endsWith('memory') && wayOut !== 'own' && homeCodec !== otherCodec,
 )
-const SAMPLE = fc.sample(betweenCodecs, { seed: 1, numRuns: 60 })
+const SAMPLE = await fc.sample(betweenCodecs, { seed: 1, numRuns: 60 })
 
 it.each(['redis', 'postgres', 'etcd'])(
   'on %s a dead letter returns as it has left, or its sender is told',

@@ -1,5 +1,5 @@
 /** The round trips of dead letters, in memory and on SQLite. `play-trip.ts` has the property. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { memoryBackend } from 'millrace/memory'
 import { it } from 'vitest'
 import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.js'
@@ -21,5 +21,5 @@ it('a dead letter returns as it has left, or its sender is told', { timeout: sca
   }
   const play = (trip) => playTrip(trip, places[trip.backends])
   const examples = TRIPS_OF_OWN_JSON.map((trip) => [trip])
-  await fc.assert(fc.asyncProperty(trips, play), { seed: 1, numRuns: scaled(400), examples })
+  await fc.assert(fc.property(trips, play), { seed: 1, numRuns: scaled(400), examples })
 })

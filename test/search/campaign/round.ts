@@ -17,7 +17,7 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Random } from '../../support/random.js'
 import { check } from '../workload/checker/check.js'
 import { type Entry, lineOf, type Note } from '../workload/history.js'
@@ -40,7 +40,7 @@ export async function playRound(backend: BackendName, seed: number, program: str
   const notes: Entry[] = []
   const note = (each: Note, at = Date.now()) => void notes.push({ at, process: 'outside', ...each })
   const deployment = await DEPLOYMENTS[backend](folder)
-  const plan = planOf(seed, backend)
+  const plan = await planOf(seed, backend)
   const stage = { program, folder, ports: deployment.ports, longestLeaseMs: Math.max(...plan.leases), note }
   await play(stage, deployment, plan, new Random(seed), times).finally(() => deployment.stop())
 
@@ -55,8 +55,8 @@ export async function playRound(backend: BackendName, seed: number, program: str
 }
 
 /** Draws a plan that the backend supports. Its times are short and its rate is high, so that a round drains in seconds. */
-function planOf(seed: number, backend: BackendName): Plan {
-  const plan = fc.sample(fc.record(PLAN_FIELDS), { seed, numRuns: 1, unbiased: true })[0] as Plan
+async function planOf(seed: number, backend: BackendName): Promise<Plan> {
+  const [plan] = (await fc.sample(fc.noBias(fc.record(PLAN_FIELDS)), { seed, numRuns: 1 })) as Plan[]
   return {
     ...plan,
     leases: [1_000, 2_000],

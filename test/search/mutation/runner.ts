@@ -4,9 +4,8 @@
  */
 import { connect } from 'node:net'
 import { createInterface } from 'node:readline'
-import { startTests } from '@vitest/runner'
-import { getTasks, getTests } from '@vitest/runner/utils'
 import { type RunnerTask, type RunnerTestFile, TestRunner, vi } from 'vitest'
+import { startTests } from 'vitest/internal/browser'
 import { gate, tick } from '../../support/wait.js'
 import { Switches } from './switches.js'
 
@@ -39,6 +38,10 @@ const { cpuUsage } = process
 const now = performance.now.bind(performance)
 const cpuMs = (): number => cpuUsage().user / 1_000
 const switches = new Switches()
+
+function getTasks(tasks: readonly RunnerTask[]): RunnerTask[] {
+  return tasks.flatMap((task) => (task.type === 'suite' ? [task, ...getTasks(task.tasks)] : [task]))
+}
 
 /** Plays one request. */
 class Play extends TestRunner {
@@ -89,7 +92,7 @@ class Play extends TestRunner {
 
   onCollected(files: RunnerTestFile[]): void {
     const { limits } = this.#request
-    this.#tests = getTests(files)
+    this.#tests = getTasks(files).filter(({ type }) => type === 'test')
     for (const task of getTasks(files)) task.concurrent = false
     for (const [index, test] of this.#tests.entries()) if (limits && !limits[index]) test.mode = 'skip'
   }

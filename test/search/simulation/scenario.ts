@@ -3,7 +3,7 @@
  *
  * Each process has a seed of its own. So the other processes keep their choices when shrinking leaves one out.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ACTS, AGEINGS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
 import type { FaultKind } from './network.js'
 

@@ -1,6 +1,6 @@
 /** The program that `simulator.ts` bundles and starts. It needs a process of its own, because `world.ts` replaces Node's timers. */
 import './world.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
 import { withoutAccepted } from './accepted.js'
 import { playAdvice } from './advice/play.js'
@@ -83,11 +83,11 @@ export interface Replayed {
 }
 
 function drawing(seed: number) {
-  return { seed, numRuns: 1, unbiased: true }
+  return { seed, numRuns: 1 }
 }
 
-function scenarioOf(seed: number): object {
-  return fc.sample(scenarios, drawing(seed))[0]
+async function scenarioOf(seed: number): Promise<object> {
+  return (await fc.sample(fc.noBias(scenarios), drawing(seed)))[0]
 }
 
 async function play(scenario: object): Promise<Played> {
@@ -97,7 +97,7 @@ async function play(scenario: object): Promise<Played> {
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
   const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, slowest: {}, delays: {}, trials: {} }
   for (let seed = from; seed < from + seeds; seed++) {
-    const scenario = scenarioOf(seed)
+    const scenario = await scenarioOf(seed)
     const { violations, counts, pace, delay, trial } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
@@ -138,12 +138,12 @@ async function shrunk(seed: number, wanted: string | undefined): Promise<object>
     rule ??= violations[0]?.rule
     return !violations.some((violation) => violation.rule === rule)
   }
-  const { counterexample } = await fc.check(fc.asyncProperty(scenarios, keepsRule), drawing(seed))
+  const { counterexample } = await fc.check(fc.property(fc.noBias(scenarios), keepsRule), drawing(seed))
   return counterexample?.[0] ?? scenarioOf(seed)
 }
 
 async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }>): Promise<Replayed> {
-  const scenario = shrinks ? await shrunk(seed, rule) : scenarioOf(seed)
+  const scenario = await (shrinks ? shrunk(seed, rule) : scenarioOf(seed))
   Error.stackTraceLimit = 12
   const { violations, lines } = await play(scenario)
   return { scenario, lines: lines(), violations }
@@ -152,7 +152,7 @@ async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }
 function record({ seeds, isBaseline }: Extract<Order, { task: 'record' }>): Promise<string[]> {
   return recordsOf(seeds, async (seed) => {
     if (isBaseline) return [JSON.stringify(await playService(drawService(seed), 'runWorker'))]
-    return (await play(scenarioOf(seed))).lines()
+    return (await play(await scenarioOf(seed))).lines()
   })
 }
 

@@ -1,5 +1,5 @@
 /** Shrinks a scenario that is a tree of plain data. The trees of `fc.letrec` would keep their depth when they shrink. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Random } from '../../support/random.js'
 
 export interface Shape<Scenario> {

@@ -73,7 +73,7 @@ export async function runBundled<Result>(program: string, order: object, options
       bundle: true,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
     })
     const args = [
       '--single-threaded-gc',

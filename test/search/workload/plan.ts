@@ -13,7 +13,7 @@
  *
  * Each plan leaves out most choices. A plan with few choices repeats them, and so reaches states that a mix of all would miss.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const FACES = ['consume', 'pipe', 'batch', 'rxjs', 'loop', 'receive', 'merge', 'breaker', 'resume'] as const
 export const FACES_WITH_PREFETCH: readonly Face[] = ['consume', 'pipe', 'batch', 'merge', 'breaker']

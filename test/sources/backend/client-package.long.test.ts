@@ -10,18 +10,12 @@ const program = await bundled(new URL('children/open-all.ts', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'millrace-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** Later versions of Node include SQLite. */
-const sqliteFails = (remedy: string) =>
-  process.getBuiltinModule?.('node:sqlite')
-    ? null
-    : `millrace/sqlite needs the package better-sqlite3: ${remedy} better-sqlite3, or use Node 22.13 or later`
-
 it('a backend without its client package says what to install', async () => {
   const alone = join(folder, 'open-all.mjs')
   copyFileSync(program, alone)
   expect(await new Child(alone).hear()).toEqual([
     'millrace/redis needs the package ioredis: npm install ioredis',
-    sqliteFails('npm install'),
+    null,
     'millrace/etcd needs the package etcd3: npm install etcd3',
   ])
 })
@@ -31,10 +25,9 @@ it('SQLite falls back to node:sqlite when better-sqlite3 was installed without i
   mkdirSync(beside)
   copyFileSync(program, join(beside, 'open-all.mjs'))
   const packages = join(realpathSync(new URL('../../../node_modules/better-sqlite3', import.meta.url)), '..')
-  for (const name of ['better-sqlite3', 'bindings', 'file-uri-to-path'])
-    cpSync(join(packages, name), join(beside, 'node_modules', name), {
-      recursive: true,
-      filter: (path) => !path.endsWith('.node'),
-    })
-  expect((await new Child<unknown[]>(join(beside, 'open-all.mjs')).hear())[1]).toBe(sqliteFails('npm rebuild'))
+  cpSync(join(packages, 'better-sqlite3'), join(beside, 'node_modules/better-sqlite3'), {
+    recursive: true,
+    filter: (path) => !path.endsWith('.node'),
+  })
+  expect((await new Child<unknown[]>(join(beside, 'open-all.mjs')).hear())[1]).toBeNull()
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SortedList } from '../../../src/sources/backend/sorted-list.js'
 import { scaled } from '../../support/scale.js'
@@ -47,9 +47,9 @@ const STEPS = {
 }
 
 describe('SortedList', () => {
-  it('stays sorted, whatever is inserted and removed', () => {
+  it('stays sorted, whatever is inserted and removed', async () => {
     const step = fc.tuple(fc.constantFrom(...KINDS), fc.nat(40), fc.nat())
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 100 }), fc.constantFrom(1, 300), (steps, repeat) => {
         const pair = new Pair()
         for (const [kind, key, pick] of steps) STEPS[kind](pair, key, pick, repeat)

@@ -1,5 +1,5 @@
 import { Redis } from 'ioredis'
-import { Redis as Redis6 } from 'ioredis6'
+import { Redis as Redis5 } from 'ioredis5'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 import { redisConformance } from './redis.js'
@@ -22,7 +22,7 @@ const CAN_DIFFER: Filter = ({ part, title, waits }) =>
 
 const sentinel = await startSentinel()
 // Tests the second supported major version of the client.
-const target = new Redis6({ ...sentinel.options, lazyConnect: true } as never)
+const target = new Redis5({ ...sentinel.options, lazyConnect: true } as never)
 
 redisConformance(
   'redis by Sentinel',

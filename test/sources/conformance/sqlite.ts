@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import Database from 'better-sqlite3'
 import type { Backend } from 'millrace'
 import { type SqliteDatabase, sqliteBackend } from 'millrace/sqlite'
@@ -9,13 +10,11 @@ import { afterAll } from 'vitest'
 import { type Filter, runConformance } from './runner.js'
 
 type Sqlite = new (path: string, options?: object) => SqliteDatabase
-const builtIn = process.getBuiltinModule?.('node:sqlite') as { readonly DatabaseSync: Sqlite } | undefined
 
-/** Runs scenarios with better-sqlite3, and with `node:sqlite` where Node has it. */
+/** Runs scenarios with better-sqlite3, if its binary loads, and with `node:sqlite`. */
 export function sqliteConformance(filter: Filter): void {
-  // At least one of the two must run. Without `node:sqlite`, the suite fails if the package does not load.
-  if (!builtIn || loads(Database)) suite('sqlite', Database, filter)
-  if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, filter)
+  if (loads(Database)) suite('sqlite', Database, filter)
+  suite('sqlite (node:sqlite)', DatabaseSync as Sqlite, filter)
 }
 
 function suite(name: string, Sqlite: Sqlite, filter: Filter): void {

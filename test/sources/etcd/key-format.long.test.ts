@@ -125,7 +125,7 @@ describe('a change of the settings', () => {
     const queue = open(settingsOf(2))
     await fill(queue, 1_200, (n) => ({ key: `k${n % 600}` }))
     const client = rig.client(server.url, queue.name)
-    for (let left = 600; left > 0; ) left -= (await client.claim(left, { leaseMs: HOUR_MS })).length
+    for (let left = 600; left > 0;) left -= (await client.claim(left, { leaseMs: HOUR_MS })).length
     await queue.configure(settingsOf(1))
     await queue.enqueue('x', { key: 'idle', priority: 1 })
     expect((await queue.receive()).key).toBe('idle')

@@ -1,7 +1,7 @@
 /**
  * Plays random requests on a queue with limits, and compares its key queues and starts with a count of its messages.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Claim, PerKey, PurgeState, Rate, SettleCommand } from '../../../src/contract/driver.js'
 import { purge, setPaused } from '../../../src/sources/lifecycle/administration.js'
@@ -188,12 +188,12 @@ const steps = fc.array(
   { maxLength: 60, size: 'max' },
 )
 
-it('keeps its limits, counts its key queues, and can always go on', () => {
+it('keeps its limits, counts its key queues, and can always go on', async () => {
   const play = (chosen: Limits, sequence: readonly (readonly [Verb, ...unknown[]])[]) => {
     const game = new Game()
     game.configure(chosen)
     for (const [verb, ...values] of sequence) (game[verb] as (...values: unknown[]) => void)(...values)
     game.drain()
   }
-  fc.assert(fc.property(limits, steps, play), { seed: 1, numRuns: scaled(100), includeErrorInReport: true })
+  await fc.assert(fc.property(limits, steps, play), { seed: 1, numRuns: scaled(100) })
 })

@@ -2,7 +2,7 @@
  * The differential test sends one small request at a time. Here many large requests share a call, so the steps run past the rows
  * that the process has read. Each answer must be that of memory.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
@@ -86,7 +86,7 @@ const requests = fc.oneof(
   }),
 )
 
-const sequences = fc.sample(fc.tuple(settings, some(some(requests, 6), 30)), { seed: 1, numRuns: scaled(8) })
+const sequences = await fc.sample(fc.tuple(settings, some(some(requests, 6), 30)), { seed: 1, numRuns: scaled(8) })
 
 it.for([...sequences.entries()])(
   'requests that travel together get the answers of memory, in sequence %#',

@@ -57,7 +57,7 @@ describe('waiting', () => {
     // No poll falls due meanwhile, so only hints cause claims.
     const calls = await holdingTime(async () => {
       await Promise.all(queues.map((queue) => queue.enqueue('a')))
-      for (let last = -1; seen.length < 20 || last < claims(); ) {
+      for (let last = -1; seen.length < 20 || last < claims();) {
         last = claims()
         for (let turn = 0; turn < 5; turn += 1) await server.command('PING')
       }

@@ -44,7 +44,7 @@ async function fill(
 
 async function pages<T>(page: (after?: string) => PromiseLike<Paged<T>>, between: () => unknown): Promise<T[]> {
   const found: T[] = []
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { items, next } = await page(after)
     found.push(...items)
     if (next === undefined) return found
@@ -183,7 +183,7 @@ async function commandsOfSweep(count: number): Promise<number> {
   const redis = inspect(server)
   const queue = new Client(backendOn(server.url), 'q')
   await fill(queue, names(count))
-  for (let left = count; left > 0; ) left -= (await queue.claim(1_000, { leaseMs: HOUR_MS })).length
+  for (let left = count; left > 0;) left -= (await queue.claim(1_000, { leaseMs: HOUR_MS })).length
   // If the test waited for short leases, its own claims would sweep the first ones.
   await endLeases(server, 'q')
   const sweeps = count / SWEEP_LIMIT

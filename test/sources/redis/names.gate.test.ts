@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { channelOf, keysOf, prefixOf, slotOf, tagOf } from '../../../src/sources/redis/keys.js'
 import { withoutPoll } from '../../support/rig.js'
@@ -46,8 +46,8 @@ function namesAt({ queue, ...space }: Place): string[] {
 }
 
 describe('the names of keys', () => {
-  it('are different for any two names of queues', () => {
-    fc.assert(
+  it('are different for any two names of queues', async () => {
+    await fc.assert(
       fc.property(place, place, (one, other) => {
         const same = one.queue === other.queue && one.hashTag === other.hashTag
         fc.pre(one.keyPrefix === other.keyPrefix && !same)
@@ -60,7 +60,7 @@ describe('the names of keys', () => {
 
   it('are in the slot of the hash tag, as the server computes it', async () => {
     const redis = inspect(server)
-    const places = fc.sample(place, { seed: 2, numRuns: scaled(300) })
+    const places = await fc.sample(place, { seed: 2, numRuns: scaled(300) })
     const slotsOf = (keys: readonly string[]) => Promise.all(keys.map((key) => redis.cluster('KEYSLOT', key)))
     for (const each of places) {
       const names = namesAt(each)
@@ -70,8 +70,8 @@ describe('the names of keys', () => {
     }
   })
 
-  it('share a slot if the queues share a hash tag', () => {
-    fc.assert(
+  it('share a slot if the queues share a hash tag', async () => {
+    await fc.assert(
       fc.property(place, trickyName, (one, queue) => {
         fc.pre(one.hashTag !== undefined)
         expect(tagOf(prefixOf(one, queue))).toBe(tagOf(prefixOf(one, one.queue)))

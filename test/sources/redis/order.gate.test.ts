@@ -25,7 +25,7 @@ function client(): Client {
 
 async function listed({ driver }: Client, state: 'ready' | 'delayed' | 'claimed', limit: number): Promise<string[]> {
   const ids: string[] = []
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const page = await driver.list(state, { limit, ...(after !== undefined && { after }) })
     ids.push(...page.items.map(({ id }) => id))
     if (page.next === undefined) return ids
@@ -138,7 +138,7 @@ describe('a page', () => {
       const all = async () => {
         if (state !== 'dead') return listed(queue, state, 1)
         const found: string[] = []
-        for (let after: string | undefined; ; ) {
+        for (let after: string | undefined; ;) {
           const page = await queue.driver.deadLetters({ limit: 1, ...(after !== undefined && { after }) })
           found.push(...page.items.map(({ id }) => id))
           if (page.next === undefined) return found

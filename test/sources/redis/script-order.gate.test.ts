@@ -1,5 +1,5 @@
 /** Three servers stand for the nodes of a cluster. The test holds back their replies, and chooses whose next reply arrives. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Script } from '../../../src/sources/redis/calls/script.js'
 import type { RedisClient } from '../../../src/sources/redis/client.js'
@@ -40,5 +40,5 @@ it('nodes that do not know the script run their calls in order, whichever node a
     }
   }
 
-  await fc.assert(fc.asyncProperty(nodeNumbers(9), nodeNumbers(20), keepsOrder), { seed: 1, numRuns: 60 })
+  await fc.assert(fc.property(nodeNumbers(9), nodeNumbers(20), keepsOrder), { seed: 1, numRuns: 60 })
 })

@@ -60,8 +60,7 @@ it.skipIf(IS_BUILT_IN)(
   () => {
     const path = freshPath()
     const queue = queueOn(backendOn(connect(path)))
-    // Node 20 has no `node:sqlite`. This method is how the backend recognises it.
-    const other = Object.assign(connect(path), { createSession() {} })
+    using other = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(path)
     expect(() => queue.enqueueIn(other, 'a')).toThrow('a connection of better-sqlite3')
   },
 )

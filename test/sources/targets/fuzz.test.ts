@@ -1,6 +1,6 @@
 /** Any text as a target gives a typed error or the right answer, and never shows its password. */
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { InvalidOptionError, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
@@ -29,11 +29,11 @@ function refusalOf(read: () => unknown): unknown {
   }
 }
 
-it('refuses noise with a typed error, or reads it', () => {
+it('refuses noise with a typed error, or reads it', async () => {
   const start = fc.oneof(scheme, fc.constantFrom('sqlite', 'file', 'unix', 'http', ''))
   const word = fc.oneof(noise, fc.constantFrom('h', ':7', '?db=', '&hashTag=', '?tls=', '/0'))
   const text = fc.tuple(start, fc.constantFrom('://', ':', ''), fc.array(word)).map((parts) => parts.flat().join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(text, (target) => {
       for (const read of READERS) refusalOf(() => read(target))
     }),
@@ -41,11 +41,11 @@ it('refuses noise with a typed error, or reads it', () => {
   )
 })
 
-it('shows no part of a password that is not escaped, and takes none for a server', () => {
+it('shows no part of a password that is not escaped, and takes none for a server', async () => {
   const url = fc
     .tuple(wrap, scheme, noise, noise)
     .map(([around, name, before, after]) => `${around}${name}://u:${before}${SECRET}${after}@h:7/0${around}`)
-  fc.assert(
+  await fc.assert(
     fc.property(url, (target) => {
       const shown = [
         ...READERS.map((read) => refusalOf(() => read(target))),
@@ -60,10 +60,10 @@ it('shows no part of a password that is not escaped, and takes none for a server
   )
 })
 
-it('reads back what was escaped', () => {
+it('reads back what was escaped', async () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 })
   const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6())
-  fc.assert(
+  await fc.assert(
     fc.property(
       wrap,
       text,

@@ -1,7 +1,7 @@
 /**
  * The steps that compare the limits of single keys.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { outage } from './outage-steps.real-time.js'
 import {
   ackLast,

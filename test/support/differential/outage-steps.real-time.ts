@@ -1,7 +1,7 @@
 /**
  * The steps that compare what the stores remember of outages.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { IDS } from './player.real-time.js'
 import {
   ackLast,

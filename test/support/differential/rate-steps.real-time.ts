@@ -2,7 +2,7 @@
  * The sequences that compare rates. Each runs under a rate for each key, and then under a rate of the queue.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { setLimits } from './key-limit-steps.real-time.js'
 import { outage } from './outage-steps.real-time.js'
 import {

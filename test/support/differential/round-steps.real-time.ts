@@ -1,7 +1,7 @@
 /**
  * Large claims from the backlogs of few keys. Memory takes their messages one by one, and the other stores take several rounds at once.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { outage } from './outage-steps.real-time.js'
 import { ackLast, maybe, ofSteps, playClaim, playEnqueue, settleBy, step, withoutAbsent } from './steps.real-time.js'
 

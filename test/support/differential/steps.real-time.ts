@@ -2,7 +2,7 @@
  * The steps of a random sequence. Each has a text, so that people can read a sequence on which backends differ.
  */
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Claim,
   DEFAULT_SETTINGS,

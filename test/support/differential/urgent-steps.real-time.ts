@@ -1,7 +1,7 @@
 /**
  * Urgent messages during a newsletter: for new keys, for keys that have had their turn, and for keys that wait for it.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { IDS } from './player.real-time.js'
 import {
   ackLast,

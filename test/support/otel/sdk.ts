@@ -6,14 +6,10 @@ import {
   MeterProvider,
   PeriodicExportingMetricReader,
 } from '@opentelemetry/sdk-metrics'
-import {
-  InMemorySpanExporter,
-  NodeTracerProvider,
-  type ReadableSpan,
-  SimpleSpanProcessor,
-} from '@opentelemetry/sdk-trace-node'
+import type { ReadableSpan } from '@opentelemetry/sdk-trace'
 import { onTestFinished } from 'vitest'
 import { until } from '../wait.js'
+import { startTracing } from './tracing.js'
 
 export const NAME = 'messaging.destination.name'
 
@@ -21,9 +17,7 @@ type Point = { readonly value: unknown } & Attributes
 
 /** With `DELTA`, a collection shows only the series that were reported for it. */
 export function startSdk(temporality = AggregationTemporality.CUMULATIVE) {
-  const exporter = new InMemorySpanExporter()
-  const tracerProvider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] })
-  tracerProvider.register()
+  const { exporter, tracerProvider } = startTracing()
   const metricExporter = new InMemoryMetricExporter(temporality)
   const reader = new PeriodicExportingMetricReader({ exporter: metricExporter, exportIntervalMillis: 3_600_000 })
   const meterProvider = new MeterProvider({ readers: [reader] })

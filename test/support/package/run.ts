@@ -14,7 +14,9 @@ export const manifest: typeof import('../../../package.json') = JSON.parse(
 export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
 
 /** The example of traces needs it. */
-export const TRACE_SDK = `@opentelemetry/sdk-trace-node@${manifest.devDependencies['@opentelemetry/sdk-trace-node']}`
+export const TRACE_SDK = ['sdk-trace', 'context-async-hooks', 'core']
+  .map((name) => `@opentelemetry/${name}`)
+  .map((name) => `${name}@${manifest.devDependencies[name]}`)
 
 export const INSTALL = ['npm', 'install', '--prefer-offline', '--no-audit']
 
@@ -22,8 +24,6 @@ export const INSTALL = ['npm', 'install', '--prefer-offline', '--no-audit']
 const PATH = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('.bin'))
 
 export interface RunOptions {
-  /** The Node that comes first on the PATH, so that npm runs on it too. Default: the one that runs the tests. */
-  readonly node?: string
   readonly env?: NodeJS.ProcessEnv
   /** The program is a worker, and gets SIGTERM at its first output. */
   readonly isWorker?: boolean
@@ -35,7 +35,7 @@ export function run(
   [program = '', ...args]: readonly string[],
   options: RunOptions = {},
 ): Promise<string> {
-  const path = [dirname(options.node ?? process.execPath), ...PATH].join(delimiter)
+  const path = [dirname(process.execPath), ...PATH].join(delimiter)
   const env = { ...process.env, PATH: path, ...options.env }
   return new Promise((resolve, reject) => {
     const child = execFile(program, args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout) =>

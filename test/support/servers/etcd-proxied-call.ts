@@ -56,7 +56,7 @@ export function passUnary({ stream, headers, upstream }: Ends, begin: (request: 
     sent.on('error', () => {})
     sent.on('response', note)
     sent.on('trailers', note)
-    // An answer may cut the connection. Node 20 corrupts its heap if that happens while it reads a reply.
+    // An answer may cut the connection. That must not happen while Node reads a reply.
     gathered(sent, (message) => setImmediate(answer, replyOf(status, message)))
     sent.end(body)
   })

@@ -39,11 +39,11 @@ export class ProxiedConnection {
     const reset = () => this.reset()
     this.#requests = new Line(client, server, lines.requests, reset)
     this.#replies = new Line(server, client, lines.replies, reset)
-    client.on('data', (chunk) => {
+    client.on('data', (chunk: Buffer) => {
       tap?.requests(chunk)
       this.#requests.pass(chunk)
     })
-    server.on('data', (chunk) => {
+    server.on('data', (chunk: Buffer) => {
       const { passed, cut } = tap?.replies(chunk) ?? { passed: [chunk], cut: false }
       for (const each of passed) this.#replies.pass(each)
       if (cut) this.#replies.passReset()

@@ -1,5 +1,5 @@
 /** The `TestScheduler` of RxJS says which diagram is right. `marbles` must accept that one, and no other. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
@@ -103,7 +103,7 @@ const otherThan = (mark: string): string => ({ '|': '#', '#': '|', a: 'b' })[mar
 function forEachScene(
   check: (drawn: Scene, right: { diagram: string; marks: Mark[]; error?: string | undefined }) => Promise<void>,
 ) {
-  const property = fc.asyncProperty(scene, (drawn) => {
+  const property = fc.property(scene, (drawn) => {
     const { actual } = playInRxjs(write(drawn, ''))
     const diagram = diagramOf(actual.marks)
     fc.pre(diagram !== undefined)

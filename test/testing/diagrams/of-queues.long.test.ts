@@ -1,5 +1,5 @@
 /** Arithmetic says which diagrams of a queue are right. `marbles` must accept those, and no others. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Delivery, mergeMap, pipe, retryLater } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { map, timer } from 'rxjs'
@@ -74,7 +74,7 @@ function start(drawn: Scene, { testQueue, scheduler }: MarbleHelpers) {
 }
 
 const forEachScene = (check: (drawn: Scene) => Promise<void>) =>
-  fc.assert(fc.asyncProperty(scene, check), { seed: 1, numRuns: scaled(25) })
+  fc.assert(fc.property(scene, check), { seed: 1, numRuns: scaled(25) })
 
 it.each(ENDS)('marbles accepts the right diagram of %s, and shows any one change', (end) =>
   forEachScene(async (drawn) => {

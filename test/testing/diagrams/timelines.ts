@@ -1,5 +1,5 @@
 /** Timelines for the properties of `marbles`: how to write one as a diagram, and each way to get one wrong. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 export interface Mark {

@@ -165,7 +165,7 @@ export class BatchSearch {
   async #runInGroups(members: Deliveries, error: unknown, size: GroupSize): Promise<void> {
     // Every group may succeed, and the error must not go unseen then.
     reportBatch(members.slice(0, 1), error, members.length)
-    for (let at = 0; at < members.length; ) {
+    for (let at = 0; at < members.length;) {
       const group = members.slice(at, at + size.after(members.length))
       const failedBefore = this.#failedCalls
       await this.#runGroup(group, NO_RETRY)

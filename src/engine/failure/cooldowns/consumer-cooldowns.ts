@@ -7,7 +7,6 @@
  *   resumes.ts        ends the cooldown of a `rateLimit` together with that of the queue
  */
 import type { Clock } from '../../../contract/clock.js'
-import { type Deferred, deferred } from '../../async/deferred.js'
 import type { Command } from '../../claim/commands.js'
 import { wouldRepeatParts } from '../../claim/lost-work.js'
 import type { StoreClaim } from '../../claim/store-claim.js'
@@ -21,14 +20,14 @@ export class ConsumerCooldowns {
   readonly followers = new Followers()
   readonly laneWaits = new LaneWaits()
   readonly resumes = new Resumes()
-  #nextArrival: Deferred<void> | undefined
+  #nextArrival: PromiseWithResolvers<void> | undefined
 
   constructor(claims: Iterable<StoreClaim>) {
     this.groups = new ClaimGroups(claims)
   }
 
   whenOneArrives(): Promise<void> {
-    this.#nextArrival ??= deferred()
+    this.#nextArrival ??= Promise.withResolvers<void>()
     return this.#nextArrival.promise
   }
 

@@ -4,7 +4,6 @@
  * Each cooldown has its own waits and its own timer, so its end costs nothing for the other keys.
  */
 import { Alarm, type Clock } from '../../../contract/clock.js'
-import { deferred } from '../../async/deferred.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { onceOver } from '../../claim/listener.js'
 import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.js'
@@ -57,7 +56,7 @@ export class Cooldown {
 
 /** One call that waits until no cooldown holds for its claims. */
 class BlockedCall {
-  readonly over = deferred()
+  readonly over = Promise.withResolvers<void>()
   #cooldowns = new Set<Cooldown>()
   #willReview = false
 

@@ -2,7 +2,6 @@
  * The calls of one ordered stage that have no result yet, in the order of the stage. It also learns the quota of each key that the
  * service has refused. A release wastes the results of the later calls, so the rules ask for both.
  */
-import { type Deferred, deferred } from '../../async/deferred.js'
 import { RecentMap } from '../../async/recent-map.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
@@ -25,7 +24,7 @@ export class UnfinishedCalls {
   readonly #quotas = new RecentMap<string, LearnedQuota>()
   /** The ids of refused messages, until the service refuses one of them again. */
   #refusedOnce: RecentMap<string, true> | undefined = new RecentMap()
-  #nextChange: Deferred<void> | undefined
+  #nextChange: PromiseWithResolvers<void> | undefined
 
   add(call: Deliveries): void {
     this.#open.add(call)
@@ -53,7 +52,7 @@ export class UnfinishedCalls {
   }
 
   whenChanged(): Promise<void> {
-    this.#nextChange ??= deferred()
+    this.#nextChange ??= Promise.withResolvers<void>()
     return this.#nextChange.promise
   }
 

@@ -2,7 +2,6 @@
  * Rule 6, and the waits of one lane. Members that go back are settled at once. The others wait only when the lane has nothing else
  * to do, so the other members of a batch still get their calls.
  */
-import { deferred } from '../../async/deferred.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { onceOver } from '../../claim/listener.js'
@@ -130,7 +129,7 @@ async function sleep(members: Deliveries, stays: readonly Stay[], announce: Anno
   const claims = members.map(({ held }) => held)
   const { clock } = (members[0] as AnyDelivery).held.queue
   const until = stays.reduce((first, stay) => Math.min(first, stay.until), Number.POSITIVE_INFINITY)
-  const due = deferred()
+  const due = Promise.withResolvers<void>()
   const wake = (): void => due.resolve()
   const timer = clock.after(Math.max(0, until - clock.now()), wake)
   const onOver = onceOver(claims, wake)

@@ -11,7 +11,6 @@ import { of, type Subscription } from 'rxjs'
 import { captureContext } from '../../../contract/background.js'
 import type { Clock } from '../../../contract/clock.js'
 import type { Concurrency } from '../../../contract/handler.js'
-import { deferred } from '../../async/deferred.js'
 import type { Reader, Result } from '../../async/reader.js'
 import { deliveriesOf } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
@@ -49,7 +48,7 @@ interface Entry<V> {
 export class Dispatcher<V> {
   readonly source: Reader<V>
   readonly #capacity: Capacity
-  readonly #over = deferred()
+  readonly #over = Promise.withResolvers<void>()
   readonly #waiting: WaitingRoom<Entry<V>>
   #running = 0
   /** How many values are running or settling. */

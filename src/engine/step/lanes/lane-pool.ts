@@ -15,7 +15,6 @@
 
 import { BehaviorSubject } from 'rxjs'
 import type { Concurrency } from '../../../contract/handler.js'
-import { type Deferred, deferred } from '../../async/deferred.js'
 import type { Reader, Result } from '../../async/reader.js'
 import type { BaseFlow } from '../../border/flow.js'
 import type { Deliveries } from '../../claim/delivery.js'
@@ -66,7 +65,7 @@ export class LanePool<V> {
   readonly #watch: LaneWatch
   #source!: Reader<V>
   #dispatcher: Dispatcher<V> | undefined
-  #woken: Deferred<void> | undefined
+  #woken: PromiseWithResolvers<void> | undefined
   #isStopped = false
 
   constructor(plan: LanePlan, scope: Scope, owner: Owner<V>) {
@@ -171,7 +170,7 @@ export class LanePool<V> {
       // If the owner wants results, the lane must call `next()` synchronously. Otherwise a group of `groupBy` would
       // lose its first value.
       while (!requestedEarly && !this.#owner.wantsResults()) {
-        this.#woken ??= deferred()
+        this.#woken ??= Promise.withResolvers<void>()
         await this.#woken.promise
       }
       let result: Result<V> | undefined = await (requestedEarly ?? this.#source.next())

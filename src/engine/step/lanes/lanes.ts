@@ -13,7 +13,6 @@ import type { Concurrency, Handler, MergeMapOptions, StepOptions } from '../../.
 import { boolean, checkOptions, type Rules } from '../../../contract/options.js'
 import { handlerOptions } from '../../../contract/rules.js'
 import { Channel } from '../../async/channel.js'
-import { deferred } from '../../async/deferred.js'
 import type { Reader, Result } from '../../async/reader.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../../border/flow.js'
 import { deliveriesOf, tryDeliverAll } from '../../claim/delivery.js'
@@ -102,7 +101,7 @@ class Lanes<V, R, O> implements Reader<O> {
   #stopWatching: (() => void) | undefined
   #isStarted = false
   #mayRequestEarly = true
-  readonly #over = deferred()
+  readonly #over = Promise.withResolvers<void>()
   #index = 0
   readonly #ending = new AbortController()
   readonly #orderedResults: OrderedResults<O> | undefined

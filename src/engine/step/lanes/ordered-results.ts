@@ -1,9 +1,7 @@
-import { type Deferred, deferred } from '../../async/deferred.js'
-
 /** Holds the results of one call of the handler, until the results of all earlier calls are emitted. */
 export interface ResultBuffer<O> {
   readonly results: O[]
-  readonly emitted: Deferred<void>
+  readonly emitted: PromiseWithResolvers<void>
   isOver: boolean
 }
 
@@ -15,7 +13,7 @@ export class OrderedResults<O> {
   constructor(readonly emit: (result: O) => void) {}
 
   begin(): ResultBuffer<O> {
-    const buffer: ResultBuffer<O> = { results: [], emitted: deferred(), isOver: false }
+    const buffer: ResultBuffer<O> = { results: [], emitted: Promise.withResolvers<void>(), isOver: false }
     this.#buffers.push(buffer)
     return buffer
   }

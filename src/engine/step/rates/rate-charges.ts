@@ -5,7 +5,6 @@
  * repeated. So each value carries a charge, which the next step pays right before each call.
  */
 
-import { deferred } from '../../async/deferred.js'
 import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
 import { waitInLane } from '../../failure/cooldowns/wait.js'
 import type { Step } from '../step.js'
@@ -126,7 +125,7 @@ async function waitFor(turns: readonly RatePayment[], deliveries: Deliveries): P
   const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
   const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]
   for (const turn of turns) {
-    const paid = deferred()
+    const paid = Promise.withResolvers<void>()
     turn.wait(paid.resolve)
     await Promise.race([paid.promise, ...allOver])
     turn.leave()

@@ -7,7 +7,6 @@
  * The lane that gets a ticket lets the old work go on. So no step runs more calls than it has lanes.
  */
 
-import { type Deferred, deferred } from '../../async/deferred.js'
 import { YoungSet } from '../../async/young-set.js'
 import { type AnyDelivery, type Deliveries, deliveriesOf } from '../../claim/delivery.js'
 import { onceOver } from '../../claim/listener.js'
@@ -18,7 +17,7 @@ import type { Share } from './shares.js'
 interface Lane {
   readonly leave: () => void
   readonly onSettling: OnSettling
-  readonly free: Deferred<void>
+  readonly free: PromiseWithResolvers<void>
 }
 
 /** The work on one value. It has no lane during a loan. */
@@ -49,7 +48,7 @@ export class Loans<V> {
 
   /** Calls the worker, and counts the value for its key until the lane may request its next value. */
   work(worker: LaneWorker<V>, value: V, onSettling: OnSettling): Promise<void> | undefined {
-    const lane: Lane = { leave: this.gate.enter(value), onSettling, free: deferred() }
+    const lane: Lane = { leave: this.gate.enter(value), onSettling, free: Promise.withResolvers<void>() }
     const isAtWork = this.isTicket(value) ? this.#tryResume(value, lane) : this.#begin({ value, lane }, worker)
     return isAtWork ? lane.free.promise : void lane.leave()
   }
@@ -108,7 +107,7 @@ export class Loans<V> {
     const claims = deliveriesOf(ticket).map(({ held }) => held)
     this.gate.shares.onWoken(share)
     if (!claims.some(({ isHeld }) => isHeld)) return this.gate.update()
-    const { promise, resolve: goOn } = deferred()
+    const { promise, resolve: goOn } = Promise.withResolvers<void>()
     const onOver = onceOver(claims, goOn)
     this.#tickets.set(ticket as object, { job, goOn })
     this.gate.accept(ticket)

@@ -3,7 +3,6 @@
  */
 import { isolate } from '../../../contract/background.js'
 import { HandlerTimeoutError } from '../../../contract/errors.js'
-import { deferred } from '../../async/deferred.js'
 import type { GiveUp } from '../../claim/handlers.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { Listener } from '../../claim/listener.js'
@@ -21,7 +20,7 @@ export async function runCleanUp(
   whenLate: 'wait' | 'give-up',
 ): Promise<void> {
   const { queue, options, reporter, claim } = held
-  const timeIsUp = deferred<never>()
+  const timeIsUp = Promise.withResolvers<never>()
   const onLate = (): void => {
     if (whenLate === 'give-up') return timeIsUp.reject(new HandlerTimeoutError(timeoutMs as number))
     reporter.warn('slow-clean-up', claim)

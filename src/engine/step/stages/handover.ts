@@ -6,7 +6,6 @@
  */
 import type { Clock } from '../../../contract/clock.js'
 import { Channel } from '../../async/channel.js'
-import { type Deferred, deferred } from '../../async/deferred.js'
 import type { Reader, Result } from '../../async/reader.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
@@ -25,7 +24,7 @@ interface Entry {
   readonly delivery: AnyDelivery | Deliveries
   /** An urgent delivery overtakes the other waiting ones. */
   readonly isUrgent: boolean
-  readonly left: Deferred<void>
+  readonly left: PromiseWithResolvers<void>
 }
 
 export class Handover implements Reader<AnyDelivery> {
@@ -99,7 +98,7 @@ export class Handover implements Reader<AnyDelivery> {
       this.#claimant.onAnswer([held])
       return void this.#serve()
     }
-    const left = deferred()
+    const left = Promise.withResolvers<void>()
     const passed = isUrgent ? this.#waiting.waits.find(({ value }) => !value.isUrgent) : undefined
     const wait = this.#waiting.add({ delivery, isUrgent, left }, [held], passed?.since)
     if (passed) this.#waiting.moveBefore(wait, passed)
@@ -112,7 +111,7 @@ export class Handover implements Reader<AnyDelivery> {
   /** As `put`, for readers that take batches. */
   putBatch(batch: Deliveries): Promise<void> {
     const claims = batch.map(({ held }) => held)
-    const wait = this.#waiting.add({ delivery: batch, isUrgent: false, left: deferred() }, claims)
+    const wait = this.#waiting.add({ delivery: batch, isUrgent: false, left: Promise.withResolvers<void>() }, claims)
     if (this.#readers.hasEnded) this.#waiting.release()
     this.#claimant.setSupply('open')
     this.#serve()

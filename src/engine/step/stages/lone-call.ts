@@ -3,7 +3,7 @@
  * lanes, may be sync, and leave an ordinary failure to the policies downstream.
  */
 import { isolate } from '../../../contract/background.js'
-import { isThenable } from '../../async/deferred.js'
+import { isThenable } from '../../async/thenable.js'
 import type { AnyDelivery, Deliveries, DeliveryHandle } from '../../claim/delivery.js'
 import { PartClaim } from '../../claim/part-claim.js'
 import { giveUpOrderIfOvertaken } from '../../failure/cooldowns/followers.js'

@@ -11,7 +11,6 @@ import { PipelineError } from '../../../contract/errors.js'
 import type { Operator } from '../../../contract/flow.js'
 import { has } from '../../../contract/options.js'
 import { Channel } from '../../async/channel.js'
-import { type Deferred, deferred } from '../../async/deferred.js'
 import { eachOf, type Reader, type Result, stopAndRelease } from '../../async/reader.js'
 import { onAbort } from '../../async/signals.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../../border/flow.js'
@@ -72,7 +71,7 @@ interface Branch<R> {
   requests: number
   hasEnded: boolean
   /** Resolves when the branch has passed its end or its error on. */
-  readonly ended: Deferred<void>
+  readonly ended: PromiseWithResolvers<void>
   isPaused: boolean
 }
 
@@ -101,7 +100,13 @@ class Router<T, R> implements Reader<R>, Feeder {
     readonly scope: Scope,
   ) {
     this.#routing = routing
-    this.#branches = flows.map(([name]) => ({ name, requests: 0, hasEnded: false, isPaused: false, ended: deferred() }))
+    this.#branches = flows.map(([name]) => ({
+      name,
+      requests: 0,
+      hasEnded: false,
+      isPaused: false,
+      ended: Promise.withResolvers<void>(),
+    }))
     this.#fork = scope.options.meters && new Fork(scope.meter)
     const splits = () => this.#branches.flatMap((branch) => branch.scope?.splits ?? [])
     const pausing = scope.with({ demand: { ...scope.demand, paused: this.#paused }, meter: this.#fork, splits })

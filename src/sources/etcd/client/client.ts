@@ -164,7 +164,7 @@ export class EtcdClient {
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }
     }
-    // The spread comes last, because an object that begins with one is slow on Node 20.
+    // The spread comes last, because an object that begins with one can be slow.
     const rangeEnd = end !== undefined && { range_end: this.#key(end) }
     return { request_range: { key: this.#key(from), limit, keys_only: keysOnly, ...rangeEnd } }
   }

@@ -168,7 +168,7 @@ export class Claims {
       lease,
       extender,
     }
-    // No spread for a new claim: Node 20 would give each row a shape of its own, which makes all code that reads it slow.
+    // No spread for a new claim: V8 may give each row a shape of its own, which makes all code that reads it slow.
     const row: ClaimRow = before ? { ...before, ...fields } : Object.assign(fields, { secret })
     const holding = this.#change(holder)
     Object.assign(row, this.progress.put(row, progress, holding.bytes))

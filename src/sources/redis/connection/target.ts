@@ -45,7 +45,8 @@ function templateOf(options: RedisOptions): () => RedisClient {
   const { default: Redis } = clientPackage('redis', 'ioredis', requireIoredis)
   return () => {
     try {
-      return new Redis({ ...options, lazyConnect: true })
+      // The constructor's type does not take the `replyMapping` of its own options.
+      return new Redis({ ...(options as Omit<RedisOptions, 'replyMapping'>), lazyConnect: true })
     } catch (error) {
       throw new InvalidOptionError('target', HIDDEN, `one that ioredis takes (${(error as Error).message})`)
     }

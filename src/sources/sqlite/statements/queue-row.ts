@@ -21,7 +21,7 @@ export interface QueueRow extends Counters {
   keyLimits: number
 }
 
-/** Each transaction copies the row. On Node 20 a spread of so many fields is slow, and so is each later use of its result. */
+/** Each transaction copies the row. A spread of so many fields can be slow, and so can each later use of its result. */
 export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
   return {
     settings: row.settings,

@@ -1,5 +1,5 @@
 /** Random pipelines of our operators and those of RxJS, with handlers that hang, throw and are cancelled. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   batch,
   type Delivery,
@@ -117,6 +117,6 @@ function sum(numbers: readonly number[]): number {
 
 it('a random pipeline never holds more than its bound, and accounts for every message', () =>
   fc.assert(
-    fc.asyncProperty(plans, (plan) => marbles((helpers) => play(plan, helpers))),
-    { seed: 1, numRuns: scaled(100), includeErrorInReport: true },
+    fc.property(plans, (plan) => marbles((helpers) => play(plan, helpers))),
+    { seed: 1, numRuns: scaled(100) },
   ))

@@ -137,7 +137,7 @@ describe('groupBy with concatMap', () => {
   it('keeps the order of each key, although messages go back', () => {
     const jobs = fc.array(fc.record({ key: fc.nat(11), ms: fc.nat(12), decodeMs: fc.nat(2) }), { size: 'large' })
     return fc.assert(
-      fc.asyncProperty(jobs, fc.boolean(), fc.boolean(), (all, isOrdered, decodesSlowly) =>
+      fc.property(jobs, fc.boolean(), fc.boolean(), (all, isOrdered, decodesSlowly) =>
         marbles(async (helpers) => {
           const validate = (value) => wait(all[value].decodeMs).then(() => ({ value }))
           const schema = decodesSlowly ? { schema: { '~standard': { version: 1, vendor: 'test', validate } } } : {}

@@ -3,11 +3,7 @@ import type { Delivery } from 'millrace'
 import * as rx from 'rxjs'
 
 export type Form =
-  | 'an async function'
-  | 'a function that ends quietly'
-  | 'a function that hangs'
-  | 'an Observable'
-  | 'a generator'
+  'an async function' | 'a function that ends quietly' | 'a function that hangs' | 'an Observable' | 'a generator'
 
 /** The pause between two values of a stream. A generator can end only at a `yield`, so it hears of a cancel that much later. */
 export const TICK_MS = 70

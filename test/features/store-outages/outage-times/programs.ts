@@ -1,5 +1,5 @@
 /** Draws the calls of a producer, and an outage of its store. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { EnqueueOptions } from 'millrace'
 
 type Waiting = 'ready' | 'delayed'

@@ -61,7 +61,7 @@ export class Samples {
 
 /** Runs TypeScript as the body of an async function, which sees the exports of Millrace and the given names. */
 export function evaluate(source: string, given: object) {
-  const { code } = transformSync(`async function main() {\n${source}\n}`, { loader: 'ts', target: 'node20' })
+  const { code } = transformSync(`async function main() {\n${source}\n}`, { loader: 'ts', target: 'node26' })
   const names = { ...millrace, ...given }
   return new AsyncFunction(...Object.keys(names), `${code}\nreturn main()`)(...Object.values(names))
 }

@@ -1,7 +1,7 @@
 /** Runs the recipes of the manual with the real ORMs. The first line of each block is a comment with its file. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, inject, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { ROOT } from '../../../support/package/run.js'
 import { HANG_MS } from '../../../support/real-time.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
@@ -47,7 +47,7 @@ const OUTSIDE = {
   prisma: 'fromPrisma(prisma)',
 }
 
-const node = inject('nodes')[24]
+const node = process.execPath
 const server = await startPostgres()
 afterAll(() => server.stop())
 let project: Project

@@ -1,6 +1,6 @@
 /** Stops a real PostgreSQL under the ORMs that wrap the errors of their driver. */
 import { join } from 'node:path'
-import { beforeAll, expect, inject, it, onTestFinished } from 'vitest'
+import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { spawnGuarded } from '../../../support/servers/guarded-process.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { until } from '../../../support/wait.js'
@@ -26,7 +26,7 @@ it.each([
   server.query('BEGIN; LOCK orders; SELECT pg_sleep(600)').catch(() => {})
   await until('the table is locked', waitsFor('PgSleep'))
 
-  const worker = await spawnGuarded(inject('nodes')[24], [program, orm, server.url, ...GOOD, BAD])
+  const worker = await spawnGuarded(process.execPath, [program, orm, server.url, ...GOOD, BAD])
   onTestFinished(() => void worker.signal('SIGKILL'))
   await until('an insert waits for the lock', waitsFor('relation'))
   await server.shutDown()

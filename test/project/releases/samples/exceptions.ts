@@ -5,5 +5,9 @@
  * the changelog.
  */
 export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
-  ['documents', "has no exported member 'conformance'", 'import `conformance` from `millrace/conformance`'],
+  [
+    'documents',
+    "has no exported member 'conformance'",
+    'import `conformance` and its types from `millrace/conformance`',
+  ],
 ]

@@ -123,7 +123,7 @@ export class Play implements Program {
     const { capacity, callMs } = this.scenario
     for (let burst = 0; burst < 5 && !this.#hasShownEnough; burst++) {
       await this.#enqueue(100 * capacity)
-      for (let left = 1; left > 0; ) left = await this.#measureFor(1).then(({ ready, claimed }) => ready + claimed)
+      for (let left = 1; left > 0;) left = await this.#measureFor(1).then(({ ready, claimed }) => ready + claimed)
       for (let single = 0; single < 100; single++)
         await wait(this.#random.below(10 * callMs)).then(() => this.#enqueue(1))
       this.#counts.unmeasured += 100

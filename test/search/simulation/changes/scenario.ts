@@ -1,5 +1,5 @@
 /** Draws a pipeline whose steps change their rows in place, and the troubles that make Millrace repeat their calls. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { TARGETS } from './other-code.js'
 import { PLACES } from './rows.js'
 

@@ -1,5 +1,5 @@
 /** Draws a fleet that converts videos, and a trouble whose error is no outage. Times count from the start of the play. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { WAY_NAMES } from '../../../support/service-outages/ways.js'
 import { HOUR, MINUTE, SECOND } from '../units.js'
 

@@ -61,7 +61,7 @@ export async function play(trouble: Trouble, way: WayName): Promise<{ calls: num
   }
 
   async function supervise(): Promise<void> {
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       await sleep(SECOND)
       const worker = fleet.start('worker', (opened, signal) => {
         const handle: Host['handle'] = ({ payload }) => (payload === BAD ? harm(worker.kill) : finish(payload))

@@ -14,8 +14,7 @@ import { keepSteadyTime } from '../../../support/steady-time.js'
 keepSteadyTime()
 
 export type ProducerMessage =
-  | { readonly ready: true; readonly now: number; readonly offMs: number }
-  | { readonly enqueued: number }
+  { readonly ready: true; readonly now: number; readonly offMs: number } | { readonly enqueued: number }
 
 const [, , hosts = '', name = ''] = process.argv
 const say = (message: ProducerMessage) => process.send?.(message)

@@ -148,7 +148,7 @@ describe.each([
     await add(50)
     let [limit, started] = [10, 0]
     const racing = range(4).map(async () => {
-      for (const worker = client(); started < 20; ) {
+      for (const worker = client(); started < 20;) {
         const claims = await worker.claim(3, LONG)
         started += claims.length
         expect(started).toBeLessThanOrEqual(limit)

@@ -1,6 +1,6 @@
 /** Which refusals of a server last, and which pass. A wrong target fails at once. */
 import { Cluster } from 'ioredis'
-import { Cluster as Cluster6, Redis as Redis6 } from 'ioredis6'
+import { Cluster as Cluster5, Redis as Redis5 } from 'ioredis5'
 import { BackendError, BackendUnavailableError } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
 import { describe, expect, it } from 'vitest'
@@ -19,12 +19,12 @@ describe('the first call fails with a final error that names the cause', () => {
     ['a wrong password for a cluster', 'WRONGPASS', (at) => new Cluster([at], { ...lazy, redisOptions: wrong })],
     ['a single server as a cluster', 'cluster support disabled', (at) => new Cluster([at], lazy)],
     ['a user who may not run scripts', 'NOPERM', (at) => ({ ...at, username: 'u', password: 'p' })],
-    ['a wrong password, on ioredis 6', 'WRONGPASS', (at) => new Redis6({ ...at, ...wrong, ...lazy })],
-    ['a database that does not exist, on ioredis 6', 'DB index', (at) => new Redis6({ ...at, db: 99, ...lazy })],
+    ['a wrong password, on ioredis 5', 'WRONGPASS', (at) => new Redis5({ ...at, ...wrong, ...lazy })],
+    ['a database that does not exist, on ioredis 5', 'DB index', (at) => new Redis5({ ...at, db: 99, ...lazy })],
     [
-      'a wrong password for a cluster, on ioredis 6',
+      'a wrong password for a cluster, on ioredis 5',
       'WRONGPASS',
-      (at) => new Cluster6([at], { ...lazy, redisOptions: wrong }),
+      (at) => new Cluster5([at], { ...lazy, redisOptions: wrong }),
     ],
   ]
 

@@ -1,6 +1,6 @@
 /** An operator replaces a healthy master while queues are at work. */
 import { Cluster } from 'ioredis'
-import { Redis as Redis6 } from 'ioredis6'
+import { Redis as Redis5 } from 'ioredis5'
 import { describe, it } from 'vitest'
 import { block } from '../../../support/real-time.js'
 import { scaled } from '../../../support/scale.js'
@@ -30,7 +30,7 @@ describe.concurrent('SENTINEL FAILOVER', () => {
       options: { ...options, connectionName: 'ours' },
       'a URL': `redis+sentinel://${sentinels.map(({ port }) => `127.0.0.1:${port}`).join()}/${options.name}`,
       // It must find the leader by itself.
-      'a client that knows one sentinel': new Redis6({
+      'a client that knows one sentinel': new Redis5({
         ...options,
         sentinels: options.sentinels?.slice(-1),
         connectionName: 'ours',

@@ -1,7 +1,7 @@
 /** Servers that lack commands or forbid them, and clients with options of their own. */
 import { readFileSync } from 'node:fs'
 import { Cluster, Redis } from 'ioredis'
-import { Cluster as Cluster6, Redis as Redis6 } from 'ioredis6'
+import { Cluster as Cluster5, Redis as Redis5 } from 'ioredis5'
 import { InvalidOptionError } from 'millrace'
 import { type RedisTarget, redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, vi } from 'vitest'
@@ -16,8 +16,8 @@ import { tour } from '../tour.js'
 ignoreStalls()
 
 const VERSIONS = [
-  [5, Redis, Cluster],
-  [6, Redis6 as unknown as typeof Redis, Cluster6 as unknown as typeof Cluster],
+  [6, Redis, Cluster],
+  [5, Redis5 as unknown as typeof Redis, Cluster5 as unknown as typeof Cluster],
 ] as const
 
 /** Moves messages through all states, waits for a hint, and expects that the client prints nothing. */

@@ -38,7 +38,7 @@ export function programOf({ page, from, until, within = '$' }: Excerpt): (names:
   if (start < 0 || end < 0) throw new Error(`${page}.md has no block with "${from}" and "${until ?? ''}"`)
   const excerpt = block.slice(start, end)
   const source = `async function main() {\n${within.replace('$', () => `${excerpt}\n`)}\n}`
-  const { code } = transformSync(source, { loader: 'ts', target: 'node20' })
+  const { code } = transformSync(source, { loader: 'ts', target: 'node26' })
   return (given) => {
     const names = { ...millrace, rx, ...given }
     return new AsyncFunction(...Object.keys(names), `${code}\nreturn main()`)(...Object.values(names))

@@ -1,5 +1,5 @@
 /** Draws the round trip of a dead letter: a message, two queues, a way out and a way back. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { bytes, json } from 'millrace'
 import { codecsOfFiles, codecsOfValues, FILES } from './codecs.js'
 

@@ -22,8 +22,7 @@ import { countryOf, type Line, linesOf } from '../files.js'
 import '../../../../support/children/steady-timers.js'
 
 export type Order =
-  | { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number }
-  | { readonly type: 'stop' }
+  { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number } | { readonly type: 'stop' }
 export type Report = 'wrote' | 'stopped'
 
 type Row = Line & { readonly country: string }

@@ -8,8 +8,7 @@ import { openInbox } from '../../../../support/examples/ingest/inbox.js'
 import { keepSteadyTime } from '../../../../support/steady-time.js'
 
 export type Order =
-  | { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number }
-  | { readonly type: 'stop' }
+  { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number } | { readonly type: 'stop' }
 
 keepSteadyTime()
 process.on('disconnect', () => process.exit(1))

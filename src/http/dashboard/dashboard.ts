@@ -51,7 +51,7 @@ const RULES = {
  * ```ts
  * const ops = dashboard({ backend, authorize: ({ request, changes }) => isStaff(request) && (!changes || isAdmin(request)) })
  * app.use('/ops', ops.listener) // Express
- * app.mount('/ops', ops.fetch) // Hono
+ * app.all('/ops/*', mount(ops.fetch)) // Hono, with mount from hono/mount
  * ```
  */
 export function dashboard(options: DashboardOptions): Dashboard {

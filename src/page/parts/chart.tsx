@@ -36,7 +36,7 @@ interface ChartProps {
 
 export function Chart({ title, at, lines, scale }: ChartProps) {
   const frame = useRef<HTMLDivElement>(null)
-  const plot = useRef<UPlot>()
+  const plot = useRef<UPlot | undefined>(undefined)
   const [pointed, setPointed] = useState<number>()
   const theme = isDark.value
 

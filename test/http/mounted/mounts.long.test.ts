@@ -2,6 +2,7 @@ import type { RequestListener } from 'node:http'
 import { getRequestListener } from '@hono/node-server'
 import express from 'express'
 import { Hono } from 'hono'
+import { mount } from 'hono/mount'
 import { Queue } from 'millrace'
 import type { Dashboard } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
@@ -23,8 +24,8 @@ const MOUNTS: Record<string, [basePath: string, mount: (ops: Dashboard) => Reque
     '/ops/',
     (ops) => express().use(express.json()).use('/ops', ops.listener),
   ],
-  "Hono's mount": ['', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
-  "Hono's mount with basePath": ['/ops', (ops) => inHono(new Hono().mount('/ops', ops.fetch))],
+  "Hono's mount": ['', (ops) => inHono(new Hono().all('/ops/*', mount(ops.fetch)))],
+  "Hono's mount with basePath": ['/ops', (ops) => inHono(new Hono().all('/ops/*', mount(ops.fetch)))],
   "Hono's all": ['/ops', (ops) => inHono(new Hono().all('/ops/*', (context) => ops.fetch(context.req.raw)))],
 }
 

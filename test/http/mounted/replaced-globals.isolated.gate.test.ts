@@ -1,5 +1,6 @@
 import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
+import { mount } from 'hono/mount'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { clientOf } from '../../support/http/client.js'
 import { listening, opened } from '../../support/http/mounted/mounts.js'
@@ -14,7 +15,7 @@ it('works when Hono has replaced the global Response before the import', async (
   vi.resetModules()
   const { dashboard } = await import('millrace/http')
   await using ops = dashboard({ backend: opened().backend, authorize: () => true })
-  app.mount('/', ops.fetch)
+  app.all('/*', mount(ops.fetch))
   const errors = vi.spyOn(console, 'error')
   for (const url of [inHono, await listening(ops.listener)]) {
     const { call, receive } = clientOf(url, 'orders')

@@ -138,8 +138,15 @@ async function shrunk(seed: number, wanted: string | undefined): Promise<object>
     rule ??= violations[0]?.rule
     return !violations.some((violation) => violation.rule === rule)
   }
-  const { counterexample } = await fc.check(fc.property(fc.noBias(scenarios), keepsRule), drawing(seed))
-  return counterexample?.[0] ?? scenarioOf(seed)
+  let smallest: object | undefined
+  function onAllRunsComplete({ counterexample }: fc.RunDetails<[object]>): void {
+    smallest = counterexample?.[0]
+  }
+  const options = { ...drawing(seed), plugins: [() => ({ onAllRunsComplete })] }
+  await fc.assert(fc.property(fc.noBias(scenarios), keepsRule), options).catch((error) => {
+    if (!smallest) throw error
+  })
+  return smallest ?? scenarioOf(seed)
 }
 
 async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }>): Promise<Replayed> {

@@ -21,16 +21,15 @@ export class Scenarios<Scenario> extends fc.Arbitrary<Scenario> {
   }
 
   generate(random: fc.Random): fc.Value<Scenario> {
-    return new fc.Value(this.draw(new Random(random.nextInt())), undefined)
+    return new fc.Value(this.draw(new Random(random.nextInt(-(2 ** 31), 2 ** 31 - 1))), undefined)
   }
 
   canShrinkWithoutContext(_: unknown): _ is Scenario {
     return false
   }
 
-  shrink(scenario: Scenario): fc.Stream<fc.Value<Scenario>> {
-    return fc
-      .stream(this.#simpler(scenario) as Generator<Scenario>)
+  shrink(scenario: Scenario): IteratorObject<fc.Value<Scenario>> {
+    return (this.#simpler(scenario) as Generator<Scenario>)
       .filter(this.shape.isValid)
       .map((each) => new fc.Value(each, undefined))
   }

@@ -33,7 +33,7 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
   const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id, number }))
   const fresh = answer.error ? undefined : answer.steady
   const state = number === undefined ? fresh?.explanation.state : undefined
-  const lastName = useRef<string>()
+  const lastName = useRef<string | undefined>(undefined)
   if (fresh?.message) lastName.current = nameOfMessage(fresh.message)
   const [letter, setLetter] = useState<'found' | 'gone'>()
   const isOtherId = state === 'unknown' && letter === 'found'

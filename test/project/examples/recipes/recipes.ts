@@ -1,7 +1,7 @@
 /** The recipes of the documents that ack or drop messages, and the names that each needs to run. */
 import { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web'
+import { ReadableStream, WritableStream } from 'node:stream/web'
 import { abortable, all, race, spawn } from 'abort-controller-x'
 import { bytes, type Delivery, runWorker } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
@@ -175,13 +175,6 @@ export const RECIPES: Record<string, Recipe> = {
     from: 'const writer = new WritableStream',
     queue: 'words',
     names: () => ({ ReadableStream, WritableStream }),
-  },
-  'a WritableStream after a TransformStream': {
-    page: 'manual/node-streams',
-    from: 'await ReadableStream.from(words.source({ signal }))',
-    within: 'const [transform, writer] = [new TransformStream(), new WritableStream({ write })]\n$',
-    queue: 'words',
-    names: (week) => ({ ReadableStream, TransformStream, WritableStream, write: saveAndAck(week) }),
   },
   'a loop as a coroutine': { ...COROUTINE, ...SHIP_EACH, within: '$ await shipEach(signal)' },
   'three loops at once': { ...COROUTINE, from: 'await all(' },

@@ -15,7 +15,7 @@ import {
   type Type,
   TypeFlags,
   type Symbol as TypeSymbol,
-} from 'typescript/unstable/sync'
+} from 'typescript/sync'
 import { ENTRY_FILES } from '../../../support/entry-files.js'
 import type { Direction, Surface } from '../../../support/releases/surface/entries.js'
 
@@ -26,7 +26,7 @@ const OPPOSITE = { in: 'out', out: 'in', both: 'both' } as const
 export function readTypes(root: string): Surface {
   const api = new API({ cwd: root })
   try {
-    const [project] = api.updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [join(root, 'tsconfig.json')] }).getProjects()
     if (!project) throw new Error('the compiler has not opened the project')
     const reader = new TypeReader(project.checker)
     for (const [entry, file] of ENTRY_FILES) {

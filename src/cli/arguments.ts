@@ -110,9 +110,10 @@ export function warnOfRepeats(verb: Command, words: readonly string[]): void {
   }
 }
 
-/** An error of commander, which repeats words as they were given. Leaves out the value of an unknown option. */
+/** An error of commander, which repeats words as they were given. Leaves out the value of an unknown option, and surplus arguments. */
 export function safeError(text: string, words: readonly string[]): string {
   const values = words.flatMap((word) => [word, word.slice(word.indexOf('=') + 1)])
   const shown = (word: string) => escaped(withoutSecrets(word.replace(/^(-[^=]*=|-\w(?=.)).*/s, '$1…')))
-  return values.reduce((all, word) => all.replaceAll(`'${word}'`, () => `'${shown(word)}'`), text)
+  const brief = text.replace(/^(error: too many arguments.*? got \d+): .*/s, '$1.\n')
+  return values.reduce((all, word) => all.replaceAll(`'${word}'`, () => `'${shown(word)}'`), brief)
 }

@@ -63,7 +63,7 @@ const urlOf = ({ port, lookup }: Call) => `http://${lookup ? 'localhost' : HOST}
 const HTTP_CLIENTS = {
   async fetch({ lookup, signal, timeoutMs = 0, ...call }: Call) {
     // Node does not export the class of its dispatcher, and makes the first one when `Response` loads.
-    const Dispatcher = Response && globalThis[Symbol.for('undici.globalDispatcher.1')].constructor
+    const Dispatcher = Response && globalThis[Symbol.for('undici.globalDispatcher.2')].constructor
     const dispatcher = new Dispatcher({ connect: { lookup }, headersTimeout: timeoutMs })
     onTestFinished(() => dispatcher.destroy())
     const response = await fetch(urlOf({ ...call, lookup }), { signal, dispatcher })

@@ -6,13 +6,38 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { transform } from 'esbuild'
+import { build, transform } from 'esbuild'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 function append(path: string, text: string): void {
   mkdirSync(dirname(join(ROOT, path)), { recursive: true })
   writeFileSync(join(ROOT, path), text, { flag: 'a' })
+}
+
+/** Hono has no CommonJS build, and its adapter imports it. So the copy holds the code of both. */
+async function withHono(text: string): Promise<string> {
+  const packages = ['hono', '@hono/node-server']
+  if (!packages.some((name) => text.includes(`from "${name}`))) return text
+  const licences = packages.map((name) => readFileSync(join(ROOT, 'node_modules', name, 'LICENSE'), 'utf8'))
+  const { outputFiles } = await build({
+    stdin: { contents: text, resolveDir: ROOT },
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    write: false,
+    banner: { js: `/*! This file has code of ${packages.join(' and ')}.\n\n${licences.join('\n')}*/` },
+    plugins: [
+      {
+        name: 'only-hono',
+        setup: ({ onResolve }) =>
+          onResolve({ filter: /./ }, ({ path, importer }) =>
+            importer === '<stdin>' && !/^@?hono\b/.test(path) ? { external: true } : undefined,
+          ),
+      },
+    ],
+  })
+  return String(outputFiles[0]?.text)
 }
 
 /** The copy requires `rxjs` itself, so that a mock or a mapping of Jest holds for Millrace too. */
@@ -33,7 +58,7 @@ async function copy(file: string): Promise<void> {
   const text = isShared
     ? `module.exports = require('../../texts/${basename(file)}')\n`
     : readFileSync(join(ROOT, 'dist', file), 'utf8')
-  append(join('dist/commonjs', file), file.endsWith('.js') ? await toCommonJs(text) : text)
+  append(join('dist/commonjs', file), file.endsWith('.js') ? await toCommonJs(await withHono(text)) : text)
 }
 
 const files = readdirSync(join(ROOT, 'dist'), { recursive: true, encoding: 'utf8' })

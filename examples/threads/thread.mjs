@@ -6,7 +6,7 @@ const JOBS = {
   crash: () => process.exit(1),
   hoard() {
     const kept = []
-    for (;;) kept.push(new Array(1_000).fill(0))
+    for (;;) kept.push(Array.from({ length: 1_000 }, (_, index) => ({ index })))
   },
   count: () => Array.from({ length: 1_000 }, (_, index) => index + 1).reduce((sum, each) => sum + each),
 }

@@ -56,6 +56,7 @@ export class Cooldown {
 
 /** One call that waits until no cooldown holds for its claims. */
 class BlockedCall {
+  /** @internal */
   readonly over = Promise.withResolvers<void>()
   #cooldowns = new Set<Cooldown>()
   #willReview = false

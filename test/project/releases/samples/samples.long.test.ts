@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
+import { INSTALL, run } from '../../../support/package/run.js'
 import { ProcessGroup } from '../../../support/process-group.real-time.js'
 import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
 import { NEWEST } from '../../../support/releases/versions.js'
@@ -39,6 +40,12 @@ const TESTS = {
   threads: 'project/examples/threads.system',
   webhooks: 'project/examples/webhooks.system',
 }
+/** Helpers that today's tools need. And Node 26 cannot end a thread in the loop with which the release's example filled a heap. */
+const FOR_THIS_NODE = [
+  'test/support/bundle.ts',
+  'test/support/servers/proxied-connection.ts',
+  'examples/threads/thread.mjs',
+]
 const RUNNER = fileURLToPath(new URL('children/run-tests.mjs', import.meta.url))
 /** A sample that hangs takes the whole timeout of its own test. */
 const timeout = 1_800_000
@@ -46,12 +53,21 @@ const timeout = 1_800_000
 const cwd = mkdtempSync(join(tmpdir(), 'millrace-samples-'))
 afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 checkOutRelease(NEWEST, cwd)
+await installExamplePackages()
 // A file that `src` has lost stays, because a helper of the tests may import it.
-for (const path of ['src', 'package.json', 'test/support/bundle.ts'])
+for (const path of ['src', 'package.json', 'tsconfig.json', ...FOR_THIS_NODE])
   cpSync(join(ROOT, path), join(cwd, path), { recursive: true })
 mkdirSync(join(cwd, '.cache'))
 for (const path of ['.cache/servers', 'test/support/clients/node_modules'])
   symlinkSync(join(ROOT, path), join(cwd, path))
+
+/** A user who upgrades Millrace keeps the other packages. Of these, we have since taken another major version. */
+async function installExamplePackages(): Promise<void> {
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8'))
+  const versions = { ...dependencies, ...devDependencies }
+  const packages = ['hono', '@opentelemetry/sdk-trace-node'].map((name) => `${name}@${versions[name]}`)
+  await run(cwd, [...INSTALL, '--prefix=examples', '--no-save', '--legacy-peer-deps', ...packages])
+}
 
 function expectOnlyExceptions(name: string, breaks: readonly string[], output: string): void {
   const parts = EXCEPTIONS.filter(([samples]) => samples === name).map(([, part]) => part)

@@ -166,3 +166,21 @@ it('a sink does not take the rejection of a sink inside it for its own stop', ()
     const script = () => run(pipe(queue.source(IDLE), saving), { signal: stopAt(25) })
     await expect(forEach(rx.of(1), script)).rejects.toMatchObject(UNFINISHED)
   }))
+
+it.each([1, 2])(
+  'with %i lanes, the late end of a subscription that switchMap has left does not count for the next one',
+  (lanes) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 3)
+      const source = queue.source({ ...IDLE, signal: stopAt(25) })
+      const again = rx.timer(0, 5).pipe(
+        rx.take(3),
+        rx.switchMap(() => source),
+      )
+      const flow = pipe(
+        again,
+        mergeMap(() => wait(100), lanes),
+      )
+      await expect(runWorker(flow, { handleSignals: false })).rejects.toMatchObject(UNFINISHED)
+    }),
+)

@@ -3,24 +3,29 @@
  */
 import { CancelledError } from '../../contract/errors.js'
 import type { SourceOptions } from '../../contract/queue.js'
+import type { Consumer } from './consumer.js'
 
 /** Ends the operators at a cut. It does not say that a signal has come, because `source.stop()` may cause a cut too. */
 export class CutError extends CancelledError {}
 
 export class Goals {
-  readonly #isReached = new Map<string, boolean>()
+  readonly #byQueue = new Map<string, { isReached: boolean }>()
 
   get areReached(): boolean {
-    return [...this.#isReached.values()].every(Boolean)
+    return this.#byQueue.values().every(({ isReached }) => isReached)
   }
 
   /** A flow that empties a queue again and again is a service that polls. So only its first round counts. */
   add(queue: string, until: SourceOptions['until']): void {
-    if (until === 'idle' || (until && !this.#isReached.has(queue))) this.#isReached.set(queue, false)
+    if (until === 'idle' || (until && !this.#byQueue.has(queue))) this.#byQueue.set(queue, { isReached: false })
   }
 
-  onReached(queue: string): void {
-    this.#isReached.set(queue, true)
+  /** A consumer reaches only the goal of its start. After a `switchMap`, its queue may have a later one by its end. */
+  follow(queue: string, consumer: Pick<Consumer<unknown>, 'closed' | 'wasStopped'>): void {
+    const goal = this.#byQueue.get(queue)
+    void consumer.closed.then(() => {
+      if (goal && !consumer.wasStopped) goal.isReached = true
+    })
   }
 }
 

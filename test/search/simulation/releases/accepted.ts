@@ -76,7 +76,7 @@ const chains: readonly Kind<Plan, SeenOfChain>[] = [
     fields: ['calledAt', 'endedAt', 'order', 'results'],
     when: ({ handler, lanes }) => handler.startsWith('handle') && lanes > 1,
   },
-  // The wider claim has found the queue empty before the stop, or has let the results through before its end. So no work is unfinished.
+  // The wider claim has found the queue empty before the stop, so no work is unfinished.
   {
     changelog: 'Both now claim for all their lanes',
     fields: ['error', 'warnings'],
@@ -84,7 +84,7 @@ const chains: readonly Kind<Plan, SeenOfChain>[] = [
       handler === 'handle' &&
       before.error !== undefined &&
       after.error === undefined &&
-      (Object.keys(after.left).length === 0 || after.results.length > before.results.length),
+      Object.keys(after.left).length === 0,
   },
 ]
 

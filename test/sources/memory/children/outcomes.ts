@@ -26,7 +26,7 @@ const scenes = {
   async groups() {
     const topic = new Topic('news', { backend: memoryBackend() })
     const groups = await Promise.all(['a', 'b', 'c', 'd'].map((name) => topic.group(name)))
-    return keepBusy(groups, (batch) => topic.publishAll(batch))
+    return keepBusy(groups, (batch) => Promise.all(batch.map(({ id, payload }) => topic.publish(payload, { id }))))
   },
 
   backends() {

@@ -28,9 +28,9 @@ export function probeWaitMs(failingMs: number): number {
   return Math.min(MAX_PROBE_WAIT_MS, Math.max(FIRST_WAIT_MS, 2 * Math.sqrt(FIRST_WAIT_MS * failingMs)))
 }
 
-/** A probe's wait, or as little as half of it. If the messages returned together, a healthy worker would find none in between. */
+/** A probe's wait, give or take half of it. If the messages returned together, a healthy worker would find none in between. */
 export function heldBackMs(failingMs: number, random: number): number {
-  return probeWaitMs(failingMs) * (1 - random / 2)
+  return Math.min(MAX_PROBE_WAIT_MS, probeWaitMs(failingMs) * (0.5 + random))
 }
 
 /** A call that timed out may still have sent its mail. So the wait also grows with such calls: 5 s after 10, 32 s after 20, an hour after 46. */

@@ -19,5 +19,6 @@ async function getProvider() {
   })()
 }
 
+// An isolated test file loads this module again, so a copy of `v8` would lack its session.
 // biome-ignore lint/style/noDefaultExport: Vitest loads a provider by its default export
-export default { ...v8, getProvider }
+export default Object.assign(v8, { getProvider })

@@ -61,7 +61,8 @@ export const TROUBLES: Record<string, Trouble> = {
 
   'a key needs the places of its bad messages': {
     options: { perKey: { concurrency: 2 } },
-    maxMs: FIVE_ATTEMPTS_MS,
+    // The good message takes ten seconds.
+    maxMs: FIVE_ATTEMPTS_MS + 10 * SECOND,
     async wait({ queue }) {
       await queue.enqueueAll([BAD, BAD].map((payload) => ({ payload, key: 'anna' })))
       await sleep(16 * SECOND)

@@ -68,13 +68,22 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
     when: ({ sink, steps }) =>
       sink === 'runWorker' && troublesOf(steps).some((each) => each.kind === 'broken' || 'symptom' in each),
   },
+  // A message that just misses the first good probe waits for one more round.
+  {
+    changelog: 'so probes come at other times',
+    fields: ['longerWaits'],
+    when: ({ sink, steps }, before, after) =>
+      sink === 'runWorker' &&
+      troublesOf(steps).some(({ kind }) => kind === 'outage') &&
+      after.totals.waitsMs.every((ms, index) => ms <= 2 * before.totals.waitsMs[index] + 2_000),
+  },
 ]
 
 const chains: readonly Kind<Plan, SeenOfChain>[] = [
   {
     changelog: 'Both now claim for all their lanes',
     fields: ['calledAt', 'endedAt', 'order', 'results'],
-    when: ({ handler, lanes }) => handler.startsWith('handle') && lanes > 1,
+    when: ({ handler, lanes }) => (handler === 'handle' && lanes > 1) || handler === 'handle in groups',
   },
   // The wider claim has found the queue empty before the stop, so no work is unfinished.
   {
@@ -85,6 +94,12 @@ const chains: readonly Kind<Plan, SeenOfChain>[] = [
       before.error !== undefined &&
       after.error === undefined &&
       Object.keys(after.left).length === 0,
+  },
+  {
+    changelog: 'also after a `switchMap` has replaced that source',
+    fields: ['error'],
+    when: ({ source }, before, after) =>
+      ['for each setting', 'with a pause'].includes(source) && !before.error && /unfinished/.test(after.error ?? ''),
   },
 ]
 

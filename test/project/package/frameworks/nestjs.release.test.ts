@@ -30,7 +30,10 @@ it('builds, enqueues, shows the page, and drains at SIGTERM', async () => {
 })
 
 it("passes its own tests with Nest's set-up of Jest", async () => {
-  expect(JSON.parse(await project.run(...JEST))).toMatchObject({ success: true, numPassedTests: 2 })
+  expect(JSON.parse(await project.run('node', '--experimental-vm-modules', ...JEST))).toMatchObject({
+    success: true,
+    numPassedTests: 2,
+  })
 })
 
 it('works in the ES mode of Jest, where the project maps each name that begins with #', async () => {

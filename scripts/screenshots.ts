@@ -87,7 +87,7 @@ async function shootShop(): Promise<void> {
   await shop.open()
   await onDashboard(backend, async (open) => {
     // An open tab keeps the server sampling.
-    const overview = await open('', { deviceScaleFactor: 1.5 })
+    const overview = await open('')
     await sleep(WARM_UP_MS)
     if (isWanted('overview')) await shootForReadme(overview)
     for (const [name, [address, button]] of views) {

@@ -9,7 +9,7 @@ import { Process } from './process.js'
 const { empty } = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000
 
-describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside 0.15.0 on %s', (kind) => {
+describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last release on %s', (kind) => {
   it('retries follows each failure and each ack of that release, and runAll hands it the messages', async () => {
     const store = empty(kind)
     const today = new Queue('q', { backend: store.backend() })

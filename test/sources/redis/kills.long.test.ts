@@ -1,4 +1,4 @@
-/** Workers in separate processes. `outages/kills.system.test.ts` lets them die. */
+/** Workers in separate processes. `test/features/store-outages/kills.gate.test.ts` lets them die. */
 import { describe, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'

@@ -184,3 +184,11 @@ it.each([1, 2])(
       await expect(runWorker(flow, { handleSignals: false })).rejects.toMatchObject(UNFINISHED)
     }),
 )
+
+it('the late end of a round of repeat does not count for the next round', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 3)
+    await queue.enqueue(3, { delayMs: 1_000 })
+    const rounds = queue.source(IDLE).pipe(rx.take(2), rx.repeat(2))
+    await expect(run(pipe(rounds, mergeMap(save, 3)), { signal: stopAt(50) })).rejects.toMatchObject(UNFINISHED)
+  }))

@@ -4,10 +4,4 @@
  * An exception has a name from `samples.long.test.ts`, a part of the break that the test prints, and words of its upgrade step in
  * the changelog.
  */
-export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = [
-  [
-    'documents',
-    "has no exported member 'conformance'",
-    'import `conformance` and its types from `millrace/conformance`',
-  ],
-]
+export const EXCEPTIONS: readonly (readonly [samples: string, part: string, step: string])[] = []

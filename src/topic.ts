@@ -3,9 +3,11 @@
  *
  * The topic and each group are queues with names of their own (`contract/names.ts`). The store does the fan-out.
  */
+
 import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors.js'
 import { NOTHING_RELEASED, type Released } from './contract/events.js'
 import { topicQueue } from './contract/names.js'
+import { refuseOptions } from './contract/no-options.js'
 import { checkOptions } from './contract/options.js'
 import type { Enqueued, EnqueueOptions, GroupOptions, Input, QueueOptions, SourceOptions } from './contract/queue.js'
 import * as rules from './contract/rules.js'
@@ -195,3 +197,5 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     return `${this.#queue.name}/${group}`
   }
 }
+
+refuseOptions(Topic.prototype, ['groups', 'removeGroup'])

@@ -16,6 +16,8 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   ['leaseMs', 'lockDuration visibilityTimeout', "Set the queue's leaseMs"],
   ['rate', 'limiter', "Set the queue's rate: { limit, perMs }"],
   ['retention', 'removeOnComplete removeOnFail', "Set the queue's retention"],
+  ['ifExists', 'replace jobKeyMode', 'Pass ifExists to enqueue'],
+  ['', 'transaction trx tx db', 'Only enqueueWithin, startWithin and ackWithin join a transaction'],
   ['backend', 'connection', 'Give the queue a backend'],
 ]
 

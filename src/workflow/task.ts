@@ -1,10 +1,12 @@
 /**
  * A queue that knows the type of its handler's result.
  */
+
 import type { Delivery } from '../contract/delivery.js'
 import type { Failure, FailureOf, SinkSummary } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
 import type { MessageStatus } from '../contract/message-status.js'
+import { refuseOptions } from '../contract/no-options.js'
 import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
@@ -70,3 +72,5 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
     return super.outcome(id, options) as Promise<TaskOutcome<O>>
   }
 }
+
+refuseOptions(Task.prototype, ['get'])

@@ -13,6 +13,7 @@
  *   page-files.ts    the dashboard's files
  *   documents.ts     compresses an answer, and tags it
  */
+import { refuseOptions } from '../../contract/no-options.js'
 import { boolean, callable, checkOptions, type Rules, record } from '../../contract/options.js'
 import * as rules from '../../contract/rules.js'
 import { LIMIT_RULES } from '../gateway.js'
@@ -63,7 +64,7 @@ export function dashboard(options: DashboardOptions): Dashboard {
   const listener = listenerOf((request, transport) =>
     dispatcher.answer(request, transport, transport.request.originalUrl),
   )
-  return {
+  const mounted: Dashboard = {
     async fetch(request, environment) {
       const transport = new FetchTransport(request)
       // On Node, Hono passes the request of the server along, which has the whole path.
@@ -75,4 +76,5 @@ export function dashboard(options: DashboardOptions): Dashboard {
     close,
     [Symbol.asyncDispose]: close,
   }
+  return refuseOptions(mounted, ['close'])
 }

@@ -2,9 +2,11 @@
  * A server of our own. Unlike that of an application, it can refuse a body before the client sends it, and explain the errors
  * of Node's parser.
  */
+
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
+import { refuseOptions } from '../../contract/no-options.js'
 import { rawAnswerTo, reportError } from '../errors.js'
 import type { HttpOptions, HttpServer } from '../options.js'
 import { awaitingContinue, type Listener } from './node.js'
@@ -46,7 +48,7 @@ export async function listen(
     closed ??= stop()
     return closed
   }
-  return { url: urlOf(http.address() as AddressInfo), close, [Symbol.asyncDispose]: close }
+  return refuseOptions({ url: urlOf(http.address() as AddressInfo), close, [Symbol.asyncDispose]: close }, ['close'])
 }
 
 function urlOf({ address, family, port }: AddressInfo): string {

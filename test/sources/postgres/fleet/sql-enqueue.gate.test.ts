@@ -1,5 +1,6 @@
 import { bytes } from 'millrace'
 import { postgresSchema } from 'millrace/postgres'
+import pg from 'pg'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
@@ -130,4 +131,39 @@ it('keeps the digits of a bigint that is passed as text or as a number', async (
   const queue = open('ids', { onWarning: ({ code }: { code: string }) => codes.push(code) })
   expect([await queue.take(), codes]).toEqual([{ id: '7234567890123456789' }, []])
   expect([await queue.take(), codes]).toEqual([{ id: '7234567890123456789' }, []])
+})
+
+it('the view shows what a transaction has committed while no process uses the queue', async () => {
+  await server.query(`SELECT millrace.enqueue('un\\seen', '{"n":1}', id => 'a\\b', key => 'k\\', priority => 3),
+    millrace.enqueue('un\\seen', '2', id => 'later', delay_ms => 6e5)`)
+  const columns = `id, state, key, priority, attempt, payload, details, round(extract(epoch FROM due_at - enqueued_at) / 60)::int AS minutes`
+  const show = () => server.query(`SELECT ${columns} FROM millrace.readable WHERE queue = 'un\\seen' ORDER BY id`)
+  const committed = await show()
+  expect(committed).toMatchObject([
+    { id: 'a\\b', state: 'ready', key: 'k\\', payload: '{"n": 1}' },
+    { id: 'later', state: 'delayed', minutes: 10 },
+  ])
+  await expectStats(open('un\\seen'), { ready: 1, delayed: 1 })
+  expect(await show()).toEqual(committed)
+})
+
+it('the view shows an enqueue and an ack of a process, also with a character that no text can hold', async () => {
+  const queue = open('pending')
+  await queue.enqueue('first', { id: 'first' })
+  const delivery = await queue.receive()
+  const client = new pg.Client(server.url)
+  await client.connect()
+  onTestFinished(() => client.end())
+  await client.query('BEGIN')
+  await queue.enqueueWithin(client, 'second', { id: 'a\0', headers: { from: '\0' } })
+  await delivery.ackWithin(client)
+  const { rows } = await client.query(
+    `SELECT id, state, details FROM millrace.readable WHERE queue = 'pending' ORDER BY state`,
+  )
+  await client.query('COMMIT')
+  expect(rows).toMatchObject([
+    { id: 'first', state: 'acking' },
+    { id: 'first', state: 'claimed' },
+    { id: 'a\\u0000', state: 'ready', details: { headers: { from: '\\u0000' } } },
+  ])
 })

@@ -52,7 +52,7 @@ export async function moveJobs(from, to, entryOf = ({ data }) => ({ payload: dat
   }
   return consume(brokerSource(from.name, broker, { until: 'empty' }), ({ id, payload: job, forward }) => {
     const { name, data, priority = 0, dueAt } = job
-    const kept = { headers: { name }, priority: Math.min(priority, 65_535), delayMs: dueAt - Date.now() }
+    const kept = { headers: { name }, priority: Math.min(priority, 65_535), runAt: new Date(dueAt) }
     const { payload, ...options } = entryOf({ id, name, data })
     return forward(to, payload, { ...kept, ...options }).catch((error) => {
       // The job is not at fault if the store is down, so it comes again.

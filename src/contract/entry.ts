@@ -39,6 +39,11 @@ export interface EnqueueOptions {
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
   readonly delayMs?: number
   /**
+   * When the message is ready, in place of `delayMs`: a `Date`, a `Temporal.Instant` or a `Temporal.ZonedDateTime`. With a time that
+   * has passed, it is ready at once. The call compares it with the time of this process, or with the virtual time of `marbles`.
+   */
+  readonly runAt?: Date | { readonly epochMilliseconds: number }
+  /**
    * Bounds the delay of messages that replace each other by `ifExists`. The bound counts from the first of them, whose `enqueuedAt` the
    * last one keeps. With `delayMs: 5_000, maxDelayMs: 60_000`, a page that changes each second is ready after a minute. The bound restarts
    * after a claim, and when a follow-up takes its place. Default: no bound.

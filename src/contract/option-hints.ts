@@ -9,7 +9,7 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   ['retry baseMs', 'backoff retryDelay retryBackoff', 'Put retryLater({ baseMs }) before the handler'],
   ['deadLetter to', 'deadLetters deadLetterQueue dlq', 'Put deadLetter({ to }) before the handler'],
   ['ageing', 'aging priorityAging priorityAgeing', "Set the queue's ageing: { stepMs }"],
-  ['delayMs', 'startAfter runAt', 'Pass delayMs to enqueue'],
+  ['runAt delayMs', 'startAfter', 'Pass delayMs or runAt to enqueue'],
   ['id', 'jobId jobKey singletonKey deduplication', 'Pass an id to enqueue'],
   ['concurrency', 'teamSize localConcurrency', 'Write mergeMap(handler, concurrency)'],
   ['timeoutMs', 'expireInSeconds', 'Write mergeMap(handler, { concurrency, timeoutMs })'],

@@ -12,7 +12,7 @@ import type { Context, HttpCall } from './http-call.js'
 import { anyJson, type Batch, base64, type Signature, text } from './input/arguments.js'
 import { MAX_BATCH_MESSAGES } from './input/json.js'
 import type { HttpAction } from './options.js'
-import { checkPush, push } from './push.js'
+import { checkPush, instant, push } from './push.js'
 import { deadLetters, explain, outcome, peek, STATES } from './reads.js'
 import { openForStream, stream } from './stream.js'
 import { decodeToken } from './wire.js'
@@ -49,7 +49,7 @@ const ON_CLAIM = { method: 'POST', needs: ['token'], check: requireClaimed } as 
 export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   push: {
     method: 'POST',
-    rules: { payload: anyJson, payloadBase64: base64, ...messageRules },
+    rules: { payload: anyJson, payloadBase64: base64, ...messageRules, runAt: instant },
     needs: ['payload', 'payloadBase64'],
     check: checkPush,
     run: push,

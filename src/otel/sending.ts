@@ -5,6 +5,7 @@ import { type Context, context, propagation, ROOT_CONTEXT, SpanKind, trace } fro
 import { CEILINGS } from '../contract/ceilings.js'
 import type { Enqueued, Entry } from '../contract/entry.js'
 import type { EnqueueCall } from '../contract/middleware.js'
+import { withDelay } from '../contract/run-at.js'
 import { entryWith } from '../engine/store/enqueue-hooks.js'
 import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
 import { instruments, tracer } from './instruments.js'
@@ -71,7 +72,7 @@ function parentOf({ cause }: EnqueueCall, own: Context | undefined): Context {
 /** Leaves an entry as it is if its headers have no room, because a trace must not make an enqueue fail. */
 function withHeaders(entry: Entry<unknown>, carrier: Headers): Entry<unknown> {
   const headers: Headers = Object.assign({}, entry.headers, carrier)
-  const { delayMs = 0 } = entry
+  const { delayMs = 0 } = entry.runAt ? withDelay(entry, Date.now()) : entry
   // A message that moves on has the delay of its last send.
   if (delayMs > 0 || DELAY_HEADER in headers) headers[DELAY_HEADER] = String(Math.max(0, delayMs))
   let bytes = 0

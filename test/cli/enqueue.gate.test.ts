@@ -33,7 +33,16 @@ it('stores a value digit for digit, with its options, and once for an id', async
   expect((stored.dueAt - stored.enqueuedAt) / 60_000).toBeCloseTo(90)
 })
 
+it('stores a message for the time of --run-at', async () => {
+  const { url, queue } = await openStore()
+  await millrace('enqueue', url, 'q', '1', '--run-at', '2100-01-01T01:00+01:00')
+  const [{ dueAt }] = await messagesOf(queue)
+  expect((dueAt - Date.UTC(2100, 0)) / 3_600_000).toBeCloseTo(0, 1)
+})
+
 it.each([
+  [['q', '1', '--run-at', '2100-01-01T01:00'], /--run-at.*an offset/],
+  [['q', '1', '--run-at', '2100-01-01T01:00Z', '--delay', '1s'], /--run-at.*cannot be used with/],
   [['q', '{secret:1}'], /^(?!.*secret).*not valid JSON from character 2/],
   [['q', 'package.json'], /write --file package\.json/],
   [['q', '1', '--file', 'package.json'], /--file is for lines/],

@@ -2,6 +2,7 @@ import { sizeOf } from '../../contract/ceilings.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { LimitError } from '../../contract/errors.js'
 import type { Entry } from '../../contract/queue.js'
+import { dateNow, withDelay } from '../../contract/run-at.js'
 import { prepare } from './messages.js'
 import type { OpenQueue } from './open-queue.js'
 
@@ -16,8 +17,11 @@ export function prepareAll<T>(
   const { maxBatch, maxBatchBytes } = queue.backend.features
   if (entries.length > maxBatch) throw new LimitError('maxBatch', maxBatch, entries.length)
   let bytes = 0
+  // With one reading of the clock, entries of the same `runAt` keep their order.
+  let now: number | undefined
   return entries.map((entry) => {
-    const message = prepare(queue, entry)
+    if (entry.runAt) now ??= dateNow(queue.clock)
+    const message = prepare(queue, now === undefined ? entry : withDelay(entry, now))
     // If a later entry throws, no caller awaits this one.
     if (message instanceof Promise) message.catch(() => {})
     else if (entries.length > 1) bytes += sizeOf(message)

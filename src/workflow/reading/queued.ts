@@ -8,7 +8,7 @@ import { hasBegun, isQueued, type RunRecord } from '../stored/record.js'
 /** Why a run is waiting to start, or is waiting for a place in order to continue. */
 export interface Queued {
   /**
-   * - `'delay'`: its `delayMs` is not over.
+   * - `'delay'`: its `delayMs` is not over, or its `runAt` has not come.
    * - `'perKey'`, `'maxRunning'`, `'rate'`: this limit holds it back. A listing says `'turn'` instead.
    * - `'turn'`: it waits for the runs before it, or for a worker.
    */

@@ -23,7 +23,7 @@ describe('set refuses, and stores nothing:', () => {
     [{ cron: 5 }, 'set.cron', 'string'],
     [{ cron: '* * * *' }, 'set.cron', 'has 4'],
     [{ cron: '0 0 0 1 1 * 2099' }, 'set.cron', 'has 7'],
-    [{ cron: '2099-01-01T00:00:00' }, 'set.cron', 'delayMs'],
+    [{ cron: '2099-01-01T00:00:00' }, 'set.cron', 'runAt'],
     [{ cron: '61 * * * *' }, 'set.cron', 'minute'],
     [{ cron: '0 0 * * FUNDAY' }, 'set.cron', 'FUNDAY'],
     [{ cron: 'CRON_TZ=Europe/Berlin 0 9 * * *' }, 'set.cron', 'timeZone: "Europe/Berlin"'],

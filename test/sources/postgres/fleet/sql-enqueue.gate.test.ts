@@ -5,6 +5,7 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
 import { Rig } from '../../../support/sources/postgres/operating/rig.js'
 
 ignorePostgresStalls()
@@ -87,6 +88,26 @@ it.each(['SELECT 1', "CREATE VIEW old.uses AS SELECT old.enqueue('q', '1')", NAM
   },
 )
 
+it('a migration adds run_at, and a view of the user goes on calling the old function', async () => {
+  const rig = new Rig(onTestFinished)
+  const { schema } = rig
+  await withOldSchema(rig, server, 'c01d74d9')
+  await server.query(`CREATE VIEW ${schema}.uses AS SELECT ${schema}.enqueue('q', '1'); ${postgresSchema(schema)}`)
+  await server.query(
+    `TABLE ${schema}.uses; SELECT ${schema}.enqueue('q', '2'), ${schema}.enqueue('q', '3', run_at => now())`,
+  )
+  expect(await server.query(`SELECT FROM ${schema}.inbox`)).toHaveLength(3)
+})
+
+it('a message is due at its run_at, and ready if that has passed', async () => {
+  await server.query(`SELECT millrace.enqueue('dated', '1', id => 'later', run_at => '2100-01-01 01:00+01'),
+    millrace.enqueue('dated', '2', run_at => '1900-01-01')`)
+  const queue = open('dated')
+  await expectStats(queue, { ready: 1, delayed: 1 })
+  expect((await queue.explain('later')).dueAt).toBeGreaterThanOrEqual(Date.UTC(2100, 0))
+  expect((await queue.explain('later')).dueAt).toBeLessThan(Date.UTC(2100, 0, 1, 0, 1))
+})
+
 it('makes a dead letter of each message whose key is full', async () => {
   const queue = open('keyed', { perKey: { maxLength: 2 } })
   await queue.enqueue(0, { key: 'a\\', delayMs: 600_000 })
@@ -102,6 +123,8 @@ it.each([
   [`'q', '1', id => '@step/1'`, /id must .* not begin with @step/],
   [`'q', '1', key => ''`, /key must be/],
   [`'q', '1', delay_ms => 'NaN'`, /delay_ms must be a finite number/],
+  [`'q', '1', run_at => 'infinity'`, /run_at must be a finite time/],
+  [`'q', '1', run_at => now(), delay_ms => 0`, /run_at must be left out beside delay_ms/],
   [`'q', '1', max_delay_ms => -1`, /max_delay_ms must be a finite number from 0/],
   [`'q', '1', if_exists => 'yes'`, /if_exists must be keep, keepOpen, replace or again/],
   [`'q', '1', priority => -1`, /priority must be from 0 to 65535/],

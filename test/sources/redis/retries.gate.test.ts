@@ -1,4 +1,4 @@
-/** The index of retries, which an earlier release does not keep. */
+/** The index of retries, which the releases before 0.16.0 have not kept. */
 import { expect, it } from 'vitest'
 import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { all } from '../../support/workflow/world.js'
@@ -19,12 +19,7 @@ async function hiddenRetry(options = {}) {
     const reads = Number(/cmdstat_hget:calls=(\d+)/.exec(await redis.info('commandstats'))[1])
     return { ids, hasSearched: reads > 2_500 }
   }
-  /** Leaves what a failure in a worker of 0.15.0 leaves: no entry, and a session without the dot. */
-  async function failInOldWorker() {
-    const [, answers] = Object.entries(await redis.hgetallBuffer(STATE)).find(([field]) => field.startsWith('a:.'))
-    await redis.multi().del(INDEX).hset(STATE, 'a:old', answers).exec()
-  }
-  return { redis, queue, list, failInOldWorker }
+  return { redis, queue, list }
 }
 
 it('lists retries without reading the scheduled messages, and keeps no entry of an ended wait', async () => {
@@ -36,20 +31,11 @@ it('lists retries without reading the scheduled messages, and keeps no entry of 
   expect(await redis.exists(INDEX)).toBe(0)
 })
 
-it('searches all delayed messages once after a call of an earlier release', async () => {
-  const { redis, list, failInOldWorker } = await hiddenRetry()
-  await failInOldWorker()
+it('searches all delayed messages once in a queue that has no index', async () => {
+  const { redis, list } = await hiddenRetry()
+  await redis.multi().del(INDEX).hdel(STATE, 'indexedAt').exec()
   expect(await list()).toEqual({ ids: ['a'], hasSearched: true })
-  await redis.hdel(STATE, 'a:old')
   expect(await list()).toEqual({ ids: ['a'], hasSearched: false })
-})
-
-it('remembers the call of an earlier release when it deletes that session', async () => {
-  const { redis, queue, list, failInOldWorker } = await hiddenRetry()
-  await failInOldWorker()
-  await expect.poll(() => queue.stats().then(() => redis.hexists(STATE, 'indexedAt'))).toBe(0)
-  await redis.hdel(STATE, 'a:old')
-  expect((await list()).ids).toEqual(['a'])
 })
 
 it('drops the entry of a retry that an earlier release has ended', async () => {

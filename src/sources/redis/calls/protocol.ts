@@ -18,5 +18,5 @@ export const IN_CLUSTER = '2'
 /** Stands for the name in the claim of a driver that receives no hints. */
 export const NOT_LISTENING = ''
 
-/** Begins the field with the answers of a session. The sessions of releases before 0.16.0 lack the dot: see `lua/lifecycle/retries.lua`. */
+/** Begins the field with the answers of a session. 0.17.0 distrusts the index of retries after a session without the dot. */
 export const SESSION_PREFIX = 'a:.'

@@ -9,7 +9,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
-import { INSTALL, run } from '../../../support/package/run.js'
 import { ProcessGroup } from '../../../support/process-group.real-time.js'
 import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
 import { NEWEST } from '../../../support/releases/versions.js'
@@ -17,35 +16,31 @@ import { EXCEPTIONS } from './exceptions.js'
 
 /** The tests of the release that run its samples. Those that compare a sample with another library are left out. */
 const TESTS = {
-  documents: 'project/examples/documents.thorough',
-  readme: 'project/examples/readme-samples.system',
-  production: 'project/examples/readme.thorough',
-  'guide-worker': 'project/examples/guide-worker.system',
-  recipes: 'project/examples/recipes/recipes.thorough',
-  cancels: 'project/examples/recipes/cancels.thorough',
-  services: 'project/examples/recipes/services.thorough',
-  'progress-bar': 'project/examples/progress-bar.system',
-  'broker-pages': 'broker/pages.system',
-  numbered: 'project/examples/examples.system',
-  agent: 'project/examples/agent.system',
-  'bad-day': 'project/examples/bad-day.system',
-  'broker-examples': 'broker/examples.system',
-  chat: 'project/examples/chat.system',
-  import: 'project/examples/import.system',
+  documents: 'project/examples/documents.gate',
+  readme: 'project/examples/readme-samples.long',
+  production: 'project/examples/readme.gate',
+  'production-days': 'project/examples/readme.long',
+  'readme-sentences': 'project/examples/readme-sentences.gate',
+  'guide-worker': 'project/examples/guide-worker.long',
+  recipes: 'project/examples/recipes/recipes.gate',
+  cancels: 'project/examples/recipes/cancels.gate',
+  services: 'project/examples/recipes/services.gate',
+  'progress-bar': 'project/examples/progress-bar.long',
+  'broker-pages': 'broker/pages.long',
+  numbered: 'project/examples/examples.long',
+  agent: 'project/examples/agent.long',
+  'bad-day': 'project/examples/bad-day.long',
+  'broker-examples': 'broker/examples.long',
+  chat: 'project/examples/chat.long',
+  import: 'project/examples/import.long',
   'import-files': 'project/examples/import',
-  ingest: 'project/examples/ingest/ingest.system',
-  jobs: 'project/examples/jobs.system',
-  'job-recipes': 'project/examples/jobs.thorough',
-  python: 'http/other-languages.system',
-  threads: 'project/examples/threads.system',
-  webhooks: 'project/examples/webhooks.system',
+  ingest: 'project/examples/ingest/ingest.long',
+  jobs: 'project/examples/jobs.long',
+  'job-recipes': 'project/examples/jobs.gate',
+  python: 'http/other-languages.long',
+  threads: 'project/examples/threads.long',
+  webhooks: 'project/examples/webhooks.long',
 }
-/** Helpers that today's tools need. And Node 26 cannot end a thread in the loop with which the release's example filled a heap. */
-const FOR_THIS_NODE = [
-  'test/support/bundle.ts',
-  'test/support/servers/proxied-connection.ts',
-  'examples/threads/thread.mjs',
-]
 const RUNNER = fileURLToPath(new URL('children/run-tests.mjs', import.meta.url))
 /** A sample that hangs takes the whole timeout of its own test. */
 const timeout = 1_800_000
@@ -53,21 +48,12 @@ const timeout = 1_800_000
 const cwd = mkdtempSync(join(tmpdir(), 'millrace-samples-'))
 afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 checkOutRelease(NEWEST, cwd)
-await installExamplePackages()
 // A file that `src` has lost stays, because a helper of the tests may import it.
-for (const path of ['src', 'package.json', 'tsconfig.json', ...FOR_THIS_NODE])
+for (const path of ['src', 'package.json', 'tsconfig.json'])
   cpSync(join(ROOT, path), join(cwd, path), { recursive: true })
 mkdirSync(join(cwd, '.cache'))
 for (const path of ['.cache/servers', 'test/support/clients/node_modules'])
   symlinkSync(join(ROOT, path), join(cwd, path))
-
-/** A user who upgrades Millrace keeps the other packages. Of these, we have since taken another major version. */
-async function installExamplePackages(): Promise<void> {
-  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8'))
-  const versions = { ...dependencies, ...devDependencies }
-  const packages = ['hono', '@opentelemetry/sdk-trace-node'].map((name) => `${name}@${versions[name]}`)
-  await run(cwd, [...INSTALL, '--prefix=examples', '--no-save', '--legacy-peer-deps', ...packages])
-}
 
 function expectOnlyExceptions(name: string, breaks: readonly string[], output: string): void {
   const parts = EXCEPTIONS.filter(([samples]) => samples === name).map(([, part]) => part)

@@ -18,31 +18,9 @@ function Format.check(queue)
   return { kind = 'format', version = version, key = queue[QUEUE_KEY] }
 end
 
--- The format of a topic's group. A group that the user may not read counts as having the format of its topic.
-local function format_of_group(topic, prefix)
-  if prefix == QueueStore.prefix_of(ownQueue) then return ownQueue[VERSION] end
-  local state = redis.pcall('HGET', prefix .. ':queue', 'state')
-  return type(state) == 'table' and topic[VERSION] or state and string.byte(state)
-end
-
--- The oldest format that can hold a queue. A topic also needs the format of each of its groups, because an earlier
--- release would publish past a group whose format it refuses, without an error.
-local function format_for(queue)
-  if QueueStore.has(queue, HAS_AGEING) and QueueStore.has(queue, HAS_KEY_QUEUES) then return KEY_AGEING_FORMAT end
-  if queue[VERSION] == FORMAT or not QueueStore.has(queue, IS_TOPIC) then return FORMAT end
-  for _, prefix in ipairs(Transient.groups(queue)) do
-    if format_of_group(queue, prefix) == KEY_AGEING_FORMAT then return KEY_AGEING_FORMAT end
-  end
-  return FORMAT
-end
-
--- Gives a queue the format that its settings need. If the queue is a group, its topic follows.
+-- Gives a queue the oldest format that can hold its settings.
 function Format.update(queue)
-  local before = queue[VERSION]
-  queue[VERSION] = format_for(queue)
-  if math.max(before, queue[VERSION]) == FORMAT or not QueueStore.has(queue, IS_GROUP) then return end
-  local topic = QueueStore.other(Transient.keys_of(call('HGET', queue[QUEUE_KEY], 'topic')), 1)
-  if topic and topic[VERSION] ~= 0 then topic[VERSION] = math.max(queue[VERSION], format_for(topic)) end
+  queue[VERSION] = QueueStore.has(queue, HAS_AGEING) and QueueStore.has(queue, HAS_KEY_QUEUES) and KEY_AGEING_FORMAT or FORMAT
 end
 
 function Format.apply_additions(queue)

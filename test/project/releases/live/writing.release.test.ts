@@ -8,6 +8,7 @@ import {
   OLDEST,
   SAME_FORMAT,
   WITH_CLOSURES,
+  WITH_DEADLINES,
   WITH_GENERATIONS,
   WITH_KEY_LIMITS,
   WITH_LETTER_FORMATS,
@@ -177,6 +178,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(WITH_RETRIER.map((release) => [`${release}-retrier`, (store) => writeRetrier(release, store)])),
   ...Object.fromEntries(
     WITH_OVERRIDES.map((release) => [`${release}-overrides`, (store) => write(release, store, ['fillOverrides'])]),
+  ),
+  ...Object.fromEntries(
+    WITH_DEADLINES.map((release) => [`${release}-deadlines`, (store) => write(release, store, ['fillDeadlines'])]),
   ),
   leftovers: writeLeftovers,
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),

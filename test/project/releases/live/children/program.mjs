@@ -9,6 +9,7 @@ import { openBank } from './bank.js'
 import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillCodecs } from './fill-codecs.js'
+import { fillDeadlines, fillInstances } from './fill-deadlines.js'
 import { fillImports } from './fill-imports.js'
 import { fillLetters } from './fill-letters.js'
 import { fillMarks } from './fill-marks.js'
@@ -207,6 +208,11 @@ const tasks = {
   fillCodecs: () => fillCodecs(millrace, backend),
 
   fillOverrides: () => fillOverrides(millrace, backend),
+
+  async fillDeadlines() {
+    await fillDeadlines(millrace, await load('http/index.js'), backend)
+    if (kind !== 'etcd') await fillInstances(millrace, await load('workflow/index.js'), backend)
+  },
 
   async fillPlans() {
     await fillPlans(millrace, backend)

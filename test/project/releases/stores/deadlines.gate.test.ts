@@ -1,0 +1,64 @@
+/** What a release has left in `live/children/fill-deadlines.js`. */
+import { Queue } from 'millrace'
+import * as library from 'millrace/workflow'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { all } from '../../../support/releases/stores/expectations.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
+import { runStoresOf, WITH_DEADLINES } from '../../../support/releases/versions.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
+import { LONG_ERROR, LONG_INTEGER, NAMES_ITS_DEFAULT, openInvoices } from '../live/children/fill-deadlines.js'
+
+ignoreStalls()
+
+const { written } = await startStores({ withPostgres: true })
+const STORES = WITH_DEADLINES.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
+
+const backendOf = async (kind, release) => (await written(`${release}-deadlines`, kind)).backend()
+
+describe.each(STORES)('queues on %s, after %s', (kind, release) => {
+  const open = async (name, options = {}) => new Queue(name, { backend: await backendOf(kind, release), ...options })
+
+  it('a retry has each of its errors, although the store has a repeated one only once', async () => {
+    const queue = await open('retries')
+    await queue.retries.deadLetterAll(({ id }) => id === 'waits')
+    expect(await all(queue.deadLetters)).toMatchObject([{ id: 'waits', errors: Array(3).fill(LONG_ERROR) }])
+  })
+
+  it('a retry that is due gets its next attempt', async () => {
+    const delivery = await (await open('retries')).receive()
+    await delivery.ack()
+    expect(delivery).toMatchObject({ id: 'due', attempt: 2 })
+  })
+
+  it('the same code keeps what an operator has set instead of its named default', async () => {
+    const queue = await open('named', NAMES_ITS_DEFAULT)
+    for (const payload of ['old', 'new']) await queue.enqueue(payload)
+    expect(await queue.tryTake()).toBe('new')
+  })
+
+  it('a long integer from outside stays a string', async () => {
+    expect(await (await open('foreign')).tryTake()).toBe(LONG_INTEGER)
+  })
+})
+
+describe.each(runStoresOf(WITH_DEADLINES))('runs and schedules on %s, after %s', (kind, release) => {
+  it('the message of a slot is retried until the next slot', async () => {
+    const slots = new Queue('slots', { backend: await backendOf(kind, release) })
+    const [{ id }] = await all(slots.peek())
+    expect((await slots.get(id)).retries).toMatchObject({ rule: 'nextSlot' })
+  })
+
+  it('a value, a cancel and a delete reach the runs that they name', async () => {
+    const { invoices, work } = openInvoices(library, await backendOf(kind, release))
+    expect(await invoices.status('deleting')).toMatchObject({ isDeletePending: true })
+    onTestFinished(work())
+    expect(await invoices.outcome('approved')).toEqual({ state: 'done', result: 'yes' })
+    expect(await invoices.outcome('cancelled')).toMatchObject({ state: 'cancelled' })
+    await expect.poll(() => invoices.status('deleting')).toBeUndefined()
+  })
+
+  it('a run with a failed undo is listed', async () => {
+    const { invoices } = openInvoices(library, await backendOf(kind, release))
+    expect(await all(invoices.list({ undoFailed: true }))).toMatchObject([{ id: 'undo-failed' }])
+  })
+})

@@ -10,10 +10,6 @@ import { MEMORY, URLS } from './store.js'
 import { readVariable } from './variables.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
-export const INSTANCE = [
-  '--instance <text>',
-  'only if the run has not restarted or been replaced since it had this instance',
-] as const
 export const YES = ['-y, --yes', 'skip the confirmation; required without a terminal'] as const
 
 const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']

@@ -126,7 +126,7 @@ it('retries, peek and why show the outage of a message in place of the error bef
   }
 })
 
-it('the line that why offers for a value reaches no later instance of the run', async () => {
+it('the line that why offers for a value reaches no later round of the run, but a cancel does', async () => {
   const { url, backend } = await openStore()
   const order = workOn(new Workflow('order', { backend }), (run) => run.waitFor('go').then(() => run.restart('next')))
   await order.start('first', { id: 'a' })
@@ -137,5 +137,5 @@ it('the line that why offers for a value reaches no later instance of the run', 
   await until('it restarts', async () => (await order.status('a')).input === 'next')
   await untilWaiting(order)
   expect(await paste(line)).toMatchObject({ code: 1, out: expect.stringContaining('Nothing was sent') })
-  expect((await millrace('cancel', url, 'order', 'a', '--instance', instance)).out).toContain('Nothing changed')
+  expect((await millrace('cancel', url, 'order', 'a', '--instance', instance)).out).toContain('will be cancelled')
 })

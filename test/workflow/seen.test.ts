@@ -36,7 +36,6 @@ describe.each([
       const next = await look(invoices)
 
       expect(await invoices[verb]('r', 'approval', 'ok for 90', { expect: seen })).toBe('finished')
-      expect(await invoices.cancel('r', { expect: { instance: seen.instance } })).toBe('finished')
       expect(await invoices[verb]('r', 'approval', 'fine', { expect: next })).toBe('sent')
       await settle()
       expect(log).toEqual(['90: ok', '99999: fine'])
@@ -107,7 +106,7 @@ describe('a cancel with expect', () => {
       expect(await jobs.outcome('r')).toEqual({ state: 'done', result: 'second' })
     }))
 
-  it('spares a run that restarts while the cancel is stored', () =>
+  it('reaches a run that restarts while the cancel is stored', () =>
     inVirtualTime(async ({ flow }) => {
       let answer: string
       const jobs = flow(async (run, input) => {
@@ -119,8 +118,47 @@ describe('a cancel with expect', () => {
         return run.restart('second')
       })
       await jobs.start('first', { id: 'r' })
-      expect(await jobs.outcome('r')).toEqual({ state: 'done', result: 'second' })
+      expect(await jobs.outcome('r')).toMatchObject({ state: 'cancelled' })
       expect(answer).toBe('cancelling')
+    }))
+
+  it('reaches a run that has restarted since the view, and runs the undos of its round', () =>
+    inVirtualTime(async ({ flow, note, log }) => {
+      const jobs = flow<number, never>(async (run, round) => {
+        run.undo('release', note(`released ${round}`))
+        await run.sleep('nap', 700)
+        return run.restart(round + 1)
+      })
+      await jobs.start(0, { id: 'r' })
+      const { instance } = await look(jobs)
+      await wait(1_400)
+      expect(await jobs.cancel('r', { expect: { instance } })).toBe('cancelling')
+      expect(await jobs.outcome('r')).toMatchObject({ state: 'cancelled' })
+      expect(log).toEqual(['released 3'])
+    }))
+
+  it.each(['keep', 'again'] as const)('spares the run of a later start with ifExists: %s', (ifExists) =>
+    inVirtualTime(async ({ flow }) => {
+      const jobs = flow((run) => run.waitFor('go'))
+      await jobs.start(null, { id: 'r' })
+      const { instance } = await look(jobs)
+      await jobs.send('r', 'go').then(settle)
+      if (ifExists === 'keep') await jobs.delete('r').then(settle)
+      await jobs.start(null, { id: 'r', ifExists }).then(settle)
+      expect(await jobs.cancel('r', { expect: { instance } })).toBe('finished')
+    }),
+  )
+
+  it('spares a later run, although no worker had seen the run of the view', () =>
+    inVirtualTime(async ({ flow, deploy }) => {
+      const jobs = flow()
+      await jobs.start('first', { id: 'r' })
+      const { instance } = await look(jobs)
+      deploy(jobs, (run, input) => (input === 'first' ? Promise.resolve() : run.waitFor('go')))
+      await settle()
+      await jobs.delete('r').then(settle)
+      await jobs.start('second', { id: 'r' }).then(settle)
+      expect(await jobs.cancel('r', { expect: { instance } })).toBe('finished')
     }))
 })
 

@@ -25,10 +25,7 @@ export const cancelled = (subject: string): Record<CancelReply, Label> => ({
 export const runCancelled = (subject: string): Record<ReplyOf<'cancel'> | 'blocked', Label> => ({
   blocked: [`${subject} was cancelled before, and is blocked. Nothing changed.`, 'warning'],
   cancelling: [`${subject} is being cancelled. A worker stops its steps and runs its undos.`, 'good'],
-  finished: [
-    `${subject} has ended or begun anew since this page showed it. Nothing changed. To cancel a run that keeps restarting, pause its workflow first.`,
-    'warning',
-  ],
+  finished: [`${subject} has ended or was replaced since this page showed it. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,
 })
 

@@ -2,7 +2,7 @@
  * The findings. The comment of a code says what the code means. A scene in virtual time then causes the trouble, so the
  * page quotes the sentence and the remedy that a real diagnosis gives.
  */
-import { type Backend, consume, type FindingCode, Queue, type QueueOptions } from 'millrace'
+import { type Backend, BackendUnavailableError, consume, type FindingCode, Queue, type QueueOptions } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { type Run, Workflow } from 'millrace/workflow'
@@ -48,6 +48,7 @@ const OF_A_QUEUE: Record<FindingCode, Scene> = {
   'may-evict': onStore({
     howToStopEviction: 'Set maxmemory-policy noeviction in Redis, and give a cache its own server.',
   }),
+  unchecked: onQueue({ messages: 1, backend: () => Object.assign(memoryBackend(), { space: isDown }) }),
 }
 
 const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
@@ -57,6 +58,7 @@ const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
   paused: onWorkflow([], { isPaused: true }),
   waiting: onWorkflow([(run) => run.waitFor('approval')]),
   limited: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 4, limits: { maxRunning: 1 } }),
+  unchecked: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 200 }),
 }
 
 export async function findingsPage(): Promise<ReferencePage> {
@@ -130,6 +132,10 @@ function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], scene: Workflo
 function onStore(risk: object): Scene {
   const space = { limit: 'maxmemory', remedy: '', maxBytes: 1e9, freeBytes: 1e9, usedBytes: 0, ...risk }
   return onQueue({ messages: 1, backend: () => Object.assign(memoryBackend(), { space: async () => space }) })
+}
+
+function isDown(): Promise<never> {
+  return Promise.reject(new BackendUnavailableError('Redis has not answered'))
 }
 
 function fail(): Promise<never> {

@@ -7,7 +7,7 @@ import { onFakeClock, pass } from '../support/fake-clock.js'
 
 aroundEach(onFakeClock)
 
-it('finds no trouble in runs that sleep, work or are done', async () => {
+it('finds no trouble in runs that sleep, have just sent a step or are done', async () => {
   const backend = memoryBackend()
   const { order } = shop(backend)
   for (const kind of ['sleep', 'ship', 'done']) await startAll(order, kind, 2)

@@ -125,6 +125,7 @@ describe('the overview', () => {
 describe('the sentence of the overview', () => {
   const healthy = { name: 'a', findings: [], isDiagnosed: true }
   const waiting = { name: 'b', findings: [{ code: 'waiting', severity: 'note' }] }
+  const busy = { name: 'b', findings: [{ code: 'unchecked', severity: 'note' }] }
   const failing = { name: 'c', findings: [{ code: 'failing', severity: 'warning' }] }
 
   it.each([
@@ -136,11 +137,18 @@ describe('the sentence of the overview', () => {
       [healthy, waiting],
       { all: 3, troubled: 0 },
     ],
+    ['1 workflow, and nothing is wrong in the part that was read.', [], [busy], { all: 0, troubled: 0 }],
+    ['1 queue, and nothing is wrong in the part that was read.', [healthy], [], { all: 0, troubled: 0, isCut: true }],
     ['Checking 1 queue…', [healthy], [], undefined],
     ['1 of 3 schedules needs attention.', [healthy], [], { all: 3, troubled: 1 }],
     ['1 of 2 queues and 1 workflow need attention.', [healthy, failing], [failing], undefined],
   ])('says: %s', (sentence, queues, workflows, schedules) => {
     expect(summaryOf({ findings: [], queues, workflows }, schedules)).toBe(sentence)
+  })
+
+  it('calls no store full that only may lose data', () => {
+    const findings = [{ code: 'not-durable', severity: 'note' }]
+    expect(summaryOf({ findings, queues: [healthy], workflows: [] }, undefined)).toBe('The store needs attention.')
   })
 })
 

@@ -128,7 +128,7 @@ describe('a process without the code', () => {
       const answers = [unknown.status('r'), all(unknown.list()), unknown.cancel('r'), unknown.send('r', 'a')]
       expect(await Promise.all(answers)).toEqual([undefined, [], 'unknown', 'unknown'])
       expect([await known.status('@run/open/r'), await Workflow.names(backend)]).toEqual([undefined, [order.name]])
-      expect(new Set(calls)).toEqual(new Set(['read', 'list', 'findHeads']))
+      expect(new Set(calls)).toEqual(new Set(['read', 'list', 'findHeads', 'inspect', 'stats']))
       await known.cancel('r')
       expect([(await order.outcome('r')).state, calls.includes('configure')]).toEqual(['cancelled', false])
     }))

@@ -5,8 +5,10 @@ import { clockOf } from '../../contract/clock.js'
 import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
+import { unlessForbidden } from '../dead/routed.js'
 import { storeMayEvict, storeNotDurable } from '../rules/persistence.js'
 import { severityOf, storeNearlyFull } from '../rules/space.js'
+import { unreadable } from '../unchecked.js'
 import { type Part, partsOf } from './contents.js'
 
 /** An estimate reads all queues. So the diagnoses of all queues share it, for so long after its end. */
@@ -22,9 +24,16 @@ const UNFINISHED_COPY: Finding = {
 
 const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt: number }>()
 
-/** Never rejects: the reads of the queues show an outage, and a user may lack the right to read the store's size. */
-export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
-  const [space, isHalf] = await Promise.all([backend.space?.().catch(() => undefined), hasUnfinishedCopy(backend)])
+/** Never rejects. A store that refuses to tell its size has no finding, because a user needs no right to read that. */
+export function diagnoseStore(backend: Backend): Promise<Finding[]> {
+  return readFindings(backend).catch((error) => [{ ...unreadable('The limits of the store', error), isOfStore: true }])
+}
+
+async function readFindings(backend: Backend): Promise<Finding[]> {
+  const [space, isHalf] = await Promise.all([
+    backend.space && unlessForbidden(backend.space()),
+    hasUnfinishedCopy(backend),
+  ])
   const finding = space && severityOf(space) && storeNearlyFull(space, await estimateOf(backend))
   const risks = space ? [storeNotDurable(space, backend.server), storeMayEvict(space)] : []
   return [isHalf && UNFINISHED_COPY, finding, ...risks].flatMap((each) => each || [])

@@ -32,6 +32,21 @@ export function Empty({ icon, tone = 'idle', title, action, children }: EmptyPro
   )
 }
 
+interface NoneFoundProps extends EmptyProps {
+  /** What the view has not read, as a sentence. */
+  gap: string | false | undefined
+}
+
+/** Says that there is none of something. A view that has not read all never says so: it says what it has left out. */
+export function NoneFound({ gap, ...whole }: NoneFoundProps) {
+  if (!gap) return <Empty {...whole} />
+  return (
+    <Empty icon="search" title="None found so far" action={whole.action}>
+      <Text>{gap}</Text>
+    </Empty>
+  )
+}
+
 interface LoadedProps<T> {
   answer: Answer<T>
   /** The answer fills a card of a view whose own answer reports an outage. */

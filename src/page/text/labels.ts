@@ -19,6 +19,7 @@ export const FINDINGS: Record<AnyFinding['code'], string> = {
   'not-durable': 'Not durable',
   'may-evict': 'May evict',
   waiting: 'Waiting',
+  unchecked: 'Unchecked',
 }
 
 export const MESSAGE_STATES: Record<Explanation['state'], Label> = {

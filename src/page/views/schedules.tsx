@@ -3,7 +3,7 @@ import { isTopic, WORKFLOW } from '../../contract/names.js'
 import type { ScheduleList } from '../../http/dashboard/answers.js'
 import { Action, SearchField } from '../parts/controls.js'
 import { Heading } from '../parts/layout.js'
-import { Empty, Loaded } from '../parts/states.js'
+import { Empty, Loaded, NoneFound } from '../parts/states.js'
 import { Table } from '../parts/table.js'
 import { Badge, Instant, NameLink, Text, When } from '../parts/text.js'
 import { useAbout } from '../state/about.js'
@@ -32,7 +32,9 @@ export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
           <div class="card">
             {hasMore && <p class="card-note">The store has more than these {counted(schedules.length, 'schedule')}.</p>}
             {schedules.some(matches) && <Schedules rows={schedules.filter(matches)} now={answer.at ?? 0} />}
-            {schedules.length > 0 && !schedules.some(matches) && <Empty icon="search" title="No schedule matches" />}
+            {schedules.length > 0 && !schedules.some(matches) && (
+              <NoneFound icon="search" title="No schedule matches" gap={hasMore && 'The filter searches only these.'} />
+            )}
             {schedules.length === 0 && (
               <Empty icon="calendar" title="No schedules yet">
                 A schedule appears here when a program calls <code>schedules.set()</code>.

@@ -14,9 +14,9 @@ it('uses only the names, labels and codes that the server has', async () => {
   for (const label of ['state="ready"', 'state="claimed"', 'outcome="acked"', 'outcome="forwarded"'])
     expect(text).toContain(label)
   const codes = namesIn(textOf('src/contract/finding.ts'), /(?<=^ {2}\| ')[a-z-]+/gm)
-  expect([...namesIn(rules, /(?<=code=")[^"]+/g), 'catching-up', 'limited', 'may-evict', 'not-durable'].sort()).toEqual(
-    codes,
-  )
+  expect(
+    [...namesIn(rules, /(?<=code=")[^"]+/g), 'catching-up', 'limited', 'may-evict', 'not-durable', 'unchecked'].sort(),
+  ).toEqual(codes)
   const recorded = namesIn(textOf(SCALING), /(?<=record: )\S+/g)
   expect(recorded).toContain(/query: ([\w:]+)/.exec(textOf('prometheus/keda.yml'))?.[1])
 })

@@ -5,12 +5,13 @@ import { type Clock, waitAtMost } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import type { Finding } from '../../../contract/finding.js'
 import { diagnoseStore } from '../../../diagnosis/store/findings.js'
+import { partlyRead } from '../../../diagnosis/unchecked.js'
 
 const MAX_AGE_MS = 10_000
 const MAX_WAIT_MS = 1_000
 
 export class WatchedSpace {
-  findings: readonly Finding[] = []
+  findings: readonly Finding[] = [{ ...partlyRead('The limits of the store', 'Wait a moment.'), isOfStore: true }]
   /** Infinite while a diagnosis runs. */
   #dueAt = Number.NEGATIVE_INFINITY
 

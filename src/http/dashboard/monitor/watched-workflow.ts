@@ -5,9 +5,9 @@ import type { Backend } from '../../../contract/driver.js'
 import type { WorkflowFinding } from '../../../contract/finding.js'
 import { WORKFLOW } from '../../../contract/names.js'
 import { onRecords } from '../../../diagnosis/open.js'
+import { unreadable } from '../../../diagnosis/unchecked.js'
 import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'
 import type { Records } from '../../../workflow/records.js'
-import { describeSafely } from '../../errors.js'
 import type { RunTally, WorkflowSummary } from '../answers.js'
 import { countRuns, type RunCount, tallyRuns } from './run-counts.js'
 import type { Watchdog } from './watchdog.js'
@@ -81,17 +81,8 @@ export class WatchedWorkflow {
       this.#findings = await watchdog.guard(() => diagnoseWorkflow(this.#backend, name))
       this.#readAt = now
     } catch (error) {
-      this.#findings = [unreadable(error)]
+      this.#findings = [unreadable('The runs', error)]
       this.#readAt = -Infinity
     }
-  }
-}
-
-function unreadable(error: unknown): WorkflowFinding {
-  return {
-    code: 'failing',
-    severity: 'alarm',
-    sentence: `The runs cannot be read: ${describeSafely(error, undefined)}`,
-    remedy: { text: 'Check the store, and the rights of this server in it.' },
   }
 }

@@ -2,7 +2,7 @@
 import type { Overview, QueueSummary } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
-import { Empty, Loaded } from '../../parts/states.js'
+import { Loaded, NoneFound } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
 import { DeadCount, NameLink, None, Text } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
@@ -10,9 +10,6 @@ import { links } from '../../text/address.js'
 import { counted } from '../../text/format.js'
 import { deadOf } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
-
-const ALL_CLEAR = { icon: 'good', tone: 'good', title: 'No dead letters' } as const
-const UNSURE = { icon: 'search', title: 'None found in the readable queues' } as const
 
 export function DeadQueuesView() {
   const answer = useAnswer<Overview>('queues')
@@ -44,11 +41,14 @@ function DeadQueues({ queues }: Overview) {
     .filter(({ letters }) => letters.value > 0)
     .sort((one, other) => other.letters.value - one.letters.value)
   const unreadable = queues.length - readable.length
+  const gap = unreadable > 0 && `This list lacks ${counted(unreadable, 'queue')} that cannot be read.`
   return (
     <div class="card">
-      {unreadable > 0 && <p class="card-note">This list lacks {counted(unreadable, 'queue')} that cannot be read.</p>}
+      {gap && rows.length > 0 && <p class="card-note">{gap}</p>}
       {rows.length === 0 ? (
-        <Empty {...(unreadable === 0 ? ALL_CLEAR : UNSURE)}>A message that fails its last attempt appears here.</Empty>
+        <NoneFound icon="good" tone="good" title="No dead letters" gap={gap}>
+          A message that fails its last attempt appears here.
+        </NoneFound>
       ) : (
         <Table
           label="Queues with dead letters"

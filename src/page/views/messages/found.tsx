@@ -5,7 +5,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.js'
 import { Button } from '../../parts/controls.js'
-import { Empty, Loaded } from '../../parts/states.js'
+import { Loaded, NoneFound } from '../../parts/states.js'
 import { changes, readAgain, staleAnswers } from '../../state/live.js'
 import { useAnswer, useTally } from '../../state/use-answer.js'
 import { urlOf } from '../../text/address.js'
@@ -55,7 +55,11 @@ export function Found({ queue, state, text, error, origin, originId, ofKey: key,
           {result.messages.length > 0 ? (
             <MessageTable queue={queue} messages={result.messages} state={state} />
           ) : (
-            <Empty icon="search" title={result.next ? 'No message matches so far' : 'No message matches'} />
+            <NoneFound
+              icon="search"
+              title="No message matches"
+              gap={result.next && 'The search has not read all messages.'}
+            />
           )}
           {result.next && (
             <div class="card-foot">

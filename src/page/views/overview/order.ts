@@ -20,10 +20,14 @@ export function isTroubled(entry: Entry): boolean {
   return rankOf(entry) < UNTROUBLED
 }
 
-/** A run may wait for its user for days, and be healthy. So only the views of workflows show that finding. */
+/** A run may wait for its user for days, and a busy workflow is always read in part. Neither needs attention. */
+export function needsAttention({ code, severity }: AnyFinding): boolean {
+  return code !== 'waiting' && !(code === 'unchecked' && severity === 'note')
+}
+
 export function troubledWorkflows(workflows: readonly WorkflowSummary[]): WorkflowSummary[] {
   return workflows
-    .map(({ name, findings }) => ({ name, findings: findings.filter(({ code }) => code !== 'waiting') }))
+    .map(({ name, findings }) => ({ name, findings: findings.filter(needsAttention) }))
     .filter(({ findings }) => findings.length > 0)
 }
 
@@ -58,7 +62,8 @@ function entryOf(queue: QueueSummary): Entry {
   return { kind: 'queue', name, title: group ?? topic ?? name, topic, ...trouble }
 }
 
-function rankOf({ findings: [gravest], error }: Entry): number {
+function rankOf({ findings, error }: Entry): number {
   if (error !== undefined) return RANKS.alarm
+  const gravest = findings.find(needsAttention)
   return gravest ? RANKS[gravest.severity] : UNTROUBLED
 }

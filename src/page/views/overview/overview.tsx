@@ -47,8 +47,14 @@ export function OverviewView({ query }: { query: Query }) {
 }
 
 function countsOf({ data, error, at = 0 }: Answer<ScheduleList>): ScheduleCounts | undefined {
-  if (error) return error.isRefusal ? { all: 0, troubled: 0 } : undefined
-  return data && { all: data.schedules.length, troubled: data.schedules.filter((each) => troubleOf(each, at)).length }
+  if (error) return error.isRefusal ? { all: 0, troubled: 0, isCut: true } : undefined
+  return (
+    data && {
+      all: data.schedules.length,
+      troubled: data.schedules.filter((each) => troubleOf(each, at)).length,
+      isCut: data.hasMore,
+    }
+  )
 }
 
 interface ListsProps {

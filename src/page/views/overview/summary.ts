@@ -1,13 +1,16 @@
 /** The sentence below the heading of the overview. */
 import type { Overview } from '../../../http/dashboard/answers.js'
 import { count, counted } from '../../text/format.js'
-import { troubledWorkflows } from './order.js'
+import type { AnyFinding } from '../../text/labels.js'
+import { needsAttention, troubledWorkflows } from './order.js'
 
 const LIST = new Intl.ListFormat('en-GB')
 
 export interface ScheduleCounts {
   readonly all: number
   readonly troubled: number
+  /** The store has more, or the server refuses to list them. */
+  readonly isCut?: boolean | undefined
 }
 
 /** `schedules` is `undefined` until the dashboard has read them. */
@@ -15,12 +18,12 @@ export function summaryOf(
   { findings, queues, workflows }: Pick<Overview, 'findings' | 'queues' | 'workflows'>,
   schedules: ScheduleCounts | undefined,
 ): string {
-  if (findings.length > 0) return 'The store is nearly full.'
+  if (findings.some(({ code }) => code === 'nearly-full')) return 'The store is nearly full.'
   const kinds = [
     {
       noun: 'queue',
       all: queues.length,
-      troubled: queues.filter((queue) => 'error' in queue || queue.findings.length > 0).length,
+      troubled: queues.filter((queue) => 'error' in queue || queue.findings.some(needsAttention)).length,
     },
     { noun: 'workflow', all: workflows.length, troubled: troubledWorkflows(workflows).length },
     { noun: 'schedule', all: 0, troubled: 0, ...schedules },
@@ -34,8 +37,14 @@ export function summaryOf(
     const isOne = troubles.length === 1 && troubles[0]?.troubled === 1
     return `${LIST.format(parts)} ${isOne ? 'needs' : 'need'} attention.`
   }
+  if (findings.some(needsAttention)) return 'The store needs attention.'
   if (kinds.length === 0) return schedules ? 'The store is reachable, and empty.' : 'Reading the store…'
   const everything = LIST.format(kinds.map(({ noun, all }) => counted(all, noun)))
   const isChecked = schedules && queues.every((queue) => 'error' in queue || queue.isDiagnosed)
-  return isChecked ? `${everything}, and nothing is wrong.` : `Checking ${everything}…`
+  if (!isChecked) return `Checking ${everything}…`
+  const all = [{ findings }, ...queues, ...workflows].flatMap((each): readonly AnyFinding[] =>
+    'findings' in each ? each.findings : [],
+  )
+  const isWhole = !schedules.isCut && all.every(({ code }) => code !== 'unchecked')
+  return `${everything}, and nothing is wrong${isWhole ? '' : ' in the part that was read'}.`
 }

@@ -4,7 +4,7 @@ import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.j
 import { confirmRetryRuns } from '../../dialogs/confirm.js'
 import { Action, LinkButton } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'
-import { Loaded } from '../../parts/states.js'
+import { Loaded, Problem } from '../../parts/states.js'
 import { NameLink, Text, When } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, urlOf } from '../../text/address.js'
@@ -29,6 +29,12 @@ export function FailedRuns(props: {
   const { workflow, error, isBrief } = props
   const answer = useAnswer<FailedGroups>(urlOf(['workflows', workflow, 'failed-groups']), 'scan')
   const data = answer.steady
+  if (!data && answer.error && !answer.error.isRefusal)
+    return (
+      <Card title="Failures">
+        <Problem error={answer.error} />
+      </Card>
+    )
   if (!data?.count) return null
   const { groups, hasMore } = data
   const shown = groups

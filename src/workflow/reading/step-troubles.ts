@@ -1,0 +1,132 @@
+/**
+ * Finds what holds up the steps of a run in other queues and workflows. A record shows only that such a step is open. So this reads the
+ * oldest open message or child run of each step, and the head of its queue if that message waits in line.
+ */
+import { json } from '../../contract/codec.js'
+import type { Backend, QueueDriver, QueueStats, StoredMessage } from '../../contract/driver.js'
+import { OpenQueue } from '../../engine/store/open-queue.js'
+import { outageOf } from '../../engine/store/stored-wait.js'
+import type { ListedRun } from '../listing/list-reader.js'
+import type { Records } from '../records.js'
+import { oldestOpen } from '../steps/checks.js'
+import { Ids, type Read, type RunRecord } from '../stored/record.js'
+import { hasMessages, outageOfClosures, type Step } from '../stored/step.js'
+
+/** A live worker takes a message much sooner. */
+export const UNTAKEN_MS = 5_000
+/** How many claimed and delayed messages of a queue show whether it is in an outage. */
+const HEAD = 25
+/** The most steps and child runs that are read for one run, at all depths together. */
+const MAX_STEPS = 10
+
+/** `queue` is the name in the store of the queue or the child workflow that has the trouble. */
+export type StepTrouble = { readonly step: string; readonly queue: string } & Cause
+
+type Cause =
+  | { readonly kind: 'outage'; readonly error: string; readonly since: number }
+  | { readonly kind: 'retry'; readonly error: string; readonly failures: number }
+  | { readonly kind: 'blocked'; readonly error: string }
+  | { readonly kind: 'paused' }
+  /** No message is claimed. One read cannot tell that from a worker that waits for its `rateLimit`. */
+  | { readonly kind: 'untaken'; readonly stats: QueueStats }
+  | { readonly kind: 'unreadable'; readonly cause: unknown }
+
+/**
+ * Resolves to the troubles of each run. A queue that cannot be read is a trouble too, because a user may have the right to read only
+ * the workflow.
+ */
+export async function readStepTroubles({ name, queue }: Records, runs: readonly ListedRun[]): Promise<StepTrouble[][]> {
+  const reader = new StepReader(queue.backend)
+  return Promise.all(runs.map((run) => reader.of(name, run))).finally(() => reader.close())
+}
+
+/** Reads the head of each queue only once. */
+class StepReader {
+  readonly #queues = new Map<string, OpenQueue<unknown>>()
+  readonly #stats = new Map<string, Promise<QueueStats>>()
+  readonly #outages = new Map<string, Promise<readonly StoredMessage[]>>()
+
+  constructor(readonly backend: Backend) {}
+
+  async of(workflow: string, { id, record }: ListedRun, budget = { steps: MAX_STEPS }): Promise<StepTrouble[]> {
+    const steps = record.end ? [] : record.steps.filter(hasMessages).slice(0, budget.steps)
+    budget.steps -= steps.length
+    const ids = new Ids(workflow, id, record)
+    const troublesOf = async (step: Step): Promise<StepTrouble[]> => {
+      const found = await this.#ofStep(ids, step, budget).catch((cause): [Cause] => [{ kind: 'unreadable', cause }])
+      return found.map((cause) => ({ queue: step.queue, ...cause, step: step.name }))
+    }
+    return (await Promise.all(steps.map(troublesOf))).flat()
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#queues.values().map((queue) => queue.close()))
+  }
+
+  async #ofStep(ids: Ids, step: Step, budget: { steps: number }): Promise<Cause[]> {
+    const { queue, kind, sent } = step
+    const id =
+      sent === 1 ? `${ids.messagePrefix(step)}0` : await oldestOpen({ ids, read: this.#readOf(ids.queue) }, step)
+    if (id === undefined) return []
+    if (kind === 'queue') return this.#ofMessage(queue, id)
+    const [record] = await this.#readOf(queue)<RunRecord>([id])
+    if (!record || record.end) return []
+    if (record.error !== undefined) return [{ kind: 'blocked', error: record.error }]
+    const outage = outageOfClosures(record)
+    if (outage) return [{ ...outage, kind: 'outage' }]
+    return [...(await this.#ofLine(queue)), ...(await this.of(queue, { id, record }, budget))]
+  }
+
+  async #ofMessage(queue: string, id: string): Promise<Cause[]> {
+    const message = await this.#request(queue, async (driver) => driver.inspect?.(id))
+    if (!message || message.state === 'dead') return []
+    const { state, key, attempt, errors } = message
+    const outage = outageOf(message) ?? (state === 'ready' ? await this.#outageAhead(queue, key) : undefined)
+    if (outage) return [{ ...outage, kind: 'outage' }]
+    const error = errors.at(-1)
+    const ofRetry: Cause[] = error === undefined ? [] : [{ kind: 'retry', error, failures: attempt - 1 }]
+    return state === 'ready' ? [...(await this.#ofLine(queue)), ...ofRetry] : ofRetry
+  }
+
+  async #ofLine(queue: string): Promise<Cause[]> {
+    const stats = await this.#statsOf(queue)
+    const { paused, claimed, ready, limited, oldestReadyAgeMs } = stats
+    if (paused) return [{ kind: 'paused' }]
+    return claimed === 0 && limited < ready && oldestReadyAgeMs >= UNTAKEN_MS ? [{ kind: 'untaken', stats }] : []
+  }
+
+  /** In an outage a worker claims only a few probes, so most messages have never been tried. */
+  async #outageAhead(queue: string, key: string | undefined): Promise<ReturnType<typeof outageOf>> {
+    const waits = await this.#outages.getOrInsertComputed(queue, async () => {
+      const stats = await this.#statsOf(queue)
+      const head = async (state: StoredMessage['state'], count: number) =>
+        count > 0 ? (await this.#request(queue, (driver) => driver.list(state, { limit: HEAD }))).items : []
+      const claims = await head('claimed', stats.claimed)
+      // A worker that calls its handler for new messages is held up by no outage.
+      if (stats.paused || !claims.every(outageOf)) return []
+      return [...claims, ...(await head('delayed', stats.delayed)), ...(await head('ready', stats.limited))].filter(
+        outageOf,
+      )
+    })
+    const ahead = waits.find((wait) => wait.key === key) ?? waits[0]
+    return ahead && outageOf(ahead)
+  }
+
+  #statsOf(queue: string): Promise<QueueStats> {
+    return this.#stats.getOrInsertComputed(queue, () => this.#request(queue, (driver) => driver.stats()))
+  }
+
+  #readOf(workflow: string): Read {
+    return async <T>(ids: readonly string[]) => {
+      const payloads = await this.#request(workflow, (driver) => (driver as Required<QueueDriver>).read(ids))
+      return payloads.map((bytes) => bytes && json<T>().decode(bytes))
+    }
+  }
+
+  /** The queue is never made ready, so it needs no codec and stores no settings. */
+  #request<R>(name: string, read: (driver: QueueDriver) => Promise<R>): Promise<R> {
+    return this.#queues
+      .getOrInsertComputed(name, () => new OpenQueue(name, { backend: this.backend }, this))
+      .request(read)
+  }
+}

@@ -107,11 +107,9 @@ it.each([
 
 describe('a missing setting', () => {
   it.each([
-    ['perKey', {}, { timeoutMs: 300_000 }, [/perKey: \{\}/]],
     ['timeoutMs', { perKey: {} }, { name: 'send' }, [/"send" has run for 60 s.*timeoutMs/]],
     ['timeoutMs without reports', { perKey: {} }, { publishReports: false }, [/timeoutMs/]],
-    ['nothing if both are set', { perKey: {} }, { timeoutMs: 300_000 }, []],
-    ['nothing if keys are not isolated', {}, { timeoutMs: 300_000, isolateKeys: false }, []],
+    ['nothing if that is set', {}, { timeoutMs: 300_000 }, []],
   ])('the worker names %s, once', (_, settings, options, expected) =>
     marbles(async ({ testQueue }) => {
       const warnings: string[] = []

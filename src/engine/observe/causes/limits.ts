@@ -44,15 +44,6 @@ export const LIMITS = {
     code: 'MILLRACE_BLOCKED',
     text: ({ sentence, remedy }: Record<'sentence' | 'remedy', string>) => `${sentence} ${remedy}`,
   },
-  /** `runWorker` has received a message with a key from a queue without `perKey`. */
-  'no-per-key': {
-    code: 'MILLRACE_BLOCKED',
-    text: ({ coolsDown }: { readonly coolsDown: boolean }) =>
-      'the messages have keys, but the keys do not take turns. So this worker may claim up to 1,000 messages ahead: ' +
-      'other workers cannot run those messages, and a crash costs each of them an attempt. ' +
-      'Also, the backlog of one key delays all others' +
-      `${coolsDown ? ', and so does its RetryAfter' : ''}. Give the queue the option perKey: {}.`,
-  },
   /** For many minutes, each call of a step, or of one key in that step, has ended with a `RetryAfter`. */
   'lasting-refusal': {
     code: 'MILLRACE_STALLED',

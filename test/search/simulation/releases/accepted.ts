@@ -17,7 +17,13 @@ import type { Seen as SeenOfChain } from './play-chains.js'
 import type { Program } from './program.js'
 
 /** For pipelines under `run`, and for services under `runWorker`. */
-const programs: readonly Kind<Program, Seen, Bound>[] = []
+const programs: readonly Kind<Program, Seen, Bound>[] = [
+  {
+    changelog: 'a key is now only a label',
+    fields: ['warnings', 'calls', 'calledAt', 'endedAt', 'order', 'attempts'],
+    when: ({ sink, perKey }) => sink === 'runWorker' && !perKey,
+  },
+]
 
 const chains: readonly Kind<Plan, SeenOfChain>[] = []
 

@@ -19,7 +19,7 @@ it('drain finishes its queue', async () => {
   expect(child.said).toContain('drain goes on: 0 ready, 0 claimed')
 })
 
-it.each(['collect', 'forEach', 'run', 'loop', 'stream'])(
+it.each(['collect', 'forEach', 'run', 'loop', 'stream', 'lastValue', 'lastResult', 'method', 'byHand'])(
   'a %s that may have an end of its own does not reach its next statement',
   async (name) => {
     const child = await terminated(name)
@@ -28,13 +28,32 @@ it.each(['collect', 'forEach', 'run', 'loop', 'stream'])(
   },
 )
 
-it('a worker that can only be a service ends quietly, and a subscriber gets its last results', async () => {
-  const names = ['work', 'toQueue', 'workflow', 'subscriber']
+it("a subscriber gets its last results, and then the error in place of 'complete'", async () => {
+  const child = await terminated('callback')
+  await expect(child.end()).rejects.toThrow(ABORTED)
+  expect(child.said.toSorted()).toEqual(['callback waits', 'flushed 6', 'worker has ended'])
+})
+
+it('a subscriber without a callback for errors gets its last results, and finalize runs', async () => {
+  const child = await terminated('subscriber')
+  await child.end()
+  expect(child.said).toEqual(expect.arrayContaining(['flushed 6', 'subscriber goes on: 24 ready, 0 claimed']))
+  expect(child.said).not.toContain('subscriber is complete')
+})
+
+it('a worker that can only be a service ends quietly', async () => {
+  const child = await terminated('work', 'toQueue', 'workflow', 'service')
+  await child.end()
+  for (const name of ['work', 'toQueue', 'service'])
+    expect(child.said).toContain(`${name} goes on: 24 ready, 0 claimed`)
+})
+
+it('a service behind merge, retry, share or a Subject flushes, and ends quietly', async () => {
+  const names = ['merged', 'retried', 'shared', 'relayed']
   const child = await terminated(...names)
   await child.end()
-  for (const name of ['work', 'toQueue', 'subscriber'])
-    expect(child.said).toContain(`${name} goes on: 24 ready, 0 claimed`)
-  expect(child.said).toContain('flushed 6')
+  expect(child.said.filter((said) => said === 'flushed 6')).toHaveLength(names.length)
+  for (const name of names) expect(child.said).toContain(`${name} goes on: 24 ready, 0 claimed`)
 })
 
 it('a loop ends quietly if its program has chosen that end', async () => {

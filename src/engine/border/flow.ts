@@ -20,6 +20,7 @@
 
 import {
   type ConnectableObservable,
+  isObservable,
   Observable,
   type Observer,
   type Subscriber,
@@ -44,6 +45,7 @@ import { CutError, hasGoal, markGoal } from '../source/goals.js'
 import { Scope } from '../source/scope.js'
 import { callerOf } from './callers.js'
 import { FlowIterator } from './iterator.js'
+import { directSubscribers, tryInterrupt } from './rxjs/direct.js'
 import { chainOf, type Link } from './rxjs/links.js'
 import { BoxSubscription, current, subscribeObserver, whenSinkIsKnown } from './rxjs/own-operators.js'
 import { PushedReader } from './rxjs/pushed-reader.js'
@@ -120,9 +122,18 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
       return super.subscribe(observer)
     }
     const plain = observer && typeof observer === 'object' ? observer : { next: observer, error, complete }
-    return subscribeObserver(this, ignoringOrdinaryEnds(plain as Partial<Observer<T>>), (input) =>
-      super.subscribe(input),
-    )
+    return subscribeObserver(this, ignoringOrdinaryEnds(plain as Partial<Observer<T>>), (input) => {
+      if (!isObservable(observer)) directSubscribers.add(input)
+      return super.subscribe(input)
+    })
+  }
+
+  /** RxJS's own method subscribes as an operator does. */
+  override forEach(next: (value: T) => void): Promise<void> {
+    return new Observable<T>((input) => {
+      directSubscribers.add(input)
+      return this.subscribe(input)
+    }).forEach(next)
   }
 
   /** Each operator of `pipe` gets its own copy of the flow. So a subscriber of that copy is the operator, however late it comes. */
@@ -144,6 +155,7 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
     /** The throws upstream whose error is on its way to this subscriber. */
     const verdicts: Verdict[] = []
     let isClosed = false
+    let isService = false
     const onClosed = () => {
       isClosed = true
       scope.border.onClosed?.()
@@ -155,7 +167,8 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
       section.beforeEnd(error)
       if (scope.isCut) return cut(chain, section, error)
       if (!error) box.onInputEnd(input, 'complete')
-      return isClosed ? refuse(error) : subscriber.complete()
+      if (isClosed) return refuse(error)
+      return (!isService && tryInterrupt(subscriber, scope)) || subscriber.complete()
     }
     const endInTurn = async (error?: Error): Promise<void> => {
       // The error of this flow would drop the last results of the others.
@@ -205,6 +218,8 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
     })
     eachOf(reader, push).then(() => endInTurn(), onError)
     subscribeInputs()
+    // As for a sink: a flow with a handler and without RxJS operators has no end of its own.
+    isService = this.isHandled && !section.hasOthers
   }
 }
 

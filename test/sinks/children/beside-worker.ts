@@ -20,6 +20,10 @@ async function loop(source, save): Promise<void> {
   }
 }
 
+const flush = ({ length }) => say(`flushed ${length}`)
+const buffered = (rows, save) => pipe(rows.source(), mergeMap(save, 1), rx.bufferCount(100))
+const flushing = (results) => rx.lastValueFrom(results.pipe(rx.bufferCount(100), rx.tap(flush)))
+
 const PROGRAMS = {
   drain: (rows, save) => drain(pipe(rows.source(), mergeMap(save, 1))),
   collect: (rows, save) => collect(pipe(rows.source(), mergeMap(save, 1), rx.take(30))),
@@ -33,11 +37,28 @@ const PROGRAMS = {
     void rows.work(save)
     return new Workflow('orders', { backend }).work(() => {})
   },
+  lastValue: (rows, save) => rx.lastValueFrom(pipe(rows.source(), mergeMap(save, 1), rx.take(30), rx.toArray())),
+  lastResult: (rows, save) => rx.lastValueFrom(pipe(rows.source(), rx.take(30), mergeMap(save, 1))),
+  method: (rows, save) => pipe(rows.source(), mergeMap(save, 1), rx.take(30)).forEach(() => {}),
+  byHand: (rows, save) => rows.source().forEach((row) => void save(row).then(() => row.ack(), row.fail)),
+  callback: (rows, save) =>
+    new Promise<void>((complete, error) => buffered(rows, save).subscribe({ next: flush, complete, error })),
   subscriber: (rows, save) =>
-    new Promise<void>((complete) => {
-      const results = pipe(rows.source(), mergeMap(save, 1), rx.bufferCount(100))
-      results.subscribe({ next: ({ length }) => say(`flushed ${length}`), complete })
+    new Promise<void>((close) => {
+      const results = pipe(buffered(rows, save), rx.finalize(close))
+      results.subscribe({ next: flush, complete: () => say('subscriber is complete') })
     }),
+  service: (rows, save) => rx.lastValueFrom(pipe(rows.source(), mergeMap(save, 1))),
+  merged: (rows, save) => flushing(rx.merge(rx.EMPTY, pipe(rows.source(), mergeMap(save, 1), rx.map(String)))),
+  retried: (rows, save) =>
+    flushing(rx.defer(() => pipe(rows.source(), mergeMap(save, 1), rx.map(String))).pipe(rx.retry())),
+  shared: (rows, save) =>
+    flushing(rx.defer(() => pipe(rows.source(), mergeMap(save, 1), rx.map(String))).pipe(rx.share())),
+  relayed(rows, save) {
+    const results = new rx.Subject()
+    pipe(rows.source(), mergeMap(save, 1), rx.map(String)).subscribe(results)
+    return flushing(results)
+  },
   quietLoop: (rows, save) => loop(rows.source(gracefulShutdown()), save),
   stoppedLoop(rows, save) {
     const source = rows.source()

@@ -73,6 +73,11 @@ export class Section {
     markWired(exit)
   }
 
+  /** Whether RxJS operators stand elsewhere in the flow. */
+  get hasOthers(): boolean {
+    return [...this.scope.tails].some((tail) => tail.kind === 'operators' && tail !== this.tail)
+  }
+
   pass(box: Box, to: Link, value: unknown, deliveries: Deliveries, isResult: boolean): void {
     const outer = this.passing
     const carried = deliveries.length === 0 && outer ? outer.deliveries : deliveries

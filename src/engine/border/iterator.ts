@@ -94,6 +94,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   #deliver(delivery: DeliveryHandle<unknown>): void {
     delivery.held.setInLoop(true)
+    delivery.beginTurn()
     this.#inFlight.add(delivery)
     if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
   }

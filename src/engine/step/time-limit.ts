@@ -16,11 +16,14 @@ const UNREF = { unref: true }
 export class Run {
   #reason: unknown
   #lazySignal: LazySignal | undefined
+  readonly #turn: number
 
   constructor(
     readonly held: HeldClaim,
     readonly limit: TimeLimit,
-  ) {}
+  ) {
+    this.#turn = held.handlers.turn
+  }
 
   failureOf(error: unknown): unknown {
     return cooldownMsOf(error) === undefined ? error : this.limit.failureOf(error)
@@ -34,7 +37,7 @@ export class Run {
     if (!this.#lazySignal) {
       this.#lazySignal = new LazySignal()
       if (this.#reason !== undefined) this.#lazySignal.abort(this.#reason)
-      this.held.handlers.lazySignal.onAbort((reason) => this.abort(reason))
+      this.held.handlers.signalOf(this.#turn).onAbort((reason) => this.abort(reason))
     }
     return this.#lazySignal
   }

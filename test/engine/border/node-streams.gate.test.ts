@@ -96,6 +96,20 @@ const PIPES: [string, Pipe][] = [
   ],
 ]
 
+it('the signal of its source ends a pipeTo without a claim, also if write rejects at the abort', () =>
+  marbles(async (helpers) => {
+    const { queue, stats } = await queueOf(helpers, 30)
+    const stop = new AbortController()
+    const source = queue.source({ signal: stop.signal, graceMs: 10 })
+    const write = (row) => frames(5).then(() => row.signal.throwIfAborted() ?? row.ack())
+    const piping = ReadableStream.from(source).pipeTo(webWritableOf(write, 16))
+    await frames(7)
+    stop.abort()
+    await expect(piping).rejects.toMatchObject({ name: 'AbortError' })
+    await frames(11)
+    expect(stats()).toMatchObject({ ackedTotal: 1, ready: 29, claimed: 0 })
+  }))
+
 describe.each(PIPES)('a stream of %s', (_name, play) => {
   it.each([8, 30])('fails only the message at which its writer has failed, of %i', (count) =>
     marbles(async (helpers) => {

@@ -33,6 +33,13 @@ export const HANDLERS = {
     text: ({ id, reader }: OfMessage & { reader: Reader }) =>
       `message ${describeName(id)} was delivered, but nobody settles it. ${WAYS_TO_SETTLE[reader]}`,
   },
+  /** An RxJS operator has dropped a delivery, and other messages have passed it for a whole lease. Event: `stalled`. */
+  dropped: {
+    code: 'MILLRACE_STALLED',
+    text: ({ id }: OfMessage) =>
+      `an RxJS operator has dropped message ${describeName(id)}, which so loses an attempt. To drop messages, import filter ` +
+      'from millrace. If your code acks in the background, call delivery.progress() meanwhile, or give the source a credit.',
+  },
   /** A handler has shown no progress for `maxLeaseMs`, or by default for an hour. Event: `stuck`. */
   'no-progress': {
     code: 'MILLRACE_STUCK',

@@ -6,22 +6,22 @@
  * operator that still needs the delivery, as `zip` does, keeps the pipeline open.
  */
 import { Encoded } from '../contract/codec.js'
-import type { QueueSource } from '../contract/source.js'
 import { MAX_UNSETTLED } from '../engine/source/loop-credit.js'
+import type { SweptSources } from './swept-sources.js'
 import type { TestQueue } from './test-queue.js'
 import type { VirtualTime } from './virtual-time.js'
 
 /** Lets the pipeline run from frame 0 to `lastFrame` at most. Its messages have arrived by `arrivedAt`. Fulfils with an id. */
 export async function findDropped<T>(
   queue: TestQueue<T>,
-  source: QueueSource<T>,
+  sources: SweptSources<T>,
   time: VirtualTime,
   arrivedAt: number,
   lastFrame: number,
   hasEnded: () => boolean,
 ): Promise<string | undefined> {
   let stalled: string | undefined
-  source.events.subscribe((event) => {
+  sources.events.subscribe((event) => {
     if (event.type === 'stalled') stalled ??= event.oldestUnsettledId
   })
   let frame = arrivedAt
@@ -41,7 +41,7 @@ export async function findDropped<T>(
   for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
   await playUntil(() => claimed() === undefined, (lastFrame * 3) / 4)
   if (!claimed()) return undefined
-  void source.stop()
+  void sources.stop()
   await playUntil(hasEnded, lastFrame)
   return hasEnded() ? suspect.id : undefined
 }

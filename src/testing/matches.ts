@@ -8,6 +8,8 @@ import { isDeepStrictEqual, types } from 'node:util'
 export function matches(actual: unknown, expected: unknown, outer: readonly unknown[] = []): boolean {
   if (isDeepStrictEqual(actual, expected)) return true
   if (!hasFields(actual) || !hasFields(expected)) return false
+  if (isError(actual) && describesError(expected))
+    return Object.entries(expected).every(([name, value]) => matches(Reflect.get(actual, name), value))
   if (Object.getPrototypeOf(actual) !== Object.getPrototypeOf(expected)) return false
   if (outer.includes(actual)) return true
 
@@ -18,6 +20,11 @@ export function matches(actual: unknown, expected: unknown, outer: readonly unkn
     given.size === wanted.size &&
     [...wanted].every(([name, value]) => given.has(name) && matches(given.get(name), value, path))
   )
+}
+
+/** `{ name: 'AbortError' }` stands for each error that has the fields which it names. */
+function describesError(expected: object): boolean {
+  return Object.getPrototypeOf(expected) === Object.prototype && 'name' in expected
 }
 
 /** Other objects, such as a `Date`, keep their state where `fieldsOf` cannot see it. */

@@ -103,3 +103,16 @@ describe('the message for a wrong value', () => {
     expect(message.length).toBeLessThan(50_000)
   })
 })
+
+describe('an object with a name stands for an error', () => {
+  const abort = new CancelledError('idle', { cause: 'SIGTERM' })
+
+  it('that has all its fields', async () => {
+    await fails(abort, { name: 'AbortError' })
+    await fails(abort, { name: 'AbortError', cause: 'SIGTERM' })
+  })
+
+  it.each([{ name: 'TypeError' }, { name: 'AbortError', cause: 'SIGINT' }, {}])('but %j does not', (expected) =>
+    expect(fails(abort, expected)).rejects.toMatchObject({ name: 'AssertionError' }),
+  )
+})

@@ -30,7 +30,7 @@ export interface CrashSweepReport {
  * Resolves to the number of cases. Rejects with an `AssertionError` whose `findings` are of the type `CrashFinding`, and with an
  * `InvalidOptionError` for a bad option. A forgotten `await` fails the test as it does with `marbles`.
  *
- * While a case plays, the sweep controls `Date` and `Math.random` for your function, its steps and your fakes. A crash does not
+ * While a case plays, the sweep controls `Date`, `Temporal.Now` and `Math.random` for your function, its steps and your fakes. A crash does not
  * reset the variables of a module.
  *
  * @example

@@ -1,3 +1,4 @@
+/// <reference lib="esnext.temporal" />
 /**
  * Knows whose code is running, and gives the code under test a `Date` and a `Math.random` that are the same in each play of a case.
  *
@@ -29,6 +30,7 @@ export function enableScopes(): () => void {
     get: (target, field) => (field === 'now' ? now : Reflect.get(target, field)),
     construct: (target, given, subclass) => Reflect.construct(target, given.length > 0 ? given : [now()], subclass),
   })
+  const restoreTemporal = setTemporalNow(now)
   Math.random = () => scopes.getStore()?.random() ?? realRandom()
   const hook = createHook({
     init(_id, type, _trigger, resource) {
@@ -41,7 +43,26 @@ export function enableScopes(): () => void {
     scopes.disable()
     globalThis.Date = RealDate
     Math.random = realRandom
+    restoreTemporal()
   }
+}
+
+/** `Temporal.Now` reads the system's clock, and never calls `Date`. Returns the function that undoes it. */
+function setTemporalNow(now: () => number): () => void {
+  // Some builds of Node lack it.
+  if (typeof Temporal === 'undefined') return () => {}
+  const real = Object.getOwnPropertyDescriptors(Temporal.Now)
+  const instant = () => Temporal.Instant.fromEpochMilliseconds(Math.floor(now()))
+  const zonedDateTimeISO = (zone: Temporal.TimeZoneLike = Temporal.Now.timeZoneId()) =>
+    instant().toZonedDateTimeISO(zone)
+  Object.assign(Temporal.Now, {
+    instant,
+    zonedDateTimeISO,
+    plainDateTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDateTime(),
+    plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
+    plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
+  })
+  return () => void Object.defineProperties(Temporal.Now, real)
 }
 
 export function seededRandom(seed: string): () => number {

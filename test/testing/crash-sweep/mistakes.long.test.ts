@@ -35,6 +35,14 @@ describe('crashSweep reports another way in a replay', () => {
       workflow: () => (run) => run.sleep(new Date().getUTCHours() < 8 ? 'night' : 'day', 1),
     }))
 
+  it.each(['zonedDateTimeISO', 'plainDateTimeISO', 'plainTimeISO'])('for a branch on Temporal.Now.%s', async (read) => {
+    const real = Temporal.Now[read]
+    await expectFinding('replay', 'night', "run.sleep('day', 1)", {
+      workflow: () => (run) => run.sleep(Temporal.Now[read]('UTC').hour < 8 ? 'night' : 'day', 1),
+    })
+    expect(Temporal.Now[read]).toBe(real)
+  })
+
   it('for the input of an undo from Date.now', () =>
     expectFinding('replay', 'release', "run.undo('release', seats, { at: 1893456000000 })", {
       workflow(_, { task }) {

@@ -1,0 +1,45 @@
+/**
+ * The sources of one run of a cancel sweep: the one that the sweep gives to its scenario, and those that the scenario opens itself.
+ */
+
+import { Subject } from 'rxjs'
+import { NOTHING_RELEASED, type Released, type SourceEvent } from '../contract/events.js'
+import type { SourceOptions } from '../contract/queue.js'
+import type { QueueSource } from '../contract/source.js'
+import type { Source } from '../engine/border/source.js'
+import { addUp } from '../engine/observe/reporter.js'
+import type { Consumer } from '../engine/source/consumer.js'
+import type { TestQueue } from './test-queue.js'
+
+export class SweptSources<T> {
+  readonly given: QueueSource<T>
+  /** The events of all sources. */
+  readonly events = new Subject<SourceEvent>()
+  readonly #all: Source<T>[] = []
+  #hasGivenSpoken = false
+
+  constructor(queue: TestQueue<T>, options: SourceOptions) {
+    queue.onSource((source) => {
+      this.#all.push(source as Source<T>)
+      source.events.subscribe((event) => {
+        this.#hasGivenSpoken ||= source === this.given
+        this.events.next(event)
+      })
+    })
+    this.given = queue.source(options)
+  }
+
+  get consumers(): Consumer<T>[] {
+    return this.#all.flatMap(({ consumers }) => [...consumers])
+  }
+
+  /** The scenario reads the given source, and no other. So a stop of that source reaches all its claims. */
+  get isOnlyGivenRead(): boolean {
+    return this.#all.length === 1 && (this.#hasGivenSpoken || this.consumers.length > 0)
+  }
+
+  stop(): Promise<Released> {
+    if (this.#all.length === 1) return this.given.stop()
+    return Promise.all(this.#all.map((source) => source.stop())).then((all) => addUp(NOTHING_RELEASED, all))
+  }
+}

@@ -11,6 +11,16 @@ const DURATION_PART = /(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:econd|ec|inute|in|our|
 /** `Headers.get` joins repeated headers with commas, but a date has commas too. So a value must end in a zone, or be one word with a digit first. */
 const BETWEEN_VALUES = /,(?<=(?:GMT|\dZ|(?:^|, ?)\d[\w.]*),)(?! \d+:)/
 
+/** A `Temporal.Duration`. A program's compiler need not know that type. */
+export interface TemporalDuration {
+  total(options: { unit: 'milliseconds'; relativeTo: string }): number
+}
+
+/** A `Temporal.Instant` or a `Temporal.ZonedDateTime`. */
+export interface TemporalInstant {
+  readonly epochMilliseconds: number
+}
+
 /** The errors without a readable wait. */
 export const withGuessedWait = new WeakSet<object>()
 
@@ -19,9 +29,7 @@ export function waitMsOf(wait: unknown): number | undefined {
   // Any other large number may mean "until an operator resumes the queue".
   if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait
   const isHeader = typeof wait === 'string' || Array.isArray(wait)
-  const waits = isHeader
-    ? String(wait).split(BETWEEN_VALUES).map(headerMsOf)
-    : [Number(wait ?? Number.NaN) - Date.now()]
+  const waits = isHeader ? String(wait).split(BETWEEN_VALUES).map(headerMsOf) : [objectMsOf(Object(wait))]
   const readable = waits.filter(Number.isFinite)
   return readable.length > 0 ? readable.reduce((longest, ms) => Math.max(longest, ms), 0) : undefined
 }
@@ -31,6 +39,17 @@ export function inPlaceOf(options: { readonly inPlace?: boolean } | undefined): 
   const [, misspelt] = Object.entries(options ?? {}).find(([name]) => /^in[_-]?place$/i.test(name)) ?? []
   const given = options?.inPlace ?? misspelt
   return given === undefined ? {} : { inPlace: Boolean(given) }
+}
+
+function objectMsOf(wait: Partial<TemporalDuration & TemporalInstant>): number {
+  try {
+    // Weeks and months have a length only from a given day on.
+    if (wait.total) return wait.total({ unit: 'milliseconds', relativeTo: new Date().toISOString().slice(0, 10) })
+    return (wait.epochMilliseconds ?? Number(wait)) - Date.now()
+  } catch {
+    // A date of Temporal without a time zone names no instant.
+    return Number.NaN
+  }
 }
 
 function isEpochMs(ms: number): boolean {

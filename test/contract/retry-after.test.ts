@@ -34,6 +34,12 @@ describe('RetryAfter', () => {
     [['30'], 30_000],
     [['30', '1m'], 60_000],
     [[], 1_000],
+    [Temporal.Duration.from('PT1M30S'), 90_000],
+    [Temporal.Duration.from('P1W'), 604_800_000],
+    [Temporal.Duration.from('-PT1S'), 0],
+    [Temporal.Instant.from('2030-01-01T00:00:30Z'), 30_000],
+    [Temporal.ZonedDateTime.from('2030-01-01T01:00:30[Europe/Paris]'), 30_000],
+    [Temporal.PlainDate.from('2030-01-02'), 1_000],
   ])('makes %j a wait of %d ms', (given, ms) => {
     vi.setSystemTime('2030-01-01T00:00:00Z')
     vi.stubEnv('TZ', 'Asia/Tokyo')

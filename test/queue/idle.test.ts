@@ -3,7 +3,7 @@ import { BackendError, ClosedError, InvalidOptionError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
 import { queueOn } from '../support/queues.js'
 
 const MINUTE_MS = 60_000
@@ -36,6 +36,20 @@ describe('queue.idle', () => {
       await pass(251)
       expect(onIdle).toHaveBeenCalledWith(undefined)
     }))
+
+  it.each([1, 3, 50])('resolves in memory without a timer, behind a worker of %d lanes', (concurrency) =>
+    onFakeClock(async () => {
+      const { script, worker } = await twoProcesses()
+      await worker.enqueueAll(Array.from({ length: 20 }, () => ({ payload: 'b.jpg' })))
+      const elapsed = stopwatch()
+      const stop = new AbortController()
+      const working = worker.work(async () => {}, { concurrency, signal: stop.signal })
+      await script.idle()
+      expect([elapsed(), (await script.stats()).ackedTotal]).toEqual([0, 21])
+      stop.abort()
+      await working
+    }),
+  )
 
   it('sees an enqueue of its queue object that was not awaited', () =>
     onFakeClock(async () => {

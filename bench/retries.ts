@@ -1,5 +1,5 @@
-// The retries of a queue that also holds a million scheduled reminders: their first page, and `runAll` against `requeueAll`, and their count.
-// Words choose scenarios: `Redis`, `PostgreSQL` or `count`.
+// The retries of a queue that also holds a million other messages: their first page, and `runAll` against `requeueAll`, and their count.
+// Words choose scenarios: `Redis`, `PostgreSQL`, `count` or `backlog`.
 import { consume, type Delivery, Queue } from 'millrace'
 import { BACKENDS } from './support/backends.js'
 import { installServers } from './support/peers.js'
@@ -124,17 +124,46 @@ function scenarioOf(store: StoreName): Scenario {
   }
 }
 
+function timeCounts(queue: Jobs): Promise<Sample> {
+  return timed(COUNTS, async () => {
+    for (let left = COUNTS; left > 0; left -= 1)
+      if ((await queue.retries.count()).count !== PAGE) throw new Error('the count is wrong')
+  })
+}
+
 function counter(name: string, site: Site): Contender {
   async function run(): Promise<Sample> {
     const [queue] = await site.queues()
     if ((await queue.retries.count()).count === 0)
       await settleNew(queue, (job) => job.requeue({ delayMs: DAY_MS }), PAGE)
-    return timed(COUNTS, async () => {
-      for (let left = COUNTS; left > 0; left -= 1)
-        if ((await queue.retries.count()).count !== PAGE) throw new Error('the count is wrong')
-    })
+    return timeCounts(queue)
   }
   return { name, run, tearDown: () => site.stop() }
+}
+
+/** Half of the retries are due, and stand among the ready messages. */
+function backlogCounter(name: string, site: Site, backlog: number): Contender {
+  async function run(): Promise<Sample> {
+    const [queue] = await site.queues()
+    if ((await queue.retries.count()).count === 0) {
+      await fill(queue, PAGE)
+      const jobs = await Promise.all(Array.from({ length: PAGE }, () => queue.receive()))
+      await Promise.all(jobs.map((job, index) => job?.requeue({ delayMs: (index % 2) * DAY_MS })))
+      await fill(queue, backlog)
+    }
+    return timeCounts(queue)
+  }
+  return { name, run, tearDown: () => site.stop() }
+}
+
+function backlogScenarioOf(store: StoreName): Scenario {
+  const contenderOf = (name: string, backlog: number) => backlogCounter(name, new Site(store, 0), scaled(backlog))
+  return {
+    title: `${store}: the count of ${PAGE} retries, by the backlog`,
+    baseline: 'a thousand',
+    goal: { contender: 'a million', ratio: 0.5 },
+    contenders: [contenderOf('a thousand', 1_000), contenderOf('a million', 1_000_000)],
+  }
 }
 
 function countScenarioOf(store: StoreName): Scenario {
@@ -154,5 +183,11 @@ await runBench({
   packages: ['millrace'],
   notes: ['The enqueues come from a second connection of the same process, in a run of their own.'],
   rounds: 5,
-  scenarios: chosen((['Redis', 'PostgreSQL'] as const).flatMap((store) => [scenarioOf(store), countScenarioOf(store)])),
+  scenarios: chosen(
+    (['Redis', 'PostgreSQL'] as const).flatMap((store) => [
+      scenarioOf(store),
+      countScenarioOf(store),
+      backlogScenarioOf(store),
+    ]),
+  ),
 })

@@ -5,7 +5,13 @@
  */
 import type { Backend, BackendOwner, Paged, QueueDriver, StoredMessage } from './driver.js'
 import { UnsupportedError } from './errors.js'
-import { MAX_SEARCHED_DELAYS, type RetryCount, type RetryPage, waitsForRetry } from './waiting-retries.js'
+import {
+  MAX_SEARCHED_FOR_RETRIES,
+  RETRY_STATES,
+  type RetryCount,
+  type RetryPage,
+  waitsForRetry,
+} from './waiting-retries.js'
 
 /** The answers of a store that keeps none of these things. */
 const STAND_INS = {
@@ -49,18 +55,44 @@ export function lacksVerb(driver: WholeDriver, verb: FilledVerb): boolean {
   return !(originals.get(driver) ?? driver)[verb]
 }
 
-/** Reads a page of retries. For a driver without that verb, searches a page of the delayed messages. */
-export async function readRetries(driver: QueueDriver, page: RetryPage): Promise<Paged<StoredMessage>> {
-  if (driver.retries) return driver.retries(page)
-  const delayed = await driver.list('delayed', page)
-  return { ...delayed, items: delayed.items.filter(waitsForRetry) }
+/** Begins the cursor of a listing that has passed the delayed retries. */
+const AMONG_READY = 'ready/'
+
+/** Reads a page of retries: first the delayed ones, and then those that are due. */
+export async function readRetries(
+  driver: QueueDriver,
+  { after, ...page }: Omit<RetryPage, 'state'>,
+): Promise<Paged<StoredMessage>> {
+  const isAmongReady = after?.startsWith(AMONG_READY)
+  const delayed = isAmongReady
+    ? { items: [] }
+    : await readRetriesIn(driver, { ...page, state: 'delayed', ...(after !== undefined && { after }) })
+  if (delayed.next !== undefined) return delayed
+  const limit = page.limit - delayed.items.length
+  if (limit === 0) return { items: delayed.items, next: AMONG_READY }
+  const position = isAmongReady && after?.slice(AMONG_READY.length)
+  const { items, next } = await readRetriesIn(driver, {
+    ...page,
+    state: 'ready',
+    limit,
+    ...(position && { after: position }),
+  })
+  return { items: [...delayed.items, ...items], ...(next !== undefined && { next: AMONG_READY + next }) }
 }
 
-/** For a driver without that verb, counts one page. */
+/** For a driver without that verb, searches a page of the messages in that state. */
+async function readRetriesIn(driver: QueueDriver, page: RetryPage): Promise<Paged<StoredMessage>> {
+  if (driver.retries) return driver.retries(page)
+  const all = await driver.list(page.state, page)
+  return { ...all, items: all.items.filter(waitsForRetry).map((retry) => ({ dueAt: retry.enqueuedAt, ...retry })) }
+}
+
+/** For a driver without that verb, counts one page of each state. */
 export async function countRetries(driver: QueueDriver): Promise<RetryCount> {
   if (driver.countRetries) return driver.countRetries()
-  const { items, next } = await readRetries(driver, { limit: MAX_SEARCHED_DELAYS, withoutPayloads: true })
-  return { count: items.length, isPartial: next !== undefined }
+  const page = { limit: MAX_SEARCHED_FOR_RETRIES, withoutPayloads: true }
+  const pages = await Promise.all(RETRY_STATES.map((state) => readRetriesIn(driver, { ...page, state })))
+  return { count: pages.flatMap(({ items }) => items).length, isPartial: pages.some(({ next }) => next !== undefined) }
 }
 
 /** Resolves to whether it has resumed. Without `pausesTotal`, or with a driver that counts no pauses, it ends any pause. */

@@ -25,6 +25,17 @@ describe('retries', () => {
     expect((await retries()).out).toBe('No message waits for a retry.\n')
   })
 
+  it('shows and gives up the retries that are due while no worker runs, but none that it has run', async () => {
+    const { retries, queue, ready } = await failed()
+    await retries('--run', '--yes')
+    const again = await Promise.all(Object.keys(ERRORS).map(() => queue.receive()))
+    for (const delivery of again) await delivery.requeue({ delayMs: 0, reason: ERRORS[delivery.id] })
+    expect((await retries()).out).toMatch(/^Retries: 4\n/)
+    await retries('--error', 'declined', '--run', '--yes')
+    expect((await retries('--give-up', '--yes')).out).toContain('3 given up')
+    expect(await ready()).toEqual(['c'])
+  })
+
   it.each([
     [
       ['--error', 'HTTP 401 for order-#'],

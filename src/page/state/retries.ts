@@ -81,9 +81,7 @@ export async function endRetries(queue: string, end: RetryEnd, listed: Listed): 
       deleted += step.deleted ?? 0
     }
     const gone =
-      changed < total
-        ? ` The other ${count(total - changed)} were ready or running, had ended, or had another error.`
-        : ''
+      changed < total ? ` The other ${count(total - changed)} were running, had ended, or had another error.` : ''
     const left = others > 0 ? ` Left ${counted(others, 'message')} with another error in the tab Retries.` : ''
     const text = changed > 0 ? describe() + gone + left : `${GONE} Nothing changed.`
     notify([text, changed === total && deleted === 0 ? 'good' : 'warning'])

@@ -51,6 +51,16 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
   }
 }
 
+/** The position of a retry in the index of its state. A retry arrives when its delay ends, unless it has kept its position in its key. */
+export function positionOfRetry({
+  state,
+  dueAt,
+  arrivedAt,
+  arrival,
+}: Message): readonly [dueAt: number, arrival: number] {
+  return [state === 'ready' ? arrivedAt : dueAt, arrival]
+}
+
 /** Sorts messages by their arrival, whatever their priorities. */
 export function byArrival<M extends Pick<Message, 'arrivedAt' | 'arrival'>>(a: M, b: M): number {
   return a.arrivedAt - b.arrivedAt || a.arrival - b.arrival

@@ -4,7 +4,7 @@
  */
 import { withDefaults } from '../../contract/retries.js'
 import type { SharedSettings } from '../../contract/settings.js'
-import type { RetryCount } from '../../contract/waiting-retries.js'
+import type { RetryCount, RetryState } from '../../contract/waiting-retries.js'
 import type { Counters } from './counters.js'
 import { newGate, type QueueGate } from './gate.js'
 import type { HistoryStore } from './history.js'
@@ -90,8 +90,8 @@ export abstract class QueueStorage {
   /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
   groups?(): Iterable<string>
   countGroups?(topic: string): number
-  /** As `list('delayed')` without payloads, for the messages that wait for a retry. Only a store with such an index has this method and the next. */
-  listRetries?(limit: number, after?: readonly number[]): readonly Message[]
+  /** The retries of a state without payloads, in the order of `positionOfRetry`. Only a store with such an index has this method and the next. */
+  listRetries?(state: RetryState, limit: number, after?: readonly number[]): readonly Message[]
   countRetries?(): RetryCount
   /** Deletes the queue with all that it holds. */
   abstract remove(): void

@@ -5,8 +5,10 @@ import type { Paged, StoredMessage } from '../../contract/driver.js'
 import {
   boundedCount,
   MAX_COUNTED_RETRIES,
+  RETRY_STATES,
   type RetryCount,
   type RetryPage,
+  type RetryState,
   type SeenRetry,
 } from '../../contract/waiting-retries.js'
 import { startOf } from '../lifecycle/administration.js'
@@ -20,16 +22,24 @@ interface FoundRetry extends SeenRetry {
   readonly arrival: number
 }
 
-/** The retries of the queue `$1`, without the dead entries before `delayed_due_from`. */
-function retriesIn({ schema }: Database): string {
-  return `${schema}.messages WHERE queue = $1 AND ${WAITS_FOR_RETRY}
+/** The first column of `positionOfRetry`. */
+const DUE_AT = { delayed: 'due_at', ready: 'arrived_at' }
+
+/** The retries of the queue `$1` in one state, without the dead entries before `delayed_due_from`. */
+function retriesIn({ schema }: Database, state: RetryState): string {
+  const all = `${schema}.messages WHERE queue = $1 AND ${WAITS_FOR_RETRY[state]}`
+  if (state === 'ready') return all
+  return `${all}
     AND due_at >= (SELECT delayed_due_from FROM ${schema}.queue_states WHERE queue = $1 ORDER BY version DESC LIMIT 1)`
 }
 
 /** The order makes the planner take the index, whatever its statistics say. */
 export async function countRetries(database: Database, queue: string): Promise<RetryCount> {
-  const statement = `
-    SELECT count(*) FROM (SELECT FROM ${retriesIn(database)} ORDER BY due_at, arrival LIMIT ${MAX_COUNTED_RETRIES + 1}) found`
+  const limit = `LIMIT ${MAX_COUNTED_RETRIES + 1}`
+  const parts = RETRY_STATES.map(
+    (state) => `(SELECT FROM ${retriesIn(database, state)} ORDER BY ${DUE_AT[state]}, arrival ${limit})`,
+  )
+  const statement = `SELECT count(*) FROM (${parts.join(' UNION ALL ')} ${limit}) found`
   const [found] = await database.use((session) =>
     session.query(statement, [database.target.charset.escape(toText(queue))]),
   )
@@ -39,23 +49,27 @@ export async function countRetries(database: Database, queue: string): Promise<R
 /** One retry more than `limit` shows that another page follows. */
 export async function findRetries(database: Database, queue: string, page: RetryPage): Promise<FoundRetry[]> {
   const { target } = database
+  const position = `${DUE_AT[page.state]}, arrival`
   const statement = `
-    SELECT json_build_array(id, due_at, arrival)
-    FROM ${retriesIn(database)} AND (due_at, arrival) > ($2::bigint, $3::bigint)
-    ORDER BY due_at, arrival
+    SELECT json_build_array(id, attempt, ${position})
+    FROM ${retriesIn(database, page.state)} AND (${position}) > ($2::bigint, $3::bigint)
+    ORDER BY ${position}
     LIMIT $4::bigint + 1`
-  const [dueAt = 0, arrival = 0] = startOf('delayed', page) ?? []
+  const [dueAt = 0, arrival = 0] = startOf(page.state, page) ?? []
   const values = [target.charset.escape(toText(queue)), ...[dueAt, arrival, page.limit].map(String)]
   const rows = await database.use((session) => session.query(statement, values))
   return rows
     .map((row) => JSON.parse(row as string))
-    .map(([id, dueAt, arrival]) => ({ id: fromText(id), dueAt, arrival }))
+    .map(([id, attempt, dueAt, arrival]) => ({ id: fromText(id), attempt, dueAt, arrival }))
 }
 
 /** Reads the messages of these retries. Leaves out those whose wait has ended since the search. */
 export function readRetries(queue: QueueStore, found: readonly FoundRetry[], page: RetryPage): Paged<StoredMessage> {
   const { limit } = page
-  const retries = found.slice(0, limit).flatMap((retry) => findRetry(queue, retry) ?? [])
+  const retries = found
+    .slice(0, limit)
+    .flatMap((retry) => findRetry(queue, retry) ?? [])
+    .filter(({ state }) => state === page.state)
   const last = found.length > limit && found[limit - 1]
   return { ...(last && { next: `${last.dueAt}:${last.arrival}` }), ...pageOfRetries(queue, retries, page) }
 }

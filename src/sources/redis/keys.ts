@@ -16,7 +16,7 @@ export const OLD_SUFFIX = 'q'
 /** The keys of a queue, in the order that the script expects. `docs/formats.md` describes each. */
 export const SUFFIXES = [
   ...['queue', 'messages', 'ready', 'claimed', 'ended', 'delayed', 'expiring', 'dead', 'notes', 'arrivals'],
-  'retries',
+  ...['retries', 'failed'],
 ]
 export const KEYS_OF_QUEUE = SUFFIXES.length
 

@@ -11,7 +11,7 @@
 local queue, verb, args = ownQueue, ARGV[2], cjson.decode(ARGV[3])
 
 -- The old keys follow those of the queue, as `store.ts` lists them.
-local firstOldKey = RETRIES_KEY + 1
+local firstOldKey = FAILED_KEY + 1
 local records, payloads, work, head = KEYS[firstOldKey], KEYS[firstOldKey + 1], KEYS[firstOldKey + 2], KEYS[#KEYS]
 
 local perBatch, bytesPerBatch = 500, 8 * 1024 * 1024

@@ -40,6 +40,22 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await ask('/queues/q/retry-groups')).toMatchObject({ count: 1 })
   })
 
+  it('groups, counts and gives up the retries that are due in a pause, and spares those that it has run', async () => {
+    const backend = storeOf(kind)
+    const [queue, { ask }] = [queueOn(backend, {}, 'q'), operatorOf(backend)]
+    await queue.enqueueAll(times(30, () => ({ payload: 'a mail' })))
+    const mails = await Promise.all(times(30, () => queue.receive()))
+    await queue.pause()
+    for (const [at, mail] of mails.entries())
+      await mail.requeue({ delayMs: at < 5 ? HOUR_MS : 0, reason: at % 10 ? 'declined' : 'cured' })
+    expect(await ask('/queues/q/retry-groups')).toMatchObject({ count: 30, groups: [{ count: 27 }, { count: 3 }] })
+    const cured = await ask('/queues/q/retries?error=cured')
+    expect(await ask('/queues/q/run-retries', { retries: cured.retries })).toEqual({ count: 3 })
+    const { retries } = await ask('/queues/q/retries')
+    expect(await ask('/queues/q/give-up-retries', { retries, endedRetriesTotal: 3 })).toEqual({ count: 27 })
+    await expectStats(queue, { ready: 3, delayed: 0, dead: 27 })
+  })
+
   it('lists more than a thousand in steps', async () => {
     const { ask } = await setUp(times(1_050, () => 'no'))
     const first = await ask('/queues/q/retries')

@@ -73,6 +73,7 @@ describe.runIf(CHECKS_ACCESS)('a user who lacks a part of the access list', () =
     'notes',
     'arrivals',
     'retries',
+    'failed',
     'q',
   ]
 

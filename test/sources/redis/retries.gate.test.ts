@@ -4,7 +4,7 @@ import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/
 import { all } from '../../support/workflow/world.js'
 
 const HOUR_MS = 3_600_000
-const [STATE, INDEX] = ['millrace:{q}:queue', 'millrace:{q}:retries']
+const [STATE, INDEX, FAILED] = ['millrace:{q}:queue', 'millrace:{q}:retries', 'millrace:{q}:failed']
 
 /** More reminders than one call searches are due before the retry `a`. */
 async function hiddenRetry(options = {}) {
@@ -28,7 +28,7 @@ it('lists retries without reading the scheduled messages, and keeps no entry of 
   await queue.retries.runAll()
   await (await queue.receive()).requeue({ delayMs: 1 })
   await queue.receive()
-  expect(await redis.exists(INDEX)).toBe(0)
+  expect(await redis.exists(INDEX, FAILED)).toBe(0)
 })
 
 it('searches all delayed messages once in a queue that has no index', async () => {
@@ -36,6 +36,13 @@ it('searches all delayed messages once in a queue that has no index', async () =
   await redis.multi().del(INDEX).hdel(STATE, 'indexedAt').exec()
   expect(await list()).toEqual({ ids: ['a'], hasSearched: true })
   expect(await list()).toEqual({ ids: ['a'], hasSearched: false })
+})
+
+it('remembers a change by the last release when it deletes that session', async () => {
+  const { redis, queue } = await hiddenRetry()
+  const [, answers] = Object.entries(await redis.hgetallBuffer(STATE)).find(([field]) => field.startsWith('a:..'))
+  await redis.hset(STATE, 'a:.old', answers)
+  await expect.poll(() => queue.stats().then(() => redis.hexists(STATE, 'failedIndexedAt'))).toBe(0)
 })
 
 it('drops the entry of a retry that an earlier release has ended', async () => {
@@ -49,4 +56,19 @@ it('drops the entry of a retry that an earlier release has ended', async () => {
 it('lets the index of an ephemeral queue expire with its other keys', async () => {
   const { redis } = await hiddenRetry({ ephemeral: true })
   expect(await redis.pttl(INDEX)).toBeGreaterThan(2 * HOUR_MS)
+  expect(await redis.pttl(FAILED)).toBeGreaterThan(2 * HOUR_MS)
+})
+
+it('counts partially behind a backlog that an earlier release has left, until a listing has searched it', async () => {
+  const server = await freshServer()
+  const [redis, queue] = [inspect(server), queueOn(backendOn(server), {}, 'q')]
+  await queue.enqueue(0, { priority: 9 })
+  await (await queue.receive()).requeue({ delayMs: 0 })
+  await queue.enqueueAll(Array.from({ length: 2_500 }, () => ({ payload: 0, priority: 1 })))
+  await redis.multi().del(FAILED).hdel(STATE, 'failedIndexedAt').exec()
+  expect(await queue.retries.count()).toEqual({ count: 0, isPartial: true })
+  expect(await all(queue.retries)).toHaveLength(1)
+  await redis.config('RESETSTAT')
+  expect(await queue.retries.count()).toEqual({ count: 1, isPartial: false })
+  expect(Number(/cmdstat_hget:calls=(\d+)/.exec(await redis.info('commandstats'))[1])).toBeLessThan(20)
 })

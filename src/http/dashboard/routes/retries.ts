@@ -6,11 +6,12 @@
 import type { StoredMessage } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { withoutQuotes } from '../../../contract/hidden-quotes.js'
-import { duration, name, type Rule } from '../../../contract/options.js'
+import { duration, integer, name, type Rule } from '../../../contract/options.js'
 import type { RetryEnd, SeenRetry } from '../../../contract/waiting-retries.js'
 import { LetterGroups } from '../../../diagnosis/dead/groups.js'
 import { fitsError } from '../../../diagnosis/matching.js'
 import { endConfirmed, readLetterLimit } from '../../../queue/confirmed-retries.js'
+import { seenOf } from '../../../queue/retries.js'
 import { insideOf } from '../../queues.js'
 import type { EndedRetries, ListedRetries, Message, RetryGroups, RetryList, RetryQuery } from '../answers.js'
 import type { RouteContext } from '../route.js'
@@ -29,6 +30,7 @@ export const seenRetries: Rule = (value, field) => {
   for (const [index, retry] of value.entries()) {
     name(retry?.id, `${field}[${index}].id`)
     duration(0)(retry.dueAt, `${field}[${index}].dueAt`)
+    if (retry.attempt !== undefined) integer(2)(retry.attempt, `${field}[${index}].attempt`)
   }
 }
 
@@ -52,7 +54,7 @@ export function groupRetries(context: RouteContext): Promise<RetryGroups> {
     })
     return { groups, ...rest, count: all.count, isCut: after !== undefined, endedRetriesTotal }
   }
-  return shareScan(context, ['retry-groups'], read, () => ['delayed', 'failedTotal', 'endedRetriesTotal'])
+  return shareScan(context, ['retry-groups'], read, () => ['delayed', 'ready', 'failedTotal', 'endedRetriesTotal'])
 }
 
 export function listRetries(context: RouteContext, query: RetryQuery): Promise<RetryList> {
@@ -71,13 +73,12 @@ export function listRetries(context: RouteContext, query: RetryQuery): Promise<R
 
 async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promise<RetryList> {
   const listing = [scan.open.name, 'retries', error]
-  const retries: SeenRetry[] = []
+  const retries: Required<SeenRetry>[] = []
   let after = cursor === undefined ? undefined : decodeCursor<string>(listing, cursor)
   do {
     const limit = MAX_STEP_LETTERS - retries.length
     const { items, next } = await scan.read<StoredRetry>('retries', { after, limit, withoutPayloads: true })
-    for (const retry of items)
-      if (fitsError(lastErrorOf(retry), { error })) retries.push({ id: retry.id, dueAt: retry.dueAt })
+    for (const retry of items) if (fitsError(lastErrorOf(retry), { error })) retries.push(seenOf(retry))
     after = next
   } while (after !== undefined && retries.length < MAX_STEP_LETTERS && !scan.isSpent)
   const others = scan.messages - retries.length

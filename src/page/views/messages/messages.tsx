@@ -75,7 +75,7 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
       <>
         Retries{' '}
         <span class="tally">
-          {count(Math.min(retryCount?.count ?? 0, stats.delayed)) + (retryCount?.isPartial ? '+' : '')}
+          {count(Math.min(retryCount?.count ?? 0, stats.delayed + stats.ready)) + (retryCount?.isPartial ? '+' : '')}
         </span>
       </>
     ),

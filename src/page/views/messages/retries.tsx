@@ -26,7 +26,7 @@ export function Retries({ queue }: { queue: string }) {
             <div class="card-foot">
               <p>
                 {isCut
-                  ? `The groups count only the ${counted(total, 'message')} that are due next. The buttons reach the others too.`
+                  ? `The groups count only the first ${counted(total, 'message')}. The buttons reach the others too.`
                   : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
               </p>
               <Action icon="play" onClick={() => confirmRetries(queue, 'ready', { endedRetriesTotal })}>

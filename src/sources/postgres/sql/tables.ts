@@ -4,6 +4,7 @@
  * An old snapshot keeps each dead row in its indexes. So no frequent search begins at the start of an index: the state of the
  * queue says where the first live entry can be.
  */
+import { CRASH_REASONS } from '../../../contract/waiting-retries.js'
 
 /** The counters of the lifecycle that a quick call adds to, the most frequent first. */
 export const ADDED_COUNTERS = [
@@ -120,14 +121,25 @@ export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[]
 /** The last process that has left a retry to another: see `waking.ts`. */
 export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'
 
-/** As `waitsForRetry` of the contract. */
-export const WAITS_FOR_RETRY = `state = 'delayed' AND attempt > 1`
+/**
+ * As `waitsForRetry` of the contract. It matches the text of `details`, because that may have characters that the type `json` refuses.
+ * The last error is the only string there that ends a list.
+ */
+export const WAITS_FOR_RETRY = {
+  delayed: `state = 'delayed' AND attempt > 1`,
+  ready: `state = 'ready' AND attempt > 1
+    AND substring(details, '"promotedAttempt":([0-9]+)') IS DISTINCT FROM attempt::text
+    AND coalesce(details, '') !~ '[[,]"(${CRASH_REASONS.join('|')})[^"]*"]'`,
+}
+
+export const DUE_RETRIES = `CREATE INDEX IF NOT EXISTS messages_due_retries ON messages (queue, arrived_at, arrival)
+  WHERE ${WAITS_FOR_RETRY.ready};`
 
 /** The counts of failed attempts, ended retries and pauses, and the indexes of retries and paused keys. */
 export const RETRIES = `ALTER TABLE queue_states
   ADD IF NOT EXISTS failed bigint, ADD IF NOT EXISTS ended_retries bigint, ADD IF NOT EXISTS pauses bigint;
 CREATE INDEX IF NOT EXISTS key_queues_paused ON key_queues (queue) WHERE is_paused;
-CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY};`
+CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY.delayed};`
 
 /** The functions read the retention from `queue_states`, where a queue without one of its own has the default of an earlier release. */
 export const MORE_OUTCOMES = `UPDATE queue_states SET max_outcomes = 200000

@@ -18,5 +18,5 @@ export const IN_CLUSTER = '2'
 /** Stands for the name in the claim of a driver that receives no hints. */
 export const NOT_LISTENING = ''
 
-/** Begins the field with the answers of a session. 0.17.0 distrusts the index of retries after a session without the dot. */
-export const SESSION_PREFIX = 'a:.'
+/** Begins the field with the answers of a session. A dot stands for each index of retries that it keeps: see `lua/lifecycle/retries.lua`. */
+export const SESSION_PREFIX = 'a:..'

@@ -11,19 +11,22 @@ import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.js'
 const SEARCH_CURSOR = /^(\d+)\/(.*)$/s
 
 export function listRetries(page: RetryPage): ScriptOperation<Paged<StoredMessage>> {
-  const { after = '', limit, isSample, withoutPayloads } = page
+  const { state, after = '', limit, isSample, withoutPayloads } = page
   const [, since, position = after] = SEARCH_CURSOR.exec(after) ?? []
   const decode = (reply: Reply): Paged<StoredMessage> => {
-    const found = pageIn(reply, (item) => storedMessage(item, 'delayed'))
+    const found = pageIn(reply, (item) => ({ ...storedMessage(item, state), dueAt: numberIn(item['dueAt']) }))
     const { since } = fieldsIn(reply)
     return since && found.next ? { ...found, next: `${numberIn(since)}/${found.next}` } : found
   }
   const more = { since: since && Number(since), isSample, withoutPayloads }
-  return { ...list('list_retries', { after: position, limit }, 'delayed', more), decode, messages: limit }
+  return { ...list('list_retries', { after: position, limit }, state, more), decode, messages: limit }
 }
 
 export function countRetries(): ScriptOperation<RetryCount> {
-  const decode = (reply: Reply): RetryCount => ({ count: numberIn(fieldIn(reply, 'count')), isPartial: false })
+  const decode = (reply: Reply): RetryCount => {
+    const { count, isPartial } = fieldsIn(reply)
+    return { count: numberIn(count), isPartial: isPartial === 1 }
+  }
   return { ...generalOperation('count_retries', {}), decode }
 }
 

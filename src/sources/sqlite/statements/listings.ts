@@ -1,6 +1,7 @@
 /**
  * The statements that read the messages of each state in their order.
  */
+import { CRASH_REASONS } from '../../../contract/waiting-retries.js'
 import type { Listed } from '../../lifecycle/order.js'
 import { READ_ANY, READ_RECORD, READ_WAITING } from './row.js'
 
@@ -21,11 +22,21 @@ export const LISTINGS = listings(READ_WAITING, READ_ANY)
 /** Without the payloads. */
 export const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
 
-export const RETRIES = `${READ_RECORD} INDEXED BY millrace_retries
-  WHERE queue = ? AND state = 1 AND attempt > 1 AND (dueAt, arrival) > (?, ?) ORDER BY dueAt, arrival LIMIT +?`
+const IS_NO_VICTIM = CRASH_REASONS.map((start) => `coalesce(json_extract(errors, '$[#-1]'), '') NOT GLOB '${start}*'`)
+/** As `waitsForRetry` of the contract. */
+const RETRIES_IN = {
+  delayed: 'INDEXED BY millrace_retries WHERE queue = ? AND state = 1 AND attempt > 1',
+  ready: `INDEXED BY millrace_due_retries
+    WHERE queue = ? AND state = 0 AND attempt > 1 AND promotedAttempt IS NOT attempt AND ${IS_NO_VICTIM.join(' AND ')}`,
+}
 
-export const COUNT_RETRIES = `SELECT count(*) FROM (SELECT 1 FROM millrace_messages INDEXED BY millrace_retries
-  WHERE queue = ? AND state = 1 AND attempt > 1 LIMIT +?)`
+export const RETRIES = {
+  delayed: `${READ_RECORD} ${RETRIES_IN.delayed} AND (dueAt, arrival) > (?, ?) ORDER BY dueAt, arrival LIMIT +?`,
+  ready: `${READ_RECORD} ${RETRIES_IN.ready} AND (arrivedAt, arrival) > (?, ?) ORDER BY arrivedAt, arrival LIMIT +?`,
+}
+
+export const COUNT_RETRIES = `SELECT count(*) FROM (SELECT 1 FROM millrace_messages ${RETRIES_IN.delayed}
+  UNION ALL SELECT 1 FROM millrace_messages ${RETRIES_IN.ready} LIMIT +?)`
 
 function listings(readWaiting: string, readAny: string): Readonly<Record<Listed, Listing>> {
   return {

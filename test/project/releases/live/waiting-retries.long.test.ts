@@ -1,4 +1,4 @@
-/** The last release knows no index of retries, and shares a queue with a process that lists them. */
+/** The last release knows no retry that is due, and shares a queue with a process that lists them. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.js'
@@ -38,5 +38,28 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last
     expect(await today.retries.runAll()).toBe(1)
     expect(await endByOld({ kind: 'ack' })).toEqual(['b', 2])
     expect(await old.ask('call', 'q', 'stats')).toMatchObject({ ready: 0, delayed: 1, dead: 1 })
+  })
+
+  it('finds the due retries of that release, and gives up neither a cured message nor one that it holds', async () => {
+    const store = empty(kind)
+    const today = new Queue('q', { backend: store.backend() })
+    const old = new Process(NEWEST, store)
+    const claimByOld = async (max: number) =>
+      (await old.ask('drive', 'q', 'claim', { max, leaseMs: HOUR_MS, take: false, consumer: 'old' })).claims
+    const counted = async () => [(await today.retries.count()).count, (await all(today.retries)).length]
+
+    await today.enqueueAll(['held', 'cured', 'lost cause'].map((id) => ({ id, payload: id })))
+    for (const { id, token } of await claimByOld(3))
+      await old.ask('drive', 'q', 'settle', [{ id, token, kind: 'requeue', delayMs: 1, countAttempt: true }])
+    await expect.poll(() => old.ask('call', 'q', 'stats')).toMatchObject({ ready: 3 })
+    expect(await counted()).toEqual([3, 3])
+    expect(await today.retries.runAll(({ id }) => id === 'cured')).toBe(1)
+    const [, { id, token }] = await claimByOld(2)
+    await old.ask('drive', 'q', 'settle', [{ id, token, kind: 'release', delivered: true }])
+    expect(await counted()).toEqual([1, 1])
+
+    expect(await today.retries.deadLetterAll()).toBe(1)
+    expect(await claimByOld(3)).toMatchObject([{ id: 'cured' }])
+    expect(await old.ask('call', 'q', 'stats')).toMatchObject({ claimed: 2, dead: 1 })
   })
 })

@@ -17,7 +17,11 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   ['rate', 'limiter', "Set the queue's rate: { limit, perMs }"],
   ['retention', 'removeOnComplete removeOnFail', "Set the queue's retention"],
   ['ifExists', 'replace jobKeyMode', 'Pass ifExists to enqueue'],
-  ['', 'transaction trx tx db', 'Only enqueueWithin, startWithin and ackWithin join a transaction'],
+  [
+    '',
+    'transaction trx tx db',
+    'Only enqueueWithin, cancelWithin and the like join a transaction. On SQLite, their names end in In',
+  ],
   ['backend', 'connection', 'Give the queue a backend'],
 ]
 

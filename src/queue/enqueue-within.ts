@@ -56,7 +56,7 @@ export async function enqueueWithin<T>(
   return stored.map(({ id }) => ({ id }))
 }
 
-function inOrder<R>(transaction: SqlTransaction, call: () => Promise<R>): Promise<R> {
+export function inOrder<R>(transaction: SqlTransaction, call: () => Promise<R>): Promise<R> {
   const running = lastCalls.get(transaction)?.then(call, call) ?? call()
   lastCalls.set(transaction, running)
   return running

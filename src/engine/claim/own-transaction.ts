@@ -83,11 +83,28 @@ export function asyncVerbsOf(
   throw new InvalidOptionError('transaction', transaction, expected)
 }
 
+/** The verbs of a driver that also cancels inside a transaction. */
+export function changesWithin<T>(queue: OpenQueue<T>, transaction: SqlTransaction): Required<AsyncTransactions> {
+  queue.assertUsable()
+  const verbs = asyncVerbsOf(queue, transaction)
+  if (!verbs.cancel) throw new UnsupportedError(queue.backend.name, 'cancels in a transaction')
+  return verbs as Required<AsyncTransactions>
+}
+
+/** The same for a synchronous transaction. Also agrees on the settings of the queue in it. */
+export function changesIn<T>(queue: OpenQueue<T>, connection: object): Required<OwnTransaction> {
+  queue.assertUsable()
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  if (!verbs.cancel) throw new UnsupportedError(queue.backend.name, 'cancels in a transaction')
+  if (!queue.isReady) queue.adoptSettings(verbs.settings(connection, queue.proposedSettings))
+  return verbs as Required<OwnTransaction>
+}
+
 /** Names the methods of the other kind of transaction, if the backend has that kind. */
 function unsupported(driver: QueueDriver, backend: string, feature: string): UnsupportedError {
   const others = driver.ownTransaction
-    ? 'enqueueIn() and ackIn()'
-    : driver.asyncTransactions && 'enqueueWithin() and ackWithin()'
+    ? 'enqueueIn() and ackIn(), and the other methods that end in In'
+    : driver.asyncTransactions && 'enqueueWithin() and ackWithin(), and the other methods that end in Within'
   return new UnsupportedError(
     backend,
     feature,
@@ -95,7 +112,13 @@ function unsupported(driver: QueueDriver, backend: string, feature: string): Uns
   )
 }
 
-function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly codec?: unknown }): InvalidOptionError {
+export function notAtOnce({
+  schema,
+  codec,
+}: {
+  readonly schema?: unknown
+  readonly codec?: unknown
+}): InvalidOptionError {
   if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
   return new InvalidOptionError(
     'QueueOptions.schema',

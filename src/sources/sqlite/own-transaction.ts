@@ -1,11 +1,12 @@
 /**
- * Enqueues and acks on a connection of the caller, inside its transaction.
+ * Enqueues, acks and cancels on a connection of the caller, inside its transaction.
  */
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import type { Operation } from '../backend/store-driver.js'
 import { badTarget } from '../backend/store-url.js'
-import { proposeSettings } from '../lifecycle/administration.js'
+import { proposeSettings, readPayload } from '../lifecycle/administration.js'
+import { cancelAsAsked } from '../lifecycle/cancelling.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { settle } from '../lifecycle/settling.js'
 import { runWithUpkeep } from '../lifecycle/upkeep.js'
@@ -27,6 +28,8 @@ import { Transaction } from './transaction.js'
 
 const NO_TRANSACTION = 'must be in an open transaction, or no rollback could undo the ack. Without one, call ack()'
 
+type Needs = { readonly needsTransaction?: true }
+
 /** The prepared statements of each connection. */
 const prepared = new WeakMap<object, Statements>()
 /** The files that each connection had open at its first request. */
@@ -36,7 +39,13 @@ const files = new WeakMap<object, OpenFiles>()
 export function ownTransactionOf(queue: string, backend: Connection): OwnTransaction {
   const { target } = backend
   const checked = new WeakSet<object>()
-  function run<T>(connection: object, operation: Operation<T>, { needsTransaction = false } = {}): T {
+  const run = <T>(connection: object, operation: Operation<T>, options?: Needs): T =>
+    onDatabase(connection, (database) => inSavepoint(database, () => perform(database, queue, operation)), options)
+  function onDatabase<T>(
+    connection: object,
+    work: (database: SqliteDatabase) => T,
+    { needsTransaction }: Needs = {},
+  ): T {
     if (!checked.has(connection)) checkConnection(connection, target)
     checked.add(connection)
     const database = connection as SqliteDatabase
@@ -44,7 +53,7 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
       if (needsTransaction && !hasTransaction(database)) throw badTarget(NO_TRANSACTION, 'connection')
       return inTransaction(database, () => {
         if (!target.shared) checkFiles(database, backend)
-        return inSavepoint(database, queue, operation)
+        return work(database)
       })
     } catch (error) {
       throw asBackendError(error, target.path)
@@ -56,27 +65,35 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
     enqueue: (connection, batch: readonly NewMessage[]) => run(connection, (store) => planEnqueue(store, batch)()),
     settle: (connection, command: SettleCommand) =>
       run(connection, (store) => settle(store, command), { needsTransaction: true }),
+    cancel: (connection, cancel) => run(connection, (store) => cancelAsAsked(store, cancel)),
+    read: (connection, ids) =>
+      run(connection, (store) => ({ payloads: ids.map((id) => readPayload(store, id)), now: Math.floor(store.now) })),
+    together: (connection, work) => onDatabase(connection, (database) => inSavepoint(database, work)),
   }
 }
 
-/** Runs an operation in a savepoint. If it throws, only its own changes are undone. */
-function inSavepoint<T>(database: SqliteDatabase, queue: string, operation: Operation<T>): T {
+/** If `work` throws, only its own changes are undone. */
+function inSavepoint<T>(database: SqliteDatabase, work: () => T): T {
   database.exec('SAVEPOINT millrace')
   try {
-    // Check the tables each time, because the caller may have rolled back the transaction that created them.
-    prepareTables(database)
-    const statements = prepared.get(database) ?? new Statements(database)
-    prepared.set(database, statements)
-    const transaction = new Transaction(statements)
-    const store = transaction.queue(queue)
-    const value = runWithUpkeep(store, operation)
-    transaction.save()
+    const value = work()
     database.exec('RELEASE millrace')
     return value
   } catch (error) {
     rollBack(database, 'ROLLBACK TO millrace; RELEASE millrace')
     throw error
   }
+}
+
+function perform<T>(database: SqliteDatabase, queue: string, operation: Operation<T>): T {
+  // Check the tables each time, because the caller may have rolled back the transaction that created them.
+  prepareTables(database)
+  const statements = prepared.get(database) ?? new Statements(database)
+  prepared.set(database, statements)
+  const transaction = new Transaction(statements)
+  const value = runWithUpkeep(transaction.queue(queue), operation)
+  transaction.save()
+  return value
 }
 
 /** Throws unless the connection is to the file of the backend. No consumer would find a message in another file. */

@@ -33,7 +33,8 @@ const NEW_MESSAGES = `SELECT true, ${unescaped('queue')}, r.id, CASE WHEN delay_
     r(id text, key text, priority int, "delayMs" float8, "maxDelayMs" float8, bytes json, headers json),
     LATERAL (SELECT ceil(least("delayMs", "maxDelayMs", ${MAX_SHOWN_DELAY_MS}))::bigint) d(delay_ms)`
 
-const ACKS = `SELECT token IS NOT NULL, ${unescaped('queue')}, ${unescaped('id')}, 'acking',
+const ACKS_AND_CANCELS = `SELECT token IS NOT NULL OR jsonb_exists(change, 'cancel'), ${unescaped('queue')},
+    ${unescaped("coalesce(id, change->'cancel'->>'id')")}, CASE WHEN token IS NULL THEN 'cancelling' ELSE 'acking' END,
     NULL, NULL, NULL, NULL, NULL, NULL, NULL, written_at, NULL, NULL, NULL FROM inbox`
 
 export const ESCAPED_INDEX = `CREATE INDEX IF NOT EXISTS messages_escaped ON messages (${unescaped('id')}) WHERE ${IS_ESCAPED};`
@@ -54,5 +55,5 @@ CREATE OR REPLACE VIEW readable AS SELECT queue, id, state,
 FROM (SELECT NOT ${IS_ESCAPED} AS is_shown, queue, id, ${OTHER_COLUMNS} FROM messages
   UNION ALL SELECT ${IS_ESCAPED}, ${unescaped('queue')}, ${unescaped('id')}, ${OTHER_COLUMNS} FROM messages
   UNION ALL ${NEW_MESSAGES}
-  UNION ALL ${ACKS}) branches
+  UNION ALL ${ACKS_AND_CANCELS}) branches
 WHERE is_shown;`

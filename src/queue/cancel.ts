@@ -1,0 +1,46 @@
+/**
+ * Cancels one message: at once, or with the caller's transaction.
+ */
+import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver.js'
+import { UnsupportedError } from '../contract/errors.js'
+import { checkOptions } from '../contract/options.js'
+import * as rules from '../contract/rules.js'
+import { changesIn, changesWithin } from '../engine/claim/own-transaction.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { inOrder } from './enqueue-within.js'
+
+/** Options of `queue.cancel`. */
+export interface CancelOptions {
+  /**
+   * Cancels the message only in this state, which the store checks in the same atomic operation.
+   *
+   * `{ state: 'delayed' }` stands for each message that waits, also a ready one, so it spares a running job. It cancels the follow-up
+   * of that job. With `at`, the message must still have that `dueAt` or `claimedAt`.
+   */
+  readonly expect?: ExpectedState | undefined
+}
+
+/** Checks the arguments of the method `what`. */
+export function cancelOf(what: string, id: string, options: CancelOptions | undefined): Cancel {
+  rules.name(id, 'id')
+  const expect = checkOptions(options, what, rules.retryOptions)?.expect
+  return expect ? { id, expect: { state: expect.state, at: expect.at } } : { id }
+}
+
+export function cancel<T>(queue: OpenQueue<T>, { id, expect }: Cancel): Promise<CancelReply | 'changed'> {
+  const { cancelIfUnchanged } = queue.driver
+  if (expect && !cancelIfUnchanged) throw new UnsupportedError(queue.backend.name, 'cancel({ expect })')
+  return queue.calls.change(
+    (driver, token) => (expect && driver.cancelIfUnchanged?.(id, token, expect)) ?? driver.cancel(id, token),
+    { subjects: [{ id }] },
+  )
+}
+
+export function cancelIn<T>(queue: OpenQueue<T>, connection: object, asked: Cancel): CancelReply | 'changed' {
+  return changesIn(queue, connection).cancel(connection, asked)
+}
+
+export function cancelWithin<T>(queue: OpenQueue<T>, transaction: SqlTransaction, cancels: readonly Cancel[]) {
+  const verbs = changesWithin(queue, transaction)
+  return inOrder(transaction, () => verbs.cancel(transaction, cancels, queue.proposedSettings))
+}

@@ -1,0 +1,68 @@
+/**
+ * The checked arguments of `set`, and what the store gets of them.
+ */
+import type { NewMessage } from '../../contract/driver.js'
+import { LimitError } from '../../contract/errors.js'
+import { WORKFLOW } from '../../contract/names.js'
+import type { Entry } from '../../contract/queue.js'
+import { MAX_RECORD_BYTES, pack, type Recipient, type Records, recipientOf, tooLarge } from '../records.js'
+import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
+import type { Definition, Schedule } from './store.js'
+import { slotId } from './target.js'
+import { Timetable } from './timetable.js'
+import { NEVER } from './timing.js'
+
+/** Room in an ack for the cursor, the timetable and the ids. */
+const RESERVE_BYTES = 32 * 1024
+
+interface Arguments {
+  readonly name: string
+  readonly to: unknown
+  readonly payload: unknown
+  readonly options: ScheduleOptions
+}
+
+export class Draft {
+  readonly name: string
+  readonly recipient: Recipient
+  /** What the recipient makes the message of each slot from. */
+  readonly entry: Entry<unknown>
+  readonly #records: Records
+  readonly #options: ScheduleOptions
+
+  /** `what` is the name of the method, and `owner` that of the `Schedules`. */
+  constructor(what: string, owner: string, records: Records, { name, to, payload, options }: Arguments) {
+    const { backend, clock } = records.queue
+    scheduleName(name, 'schedule name')
+    records.queue.assertUsable()
+    records.assertSupported()
+    this.name = name
+    this.recipient = recipientOf(to, backend, `${what}.to`)
+    const { queue } = this.recipient
+    this.#records = records
+    this.#options = checkScheduleOptions(options, queue.name, clock.now())
+    if (queue.name.startsWith(WORKFLOW)) checkNamesOfRun(owner, name)
+    this.entry = { ...this.#options, id: slotId(owner, name, 0), payload }
+  }
+
+  /** Throws if the schedule is too large. */
+  definitionWith(message: NewMessage): Definition {
+    const text = JSON.stringify({ queue: this.recipient.queue.name, message: pack(message), options: this.#options })
+    const size = Buffer.byteLength(text)
+    // One ack carries the definition and a message.
+    const bytes = 2 * size + RESERVE_BYTES
+    const { maxBatchBytes } = this.#records.queue.backend.features
+    if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    if (size > MAX_RECORD_BYTES) throw tooLarge('the stored schedule', size, 'its limit', MAX_RECORD_BYTES)
+    return JSON.parse(text)
+  }
+
+  /** The slots that are overdue in `before`, and the new timing from `now` on. Warns if no slot is left. */
+  timetableAfter(before: Schedule | undefined, now: number): Timetable {
+    const { endAt } = this.#options
+    const timetable = (before?.timetable ?? new Timetable([])).changedTo(timingOf(this.#options), now)
+    if (endAt !== undefined && timetable.next() === NEVER)
+      this.#records.queue.warnings.warn('schedule-ended', { name: this.name, endAt: new Date(endAt).toJSON() })
+    return timetable
+  }
+}

@@ -1,0 +1,63 @@
+/**
+ * Sets and removes a schedule inside the caller's transaction.
+ *
+ * A transaction cannot wait for a worker that holds the timer. So it ends that claim, and the store refuses the worker's ack.
+ * The slots of that ack are still due, and the new timer has them.
+ */
+import type { Cancel, NewMessage, SqlTransaction, StoredPayloads } from '../../contract/driver.js'
+import { changesIn, changesWithin, notAtOnce } from '../../engine/claim/own-transaction.js'
+import { inOrder } from '../../queue/enqueue-within.js'
+import type { Draft } from './draft.js'
+import { idsOf, type ScheduleStore } from './store.js'
+
+export async function setWithin(store: ScheduleStore, transaction: SqlTransaction, draft: Draft): Promise<void> {
+  const [{ queue }, { queue: target }] = [store.records, draft.recipient]
+  const [verbs, ofTarget] = [changesWithin(queue, transaction), changesWithin(target, transaction)]
+  await inOrder(transaction, async () => {
+    if (!target.settings) target.adoptSettings(await ofTarget.settings(transaction, target.proposedSettings))
+    const message = await draft.recipient.prepare(draft.entry)
+    const records = recordsOf(store, draft, message, await verbs.read(transaction, idsOf(draft.name)))
+    await verbs.cancel(transaction, [endOf(records[0].id)], queue.proposedSettings)
+    // The first slot would otherwise make the target without its options.
+    if (!target.isReady) await ofTarget.enqueue(transaction, [], target.proposedSettings)
+    await verbs.enqueue(transaction, records, queue.proposedSettings)
+  })
+}
+
+export function setIn(store: ScheduleStore, connection: object, draft: Draft): void {
+  const verbs = changesIn(store.records.queue, connection)
+  changesIn(draft.recipient.queue, connection)
+  const message = draft.recipient.prepare(draft.entry)
+  if (message instanceof Promise) {
+    message.catch(() => {})
+    throw notAtOnce(draft.recipient.queue.options)
+  }
+  verbs.together(connection, () => {
+    const records = recordsOf(store, draft, message, verbs.read(connection, idsOf(draft.name)))
+    verbs.cancel(connection, endOf(records[0].id))
+    verbs.enqueue(connection, records)
+  })
+}
+
+export function removeIn(store: ScheduleStore, connection: object, name: string): boolean {
+  const verbs = changesIn(store.records.queue, connection)
+  const [ofTimer] = verbs.together(connection, () => endsOf(name).map((end) => verbs.cancel(connection, end)))
+  return ofTimer === 'cancelled'
+}
+
+/** The cancels that remove a schedule. */
+export function endsOf(name: string): Cancel[] {
+  return idsOf(name).map(endOf)
+}
+
+function endOf(id: string): Cancel {
+  return { id, endsClaim: true }
+}
+
+function recordsOf(store: ScheduleStore, draft: Draft, message: NewMessage, { payloads, now }: StoredPayloads) {
+  const definition = draft.definitionWith(message)
+  const timetable = draft.timetableAfter(store.parseIntact(draft.name, payloads), now)
+  const [timer, cursor] = store.firstRecordsOf(draft.name, definition, timetable)
+  // With `'again'`, the timer also replaces a dead letter of its id.
+  return [{ ...timer, ifExists: 'again' }, cursor, store.clockRecord()] as const satisfies NewMessage[]
+}

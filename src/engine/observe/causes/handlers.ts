@@ -33,7 +33,7 @@ export const HANDLERS = {
     text: ({ id, reader }: OfMessage & { reader: Reader }) =>
       `message ${describeName(id)} was delivered, but nobody settles it. ${WAYS_TO_SETTLE[reader]}`,
   },
-  /** An RxJS operator has dropped a delivery, and other messages have passed it for a whole lease. Event: `stalled`. */
+  /** An RxJS operator has dropped a delivery, and the flow has worked on others for a whole lease. Event: `stalled`. */
   dropped: {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>

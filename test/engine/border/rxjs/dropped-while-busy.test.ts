@@ -46,6 +46,21 @@ it.each([
   },
 )
 
+it('a dropped message of a quiet queue fails while another source keeps the handler busy', () =>
+  marbles(async ({ testQueue }) => {
+    const options = { leaseMs: LEASE_MS, onWarning() {} }
+    const [quiet, busy] = [testQueue('a', { a: 'bad' }, options), testQueue('b', {}, options)]
+    const sources = rx.merge(pipe(quiet.source(), dropsBad()), busy.source())
+    await run(
+      pipe(
+        sources,
+        mergeMap(() => wait(2 * LEASE_MS), 4),
+      ),
+      { signal: stopAt(1.5 * LEASE_MS), graceMs: 0 },
+    )
+    expect(await quiet.get('a')).toMatchObject({ attempts: 1 })
+  }))
+
 it('a job that is acked by hand is spared while it reports progress', async () => {
   async function work(job): Promise<void> {
     for (const _ of upTo(5)) job.progress(await wait(LEASE_MS / 2))

@@ -14,14 +14,22 @@ import type { Bound } from './bounds.js'
 import type { Kind } from './differences.js'
 import type { Seen } from './play.js'
 import type { Seen as SeenOfChain } from './play-chains.js'
-import type { Program } from './program.js'
+import { type Program, pathOf, type Step } from './program.js'
+
+const hasLabels = ({ sink, perKey }: Program) => sink === 'runWorker' && !perKey
+const meetsOutage = (step: Step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'outage')
 
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = [
   {
     changelog: 'a key is now only a label',
-    fields: ['warnings', 'calls', 'calledAt', 'endedAt', 'order', 'attempts'],
-    when: ({ sink, perKey }) => sink === 'runWorker' && !perKey,
+    fields: ['warnings', 'calls', 'calledAt', 'endedAt', 'order', 'attempts', 'ends'],
+    when: hasLabels,
+  },
+  {
+    changelog: 'a failing tenant may take all lanes',
+    fields: ['moreCalls'],
+    when: (program) => hasLabels(program) && pathOf(program.steps, 0).some(meetsOutage),
   },
 ]
 

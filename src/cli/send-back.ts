@@ -3,10 +3,10 @@
  */
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/safe-text.js'
-import { choose as chooseOwn } from '../diagnosis/dead/choice.js'
 import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { count } from '../diagnosis/words.js'
 import type { DeadLetter, Queue, RequeueReport } from '../index.js'
+import { choose as chooseOwn } from '../steering/dead-letters.js'
 import { describeLeftOut, flagsOfChoice } from './choice.js'
 import { mayGoOn } from './confirm.js'
 import { commandLine, type OutputOptions, print } from './output.js'

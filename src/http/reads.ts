@@ -6,20 +6,17 @@
 import { storedJson, stringify } from '../contract/codec.js'
 import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver.js'
 import { withoutQuotes } from '../contract/hidden-quotes.js'
-import { DEFAULT_SETTINGS } from '../contract/settings.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
 import { decodeResult } from '../engine/store/stored-result.js'
 import { outcomeOf } from '../queue/outcome.js'
 import { OutcomeWatch } from '../queue/outcome-watch.js'
-import { pages } from '../queue/paging.js'
+import { PAGE_BYTES, pages, safePageSize } from '../queue/paging.js'
 import type { Context } from './http-call.js'
 import { showMessage } from './wire.js'
 
 const DEFAULT_LIMIT = 20
 export const STATES = ['ready', 'delayed', 'claimed'] as const
-/** The payloads of one page have this many bytes at most, unless a single one has more. */
-export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144
 /** The error of a result may quote it. */
@@ -57,11 +54,6 @@ async function list({ open, httpCall }: Context, reads: readonly ReadPage[], lim
   const rest = Buffer.concat([...piece, Buffer.from(']}\n')])
   if (!transport.hasBegun) return rest
   await httpCall.write(rest)
-}
-
-/** The number of messages that fit into a page, even with the largest payloads. */
-export function safePageSize(open: OpenQueue<unknown>): number {
-  return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
 }
 
 async function* messagesOf(open: OpenQueue<unknown>, reads: readonly ReadPage[], limit: number) {

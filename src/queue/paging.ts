@@ -1,7 +1,15 @@
 import type { Page, Paged } from '../contract/driver.js'
 import { LimitError } from '../contract/errors.js'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings.js'
 
 export const PAGE_SIZE = 100
+/** The payloads of one page have this many bytes at most, unless a single one has more. */
+export const PAGE_BYTES = 8 * 1_048_576
+
+/** The number of messages that fit into a page, even with the largest payloads. */
+export function safePageSize(open: { readonly settings: SharedSettings | undefined }): number {
+  return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
+}
 
 /** Reads a listing page by page. It reads the next page only when the caller wants it. */
 export async function* pages<S>(

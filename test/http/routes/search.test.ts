@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { Scan } from '../../../src/http/dashboard/routes/scan.js'
 import { layOut } from '../../../src/page/text/json.js'
+import { Scan } from '../../../src/steering/scan.js'
 import { refusal } from '../../support/http/client.js'
 import { bury, idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'

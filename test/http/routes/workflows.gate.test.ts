@@ -1,6 +1,6 @@
 import { Schedules, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
-import { Scan } from '../../../src/http/dashboard/routes/scan.js'
+import { Scan } from '../../../src/steering/scan.js'
 import { outage, shop } from '../../support/diagnosis/shop.js'
 import { onFakeClock } from '../../support/fake-clock.js'
 import { refusal } from '../../support/http/client.js'

@@ -4,10 +4,10 @@
 import { LetterGroups, RoutedGroups } from '../../../diagnosis/dead/groups.js'
 import { beginsWithLetter, originIn } from '../../../diagnosis/dead/routed.js'
 import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
+import type { Scan, Stored } from '../../../steering/scan.js'
 import type { DeadGroups, Message } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { MAX_ROWS, shareScan, statsOf } from './messages.js'
-import type { Scan, Stored } from './scan.js'
 import { showListed, type View } from './show.js'
 
 export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): Promise<DeadGroups> {

@@ -6,11 +6,11 @@ import { InvalidOptionError } from '../../../contract/errors.js'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
 import { fitsError } from '../../../diagnosis/matching.js'
 import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../../../queue/dead-scan.js'
+import { Scan } from '../../../steering/scan.js'
 import { insideOf } from '../../queues.js'
 import type { DeadSelection, DeadStep } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
-import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
 
 export const MAX_STEP_LETTERS = 1_000

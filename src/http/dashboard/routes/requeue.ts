@@ -12,15 +12,15 @@ import { changeLetters } from '../../../queue/dead-scan.js'
 import { encodePayload, repairOwn } from '../../../queue/repair.js'
 import { type RoutedLetter, routedLetterOf } from '../../../queue/routed-letters.js'
 import { SendBack } from '../../../queue/send-back.js'
+import { Scan, type Stored } from '../../../steering/scan.js'
+import { type Position, startOf, Walk } from '../../../steering/walk.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
 import type { DeadRequeue, DeadStep, RoutedSelection } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { MAX_STEP_LETTERS, takeStep } from './dead-steps.js'
-import { Scan, type Stored } from './scan.js'
 import { readsOf } from './shared-reads.js'
-import { type Position, startOf, Walk } from './walk.js'
 
 /** The work of one step on the letters of the queue `holder`. */
 interface Job {

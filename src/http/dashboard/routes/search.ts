@@ -5,13 +5,13 @@ import { originOf } from '../../../contract/origin.js'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
 import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import { mentions } from '../../../queue/mentions.js'
+import type { Scan, Stored } from '../../../steering/scan.js'
+import { type Position, startOf, Walk } from '../../../steering/walk.js'
 import type { Message, MessageState, SearchResult } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { keyOf, MAX_ROWS, type PageQuery, STATES, shareScan, statsOf } from './messages.js'
-import type { Scan, Stored } from './scan.js'
 import { lastErrorOf, showListed } from './show.js'
-import { type Position, startOf, Walk } from './walk.js'
 
 interface SearchQuery extends ErrorFilter, PageQuery {
   readonly origin?: string

@@ -11,8 +11,8 @@ import { newestErrorOf } from '../../../diagnosis/outage.js'
 import { describeParts } from '../../../diagnosis/parts.js'
 import { advancedIn } from '../../../engine/store/stored-cursor.js'
 import { resultErrorIn } from '../../../engine/store/stored-result.js'
+import type { Stored } from '../../../steering/scan.js'
 import type { Content, Message, QueueHistory } from '../answers.js'
-import type { Stored } from './scan.js'
 
 /** The size of a payload in a list. A longer one is truncated, and marked as such. @limit The dashboard */
 const MAX_LISTED_BYTES = 256

@@ -7,7 +7,7 @@ import { type DashboardOptions, dashboard } from 'millrace/http'
 import { faultyBackend } from 'millrace/testing'
 import { onTestFinished, vi } from 'vitest'
 import type { DeadSelection, DeadStep } from '../../../../src/http/dashboard/answers.js'
-import { Scan } from '../../../../src/http/dashboard/routes/scan.js'
+import { Scan } from '../../../../src/steering/scan.js'
 import { backendOf } from '../backends.js'
 
 export const LOCAL_STORES = ['memory', 'sqlite']

@@ -10,15 +10,13 @@ import type {
   StoredDeadLetter,
   StoredFinished,
   StoredMessage,
-} from '../../../contract/driver.js'
-import { withoutQuotes } from '../../../contract/hidden-quotes.js'
-import { MAX_NAME_BYTES } from '../../../contract/options.js'
-import { readRetries, type WholeDriver } from '../../../contract/whole-driver.js'
-import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { finishedAsMoved } from '../../../queue/moved.js'
-import { PAGE_SIZE } from '../../../queue/paging.js'
-import { PAGE_BYTES, safePageSize } from '../../reads.js'
-import type { MessageState } from '../answers.js'
+} from '../contract/driver.js'
+import { withoutQuotes } from '../contract/hidden-quotes.js'
+import { MAX_NAME_BYTES } from '../contract/options.js'
+import { readRetries, type WholeDriver } from '../contract/whole-driver.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { finishedAsMoved } from '../queue/moved.js'
+import { PAGE_BYTES, PAGE_SIZE, safePageSize } from '../queue/paging.js'
 
 /** The number of messages that one search, grouping or listing reads. It then stops, and says how many it has read. @limit The dashboard */
 const MAX_SCANNED_MESSAGES = 10_000
@@ -31,6 +29,7 @@ const MAX_PASSING_MS = 30_000
 /** A scan that cannot read all dead letters also reads this many of the newest. They show the trouble of the moment. */
 const NEWEST_LETTERS = 100
 
+export type MessageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'
 export type Stored = StoredMessage | StoredDeadLetter | StoredFinished
 
 /** Only the history has an index of keys. */

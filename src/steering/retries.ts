@@ -4,15 +4,15 @@
 import type { StoredMessage } from '../contract/driver.js'
 import { printable } from '../contract/safe-text.js'
 import type { RetryEnd, SeenRetry } from '../contract/waiting-retries.js'
+import { LetterGroups } from '../diagnosis/dead/groups.js'
+import { type Choice, fitsChoice, isLeftOut, lineOf } from '../diagnosis/matching.js'
+import { newestErrorOf } from '../diagnosis/outage.js'
+import { describeLetterLoss } from '../diagnosis/words.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { endConfirmed, readLetterLimit } from '../queue/confirmed-retries.js'
 import { type StoredRetry, seenOf, storedRetries } from '../queue/retries.js'
 import type { Queue } from '../queue.js'
-import { MAX_GROUPS } from './dead/choice.js'
-import { LetterGroups } from './dead/groups.js'
-import { type Choice, fitsChoice, isLeftOut, lineOf } from './matching.js'
-import { newestErrorOf } from './outage.js'
-import { describeLetterLoss } from './words.js'
+import { endConfirmed, readLetterLimit } from './confirmed-retries.js'
+import { MAX_GROUPS } from './dead-letters.js'
 
 export class ChosenRetries {
   /** The times of a group are those at which its retries are due, and its sample is an id. */

@@ -5,7 +5,7 @@
 import type { StoredMessage } from '../contract/driver.js'
 import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/waiting-retries.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { endRetries, seenOf } from './retries.js'
+import { endRetries, seenOf } from '../queue/retries.js'
 
 const AT_ONCE = 50
 /** A give-up looks so often, and at this interval, for the messages that were running. */

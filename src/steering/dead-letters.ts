@@ -1,13 +1,13 @@
 /**
  * Finds the dead letters that a person chooses, and later changes exactly these.
  */
-import type { DeadLetter } from '../../contract/queue.js'
-import { printable } from '../../contract/safe-text.js'
-import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
-import { type DeadLetterVerb, scanOfAll } from '../../queue/dead-scan.js'
-import type { Queue } from '../../queue.js'
-import { type Choice, fitsChoice, isLeftOut, lineOf } from '../matching.js'
-import { LetterGroups } from './groups.js'
+import type { DeadLetter } from '../contract/queue.js'
+import { printable } from '../contract/safe-text.js'
+import { LetterGroups } from '../diagnosis/dead/groups.js'
+import { type Choice, fitsChoice, isLeftOut, lineOf } from '../diagnosis/matching.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
+import { type DeadLetterVerb, scanOfAll } from '../queue/dead-scan.js'
+import type { Queue } from '../queue.js'
 import { Selection } from './selection.js'
 
 export const MAX_GROUPS = 1_000

@@ -64,8 +64,11 @@ export function countEnd(counters: Counters, total: Total): void {
 /** The bytes that the results of a queue may take in all, unless `maxOutcomes` gives each less than `MIN_RESULT_ROOM`. */
 export const ALL_RESULTS_ROOM = 200_000_000
 export const MIN_RESULT_ROOM = 1_000
-/** In memory and on Redis, the default `maxOutcomes` yields to the size of the store, down to this many outcomes. */
-export const FEW_OUTCOMES = 1_000
+/**
+ * In memory and on Redis, the default `maxOutcomes` yields once less than this share of the store is free. The outcomes of a queue
+ * may then take this share of the free room.
+ */
+export const FREE_SHARE = 1 / 4
 
 /** As how many outcomes one with this result counts. So the count that bounds the outcomes also bounds their bytes. */
 export function weightOf(result: Uint8Array | null | undefined, { maxOutcomes }: Retention): number {

@@ -1,11 +1,13 @@
 /**
- * Shares a third of the heap among the outcomes of all queues in memory. A queue may fill as much as is left free, so any number of busy
- * queues get equal shares. The twin is `Outcomes.make_room` on Redis.
+ * Shares a third of the heap among the outcomes of all queues in memory. The twin is `Outcomes.make_room` on Redis.
  */
 import { maxHeapBytes } from '../../contract/heap.js'
+import { FREE_SHARE } from '../lifecycle/counters.js'
 import type { Message } from '../lifecycle/message.js'
 
 const SHARE_OF_HEAP = 1 / 3
+/** A queue keeps so many outcomes in any case. */
+export const FEW_OUTCOMES = 1_000
 /** What an outcome takes with its id, and what a result takes beside its bytes. */
 const OUTCOME_BYTES = 500
 const RESULT_BYTES = 200
@@ -30,7 +32,9 @@ export class OutcomeRoom {
   }
 
   get isExceeded(): boolean {
-    return this.#usage.bytes > SHARE_OF_HEAP * maxHeapBytes() - bytesOfAll
+    const maxBytes = SHARE_OF_HEAP * maxHeapBytes()
+    const freeBytes = maxBytes - bytesOfAll
+    return freeBytes < FREE_SHARE * maxBytes && this.#usage.bytes > FREE_SHARE * freeBytes
   }
 
   count({ ending }: Message, by: 1 | -1): void {

@@ -12,6 +12,10 @@ it.each(['groups', 'backends'])('four busy %s live in a heap of 128 MB, and each
   expect(await play(scene)).toEqual(['done', 'done', 'done', 'done'])
 })
 
+it('no outcome yields while a quarter of their room is free', async () => {
+  expect(await play('roomy')).toBe('done')
+})
+
 it('a short result keeps no payload alive', async () => {
   expect(await play('results')).toBeLessThan(1_000)
 })

@@ -1,8 +1,9 @@
-/** Under a `volatile-…` policy, a full server evicts any key of a closed queue, because those keys expire. */
+/** A `volatile-…` policy evicts any key that expires, as do those of a queue that was closed under another policy, or by 0.17.0. */
 import { consume } from 'millrace'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { diagnoseStore } from '../../../src/diagnosis/store/findings.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 
@@ -64,7 +65,7 @@ it('outcomes whose list was evicted do not stay for ever', async () => {
 })
 
 it('a cache that fills the server again and again costs no confirmed message', async () => {
-  const small = await freshServer({ args: ['--maxmemory', '4mb', '--maxmemory-policy', 'volatile-lru'] })
+  const small = await freshServer({ args: ['--maxmemory', '4mb'] })
   const [redis, backend] = [inspect(small), backendOn(small.url)]
   const names = Array.from({ length: 100 }, (_, index) => `tenant-${index}`)
   for (const queue of names.map((name) => queueOn(backend, {}, name))) {
@@ -72,6 +73,7 @@ it('a cache that fills the server again and again costs no confirmed message', a
     await consume(queue.source({ until: 'empty' }), () => {})
     await queue.close()
   }
+  await redis.config('SET', 'maxmemory-policy', 'volatile-lru')
   let cached = 0
   const cache = () => redis.set(`cache:${cached++}`, 'x'.repeat(4_000), 'EX', 3_600)
 
@@ -81,6 +83,67 @@ it('a cache that fills the server again and again costs no confirmed message', a
   for (const _ of Array(5_000)) await cache()
   expect(await Promise.all(queues.map((queue) => queue.tryTake()))).toEqual(names.map(() => 'new'))
 })
+
+/** Finishes the job `a` in a script, on a server that evicts keys. */
+async function afterScript() {
+  const small = await freshServer({ args: ['--maxmemory', '4mb', '--maxmemory-policy', 'volatile-ttl'] })
+  const script = queueOn(backendOn(small.url), {}, 'q')
+  await script.enqueue('old', { id: 'a' })
+  await script.take()
+  await script.close()
+  return { redis: inspect(small), backend: backendOn(small.url) }
+}
+
+it('a cache that fills the server evicts no id of a closed queue', async () => {
+  const { redis, backend } = await afterScript()
+  for (const index of Array(100).keys()) await redis.set(`cache:${index}`, 'x'.repeat(100_000), 'EX', 86_400 * 365)
+  expect(await queueOn(backend, {}, 'q').enqueue('again', { id: 'a' })).toMatchObject({ status: 'duplicate' })
+})
+
+it('a closed queue on such a server expires once the tidying has deleted its outcomes', async () => {
+  const { redis, backend } = await afterScript()
+  const queue = { name: 'q' }
+  expect(await redis.pttl(keyOf(queue, 'queue'))).toBe(-1)
+  // The third to tenth byte of an outcome are the time of its end.
+  const outcome = await redis.hgetBuffer(keyOf(queue, 'messages'), 'a')
+  await redis.hset(keyOf(queue, 'messages'), 'a', outcome.fill(0, 2, 10))
+  const driver = backend.open('q', { close: () => driver.close() })
+  while (await driver.tidy());
+  expect(await redis.keys('*')).toEqual([keyOf(queue, 'queue')])
+  expect(await redis.pttl(keyOf(queue, 'queue'))).toBeGreaterThan(0)
+})
+
+/** Rewrites the replies to `INFO` at the same length, as the proxy of a hosted server shows its own facts. */
+async function behindProxy(policy: string, limitField: string) {
+  const hosted = await freshServer({ args: ['--maxmemory-policy', 'allkeys-random'] })
+  const [real, shown] = [
+    /maxmemory:0\r\n.*?maxmemory_policy:allkeys-random\r\n/s,
+    `${limitField}\r\nmaxmemory_policy:${policy}\r\n`,
+  ]
+  const rewrite = (text: string) => text.replace(real, ({ length }) => shown.padEnd(length, '\n'))
+  const proxy = await startTcpProxy(hosted.port, () => ({
+    requests() {},
+    replies: (chunk) => ({ passed: [Buffer.from(rewrite(chunk.toString('latin1')), 'latin1')], cut: false }),
+  }))
+  onTestFinished(() => proxy.stop())
+  return queueOn(backendOn(`redis://127.0.0.1:${proxy.port}`))
+}
+
+it.each([
+  ['optimistic-volatile', 'maxmemory:9'],
+  ['optimistic-volatile', 'maxmemory:0'],
+  ['allkeys-lru', ''],
+])('a hosted server with the policy %s and the field %j takes no lasting message', async (policy, limitField) => {
+  const queue = await behindProxy(policy, limitField)
+  await expect(queue.enqueue('order')).rejects.toThrow(new RegExp(`${policy}.*noeviction.*allowEviction`))
+})
+
+it.each(['noeviction', 'volatile-lru'])(
+  'a hosted server that hides its limit takes messages under %s',
+  async (policy) => {
+    expect(await (await behindProxy(policy, '')).enqueue('order')).toMatchObject({ status: 'enqueued' })
+  },
+)
 
 it.each([
   ['100mb', 'volatile-lru', [{ code: 'may-evict', severity: 'note', isOfStore: true }]],

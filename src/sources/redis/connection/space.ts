@@ -3,6 +3,7 @@
  */
 import type { StoreSpace } from '../../../contract/space.js'
 import type { RedisClient } from '../client.js'
+import { evictionIn } from './eviction.js'
 
 /** In a cluster, the space of the fullest master. */
 export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {
@@ -22,8 +23,7 @@ function spaceIn(info: string): StoreSpace | undefined {
   // A hosted Redis often has no log, and relies on a replica instead.
   const isVolatile = /^aof_enabled:0/m.test(info) && field('connected_slaves') === 0
   const persistence = isVolatile && { howToPersist: 'Set appendonly yes in Redis, or give it a replica.' }
-  const evicts = /^maxmemory_policy:volatile/m.test(info) && field('maxmemory') > 0
-  const eviction = evicts && {
+  const eviction = evictionIn(info)?.takesMessages === false && {
     howToStopEviction: 'Set maxmemory-policy noeviction in Redis, and give a cache its own server.',
   }
   const freeBytes = maxBytes - usedBytes

@@ -34,6 +34,17 @@ const scenes = {
     return keepBusy(queues, (batch) => Promise.all(queues.map((queue) => queue.enqueueAll(batch))))
   },
 
+  /** The state of the first id, when the outcomes of one queue take 60 % of their third of the heap. */
+  async roomy() {
+    const queue = new Queue('q', { backend: memoryBackend() })
+    const count = (0.6 * 128 * 2 ** 20) / 3 / 500
+    for (let from = 0; from < count; from += 1_000) {
+      await queue.enqueueAll(entries(from, 1_000))
+      await consume(queue.source({ until: 'empty' }), () => {}, { concurrency: 64 })
+    }
+    return (await queue.outcome('m0')).state
+  },
+
   /** The bytes of an outcome whose short result was encoded beside a payload of 3 kB. */
   async results() {
     const queue = new Queue('q', { backend: memoryBackend() })

@@ -161,7 +161,7 @@ describe('publishReports', () => {
     scene({}, async ({ backend, warnings, work, read }) => {
       work({ reportEveryMs: 5_000 })
       await frames(6_000)
-      const fault = backend.inject({ verb: 'enqueue', kind: 'fail-request', times: 100 })
+      const fault = backend.inject({ verb: 'enqueue', kind: 'fail-request', times: 100, error: new Error('full') })
       await frames(10_000)
       expect(await read()).toHaveLength(1)
       await frames(5_000)
@@ -293,3 +293,43 @@ it.each([
     expect((await find('failing')).sentence).toContain(words)
   }),
 )
+
+describe('a merge', () => {
+  /** Keeps one slow handler busy with the first of these queues. */
+  const merging = (width, play) =>
+    scene({}, async ({ backend, warnings, work, read }) => {
+      const onWarning = ({ message }) => warnings.push(message)
+      const names = ['jobs', ...range(width - 1).map((index) => `other-${index}`)]
+      const queues = names.map((name) => new Queue(name, { backend, onWarning }))
+      await queues[0].enqueueAll(range(200).map((payload) => ({ payload })))
+      work({ source: merge(queues.map((each) => each.source())), reportEveryMs: 5_000 })
+      await frames(11_000)
+      await play({ backend, warnings, read })
+    })
+
+  it('of eight queues shows all its sources', () =>
+    merging(8, async ({ read }) => expect((await read())[0].steps).toHaveLength(9)))
+
+  it('of many queues shows each queue only its own steps, and names the slow handler', () =>
+    merging(40, async ({ backend }) => {
+      for (const name of ['jobs', 'other-7']) {
+        const [{ steps, details, bottleneck }] = await readPipelines(backend, name)
+        expect(steps.map((step) => step.name)).toEqual([name, 'save'])
+        expect(details.map(({ feeds }) => feeds)).toEqual([[1], []])
+        expect(bottleneck).toMatchObject({ kind: 'step', step: { name: 'save' } })
+      }
+    }))
+
+  it.each([
+    ['refuses its reports', { verb: 'enqueue', error: new Error('full') }, 'could not be published'],
+    ['is away', { verb: '*' }, 'cannot be reached'],
+  ])('warns once when the store %s', (_, fault, words) =>
+    merging(40, async ({ backend, warnings }) => {
+      const injected = backend.inject({ kind: 'fail-request', times: 100_000, ...fault })
+      await frames(15_000)
+      injected.remove()
+      await frames(5_000)
+      expect(warnings).toEqual([expect.stringContaining(words)])
+    }),
+  )
+})

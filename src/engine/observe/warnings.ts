@@ -26,13 +26,20 @@ export function eventOf([cause, facts]: Problem): WarningEvent {
   return { type: 'backend-warning', code, message: text(facts as never) }
 }
 
+/** When each subject has last warned. */
+type Turns = Map<string, number>
+
+/** The turns of the causes that are `isOfStore`, for each backend and each `onWarning`. */
+const turnsOfStores = new WeakMap<object, WeakMap<object, Turns>>()
+
 export class Warnings {
-  readonly #warnedAt = new Map<string, number>()
+  readonly #turns: Turns = new Map()
   /** For each subject whose cause `sums` a fact: the sum that no warning has named yet. */
   readonly #unreported = new Map<string, number>()
 
   constructor(
     readonly queue: string,
+    readonly backend: object,
     readonly clock: Clock,
     readonly onWarning: (warning: MillraceWarning) => unknown = emitWarning,
   ) {}
@@ -56,19 +63,23 @@ export class Warnings {
 
   #onProblem(problem: Problem, event: OwnEvent): void {
     const [cause, facts = {}] = problem
-    const { sums }: Cause = CAUSES[cause]
+    const { sums, isOfStore }: Cause = CAUSES[cause]
     const subject = subjectOf(problem)
-    const isDue = this.#takeTurn(subject)
+    const isDue = this.#takeTurn(subject, isOfStore && this.#turnsOfStore)
     if (sums === undefined) return isDue ? this.warnNow(problem, event) : undefined
     const sum = (this.#unreported.get(subject) ?? 0) + Reflect.get(facts, sums)
     this.#unreported.set(subject, isDue ? 0 : sum)
     if (isDue) this.warnNow([cause, { ...facts, [sums]: sum }] as Problem, event)
   }
 
-  #takeTurn(subject: string): boolean {
+  get #turnsOfStore(): Turns {
+    return turnsOfStores.getOrInsert(this.backend, new WeakMap()).getOrInsert(this.onWarning, new Map())
+  }
+
+  #takeTurn(subject: string, turns = this.#turns): boolean {
     const now = this.clock.now()
-    if (now - (this.#warnedAt.get(subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return false
-    this.#warnedAt.set(subject, now)
+    if (now - (turns.get(subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return false
+    turns.set(subject, now)
     return true
   }
 

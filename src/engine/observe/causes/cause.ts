@@ -6,6 +6,8 @@ export interface Cause {
   readonly per?: string | readonly string[]
   /** Names a fact that counts something. A warning gives its sum over all events since the last warning. */
   readonly sums?: string
+  /** The problem meets all queues of a backend at once. So the queue objects that share an `onWarning` warn of it together. */
+  readonly isOfStore?: true
   /** Says what has happened, and what to do. */
   readonly text: (facts: never) => string
 }

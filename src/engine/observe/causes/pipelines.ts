@@ -87,6 +87,7 @@ export const PIPELINES = {
   /** A worker cannot publish its report, and keeps processing messages. */
   report: {
     code: 'MILLRACE_ERROR',
+    isOfStore: true,
     text: ({ error }: OfError) => `a report could not be published, and the pipeline goes on: ${describeReason(error)}`,
   },
 } satisfies Causes

@@ -8,6 +8,7 @@ export const STORES = {
   /** A consumer waits for its store, or a call has waited for 10 s under `waitForStoreMs`. A consumer's event: `reconnecting`. */
   reconnecting: {
     code: 'MILLRACE_UNREACHABLE',
+    isOfStore: true,
     text: ({ error }: OfError) => `the backend cannot be reached: ${describeReason(error)}. Millrace keeps trying.`,
   },
   /** Messages were refused by a full queue, have expired, or were dropped. */

@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto'
 import { inDriverContext } from '../../../contract/background.js'
 import { waitAtMost } from '../../../contract/clock.js'
 import { type Backend, EPHEMERAL_SETTINGS, type QueueDriver, type RequestToken } from '../../../contract/driver.js'
-import { InvalidOptionError } from '../../../contract/errors.js'
+import { BackendUnavailableError, InvalidOptionError } from '../../../contract/errors.js'
 import { holdsRecords, REPORTS } from '../../../contract/names.js'
 import type { FlowReport } from '../../../contract/report.js'
 import { describeName } from '../../../contract/safe-text.js'
@@ -17,6 +17,7 @@ import type { SourceFacts, SourceQueue } from '../../source/scope.js'
 import { Session } from '../../store/session.js'
 import type { Meter } from '../meter.js'
 import type { Figures } from './judgement.js'
+import { figuresByQueue } from './own-steps.js'
 import { activityOf, LONG_CALL_MS, meanStepsOf, restMsOf } from './rest.js'
 import { nextHealth, type WorkerHealth, type WorkerSetting } from './worker-state.js'
 
@@ -31,6 +32,12 @@ const recordCounts = new WeakMap<Backend, number>()
 interface Pace {
   readonly everyMs: number
   readonly mayRest: boolean
+}
+
+/** What the calls of all steps say of their worker. */
+interface Calls {
+  readonly hasTimeouts: boolean
+  readonly failures: number
 }
 
 export class ReportPublisher {
@@ -57,12 +64,13 @@ export class ReportPublisher {
   }
 
   publish({ bottleneck: _, ...figures }: FlowReport, meters: readonly Meter[]): void {
-    const sources = new Set(figures.steps.filter(({ kind }) => kind === 'source').map(({ name }) => name))
+    const [byQueue, calls] = [figuresByQueue(figures), callsOf(meters)]
     const activity = this.pace.mayRest ? activityOf(figures, this.#previous) : 'eventful'
     this.#previous = figures
     for (const [queue, record] of this.#records) {
       const restMs = restMsOf(activity, this.pace.everyMs * (recordsIn(queue.backend) - 1))
-      if (sources.has(queue.name) && !queue.isClosed) record.replace(figures, meters, restMs)
+      const own = byQueue.get(queue.name)
+      if (own && !queue.isClosed) record.replace(own, calls, restMs)
       else this.#withdraw(queue)
     }
   }
@@ -76,6 +84,15 @@ export class ReportPublisher {
     void inDriverContext(() => this.#records.get(queue)?.remove())
     this.#records.delete(queue)
     recordCounts.set(queue.backend, recordsIn(queue.backend) - 1)
+  }
+}
+
+function callsOf(meters: readonly Meter[]): Calls {
+  return {
+    hasTimeouts: meters.every(
+      ({ runningMs, outcomes }) => runningMs < LONG_CALL_MS || outcomes.timeoutMs !== undefined,
+    ),
+    failures: Math.max(...meters.map(({ outcomes }) => outcomes.newFailures)),
   }
 }
 
@@ -117,7 +134,7 @@ class StoredReport {
   }
 
   /** Skips the report during a rest, and while an earlier one is in flight. A shorter `restMs` shortens the rest. */
-  replace(figures: Figures, meters: readonly Meter[], restMs: number): void {
+  replace(figures: Figures, { hasTimeouts, failures }: Calls, restMs: number): void {
     if (this.#hasEnded) return
     const now = this.queue.clock.now()
     const stored = this.#stored
@@ -130,10 +147,6 @@ class StoredReport {
     const isNew = !stored || now >= stored.at + stored.restMs + this.keepMs
     this.#skipped = []
     this.#stored = undefined
-    const hasTimeouts = meters.every(
-      ({ runningMs, outcomes }) => runningMs < LONG_CALL_MS || outcomes.timeoutMs !== undefined,
-    )
-    const failures = Math.max(...meters.map(({ outcomes }) => outcomes.newFailures))
     const { consumer, ...settings } = this.facts
     const uses: Record<WorkerSetting, boolean> = { ...settings, timeoutMs: hasTimeouts }
     this.#health = nextHealth(this.#health, failures, Math.round(now))
@@ -186,7 +199,8 @@ class StoredReport {
   }
 
   #warn(error: unknown): void {
-    if (!this.#hasEnded) this.queue.warnings.warn('report', { error })
+    if (!this.#hasEnded)
+      this.queue.warnings.warn(error instanceof BackendUnavailableError ? 'reconnecting' : 'report', { error })
   }
 
   async #close(): Promise<void> {

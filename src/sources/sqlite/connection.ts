@@ -3,6 +3,7 @@
  */
 import type { Warn } from '../../contract/warning-codes.js'
 import {
+  BUILT_IN,
   installedSqlite,
   openDatabase,
   packageOf,
@@ -15,6 +16,7 @@ import {
 import { DiskReserve } from './file/disk-reserve.js'
 import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.js'
 import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
+import { noteHolder, refuseSecondPackage } from './file/second-package.js'
 import { hasWalResetBug } from './file/wal-reset-bug.js'
 import { checkVersion, prepareTables, usableVersionOf } from './schema.js'
 
@@ -28,6 +30,8 @@ export interface Target {
   readonly path: string
   /** The package with which the backend opens the file. */
   readonly packageName: string
+  /** Whether the backend has chosen better-sqlite3 by itself, while the program may use `node:sqlite`. */
+  readonly mayMeetBuiltIn: boolean
   readonly open: (isReadOnly?: boolean) => SqliteDatabase
   /** The caller's own database in memory, which no other connection can reach. */
   readonly shared?: SqliteDatabase
@@ -38,8 +42,9 @@ export function targetOf(database: string | SqliteDatabase): Target {
   const path = typeof database === 'string' ? database : pathOf(database)
   const Sqlite = typeof database === 'string' ? installedSqlite() : (database.constructor as SqliteConstructor)
   const readonly = (database as { readonly readonly?: boolean }).readonly === true
+  const packageName = packageOf(Sqlite.prototype)
   const open = (isReadOnly = readonly) => openDatabase(Sqlite, path, isReadOnly)
-  const target = { path, packageName: packageOf(Sqlite.prototype), open }
+  const target = { path, packageName, open, mayMeetBuiltIn: typeof database === 'string' && packageName !== BUILT_IN }
   return typeof database === 'object' && isInMemory(target) ? { ...target, shared: database } : target
 }
 
@@ -53,6 +58,7 @@ export class Connection {
   reserve: DiskReserve | undefined
   #statements: Statements | undefined
   #files: OpenFiles | undefined
+  #noteClose: (() => void) | undefined
   readonly #logLimit = new LogLimit(() => {
     const remedy = 'It grows until that connection ends its transaction'
     this.warn('MILLRACE_SQLITE_LONG_READER', `a long reader keeps the log of ${this.target.path} in use. ${remedy}`)
@@ -82,7 +88,7 @@ export class Connection {
     const own = this.#statements?.database ?? target.shared
     if (!own && !fileAt(target.path)) return undefined
     checkNoDeletedIndex(target.path)
-    const database = own ?? target.open()
+    const database = own ?? this.#openFile()
     try {
       return work(database)
     } finally {
@@ -106,8 +112,7 @@ export class Connection {
       this.checkFiles()
     } catch {}
     if (!this.target.shared) this.#statements?.database.close()
-    this.#statements = undefined
-    this.#files = undefined
+    this.#forget()
   }
 
   /** Throws if the file or its log is no longer at its path. The next request opens the file that is there by then. */
@@ -115,8 +120,7 @@ export class Connection {
     const files = this.#files
     const loss = files?.findLoss()
     if (!files || !loss) return
-    this.#statements = undefined
-    this.#files = undefined
+    this.#forget()
     try {
       files.abandon(() => this.target.open(true))
     } catch (error) {
@@ -150,18 +154,29 @@ export class Connection {
       return target.shared
     }
     checkNoDeletedIndex(target.path)
-    const database = target.open()
+    const database = this.#openFile()
     try {
       // Check the tables first, because the next statement changes the file.
       usableVersionOf(database)
       const files = isInMemory(target) ? undefined : this.#useLog(database)
       prepareTables(database)
       this.#files = files
+      if (target.packageName !== BUILT_IN) this.#noteClose = noteHolder(target.path)
       return database
     } catch (error) {
       database.close()
       throw error
     }
+  }
+
+  #openFile(): SqliteDatabase {
+    if (this.target.mayMeetBuiltIn) refuseSecondPackage(this.target.path)
+    return this.target.open()
+  }
+
+  #forget(): void {
+    this.#noteClose?.()
+    this.#statements = this.#files = this.#noteClose = undefined
   }
 
   #useLog(database: SqliteDatabase): OpenFiles {
@@ -173,7 +188,7 @@ export class Connection {
     database.exec(`PRAGMA wal_autocheckpoint = ${Math.floor(CHECKPOINT_BYTES / pageBytes)}`)
     this.reserve = new DiskReserve(target.path, pageBytes)
     if (hasWalResetBug(version)) {
-      const remedy = 'Install better-sqlite3 12.8 or later, or use a newer Node'
+      const remedy = 'Install better-sqlite3 12.10 or later, or use a newer Node'
       const risk = 'can lose a commit when two connections write to a file (https://sqlite.org/wal.html#walresetbug)'
       this.warn('MILLRACE_SQLITE_VERSION', `SQLite ${version} of ${target.packageName} ${risk}. ${remedy}`)
     }

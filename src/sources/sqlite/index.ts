@@ -62,6 +62,7 @@ export interface SqliteBackendOptions {
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
  * - `BackendError` if the file or its log was deleted or replaced. The next request opens the file that is now at the path, or
  *   creates an empty one. Reopen your own connections too, because requests reject while one holds the old `-shm` file.
+ * - `BackendError` if you pass a path, better-sqlite3 is installed, and your program has opened the file and loaded `node:sqlite`
  * - `BackendUnavailableError` if the file stays locked
  * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
  *

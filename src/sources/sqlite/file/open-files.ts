@@ -112,7 +112,7 @@ export class OpenFiles {
 export function checkNoDeletedIndex(path: string): void {
   const file = `${deletedIndexes.size > 0 && fileAt(path)}`
   const index = deletedIndexes.get(file)
-  if (index && isOpenAndDeleted(index)) throw staleConnection(path)
+  if (index && isOpenInProcess(index, { isDeleted: true })) throw staleConnection(path)
   deletedIndexes.delete(file)
 }
 
@@ -127,12 +127,12 @@ function identityOf(file: Stats | undefined): string | undefined {
   return file && `${file.dev}:${file.ino}`
 }
 
-/** Windows has no `/dev/fd`, but it deletes no open file either. */
-function isOpenAndDeleted(identity: string): boolean {
+/** Whether this process has a descriptor of the file. Windows has no `/dev/fd`, but it deletes no open file either. */
+export function isOpenInProcess(identity: string, { isDeleted = false } = {}): boolean {
   return (statSync('/dev/fd', MAY_MISS) ? readdirSync('/dev/fd') : []).some((descriptor) => {
     try {
       const file = fstatSync(Number(descriptor))
-      return file.nlink === 0 && identityOf(file) === identity
+      return (file.nlink === 0) === isDeleted && identityOf(file) === identity
     } catch {
       // The listing had a descriptor of its own.
       return false

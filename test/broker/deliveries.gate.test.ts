@@ -1,4 +1,5 @@
 /** A source handles the deliveries that a broker counts, and messages that are odd or poison. */
+import { once } from 'node:events'
 import {
   BackendError,
   bytes,
@@ -15,6 +16,7 @@ import {
   run,
   toQueue,
 } from 'millrace'
+import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
@@ -26,10 +28,10 @@ const newQueue = (options = {}) => new Queue('dead', { backend: memoryBackend(),
 const retry = { retry: () => 10, onFailure: () => {} }
 
 describe("an adapter's limit that loses messages", () => {
-  const once = { until: 'empty' } as const
+  const untilEmpty = { until: 'empty' } as const
 
   inFakeTime('is refused before the first delivery, and the error names the cures', async () => {
-    const { source, stored } = setUp([{}], 3, once, { deliveryLimit: () => ({ deliveries: 3 }) })
+    const { source, stored } = setUp([{}], 3, untilEmpty, { deliveryLimit: () => ({ deliveries: 3 }) })
     const error = await consume(source, fails, retry).catch((error) => error)
     expect(error).toBeInstanceOf(BackendError)
     expect(error.message).toMatch(/"orders" after 3 deliveries.*deadLetter\(.*keepsMessage.*allowsLoss/)
@@ -38,7 +40,7 @@ describe("an adapter's limit that loses messages", () => {
 
   inFakeTime('is refused after the message with which the adapter has learnt it', async () => {
     const deliveryLimit = () => (stored[0]?.count ? { deliveries: 3 } : undefined)
-    const { source, stored, acked } = setUp([{}, {}], 3, once, { deliveryLimit })
+    const { source, stored, acked } = setUp([{}, {}], 3, untilEmpty, { deliveryLimit })
     await expect(consume(source, () => {})).rejects.toThrow('after 3 deliveries')
     expect(acked).toEqual([stored[0]])
     expect(stored[1]?.count).toBe(0)
@@ -50,7 +52,7 @@ describe("an adapter's limit that loses messages", () => {
     ['deadLetter({ to }) moves the message', {}, true],
   ] as const)
     inFakeTime(`passes if ${title}`, async () => {
-      const { source } = setUp([{}], 3, once, { deliveryLimit: () => ({ deliveries: 3, ...limit }) })
+      const { source } = setUp([{}], 3, untilEmpty, { deliveryLimit: () => ({ deliveries: 3, ...limit }) })
       const route = hasRoute ? { deadLetter: { to: newQueue({ codec: undefined }) } } : {}
       expect(await consume(source, () => {}, route)).toMatchObject({ acked: 1 })
     })
@@ -182,7 +184,8 @@ describe("the broker's limit", () => {
   for (const [title, limit, maxDeliveries, attempts] of [
     ['cuts a maxDeliveries that is higher', { deliveries: 3 }, 6, 2],
     ['cuts it also if the broker keeps the message', { deliveries: 3, keepsMessage: true }, 6, 3],
-    ['leaves a maxDeliveries that is as high', { deliveries: 3 }, 3, 3],
+    ['cuts a maxDeliveries that is as high', { deliveries: 3 }, 3, 2],
+    ['leaves that one if the broker keeps the message', { deliveries: 3, keepsMessage: true }, 3, 3],
     ['may be unknown, and a route then moves a message after 20 attempts', undefined, undefined, 20],
   ] as const)
     inFakeTime(title, async () => {
@@ -233,6 +236,65 @@ inFakeTime(
     expect([more.retry.mock.calls.length, broker.release.mock.calls.length]).toEqual([1, 0])
   },
 )
+
+describe.each([
+  ['deadLetter({ to })', false, undefined],
+  ['deadLetter({ to }) and a maxDeliveries at the limit', false, 3],
+  ['deadLetter({ to, all: true }) and a maxDeliveries at the limit', true, 3],
+])('under %s, a broker that deletes after three deliveries', (_, all, maxDeliveries) => {
+  function deploys(messages = [{}], limit = 3) {
+    const { broker, stored, acked } = setUp(messages, limit, {}, { deliveryLimit: () => ({ deliveries: limit }) })
+    const to = newQueue({ codec: undefined })
+    /** Runs a worker for a moment, and stops it. */
+    async function deploy(work = ({ signal }) => once(signal, 'abort').then(fails)) {
+      const source = brokerSource('orders', broker, { maxDeliveries, onWarning() {} })
+      const working = run(pipe(source, deadLetter({ to, all }), mergeMap(work, 1)))
+      await Promise.race([working, pass(100)])
+      await Promise.all([source.stop({ drainMs: 0 }), working])
+    }
+    return { broker, stored, acked, to, deploy }
+  }
+
+  inFakeTime('loses no message to three stops', async () => {
+    const { to, deploy } = deploys()
+    for (const _ of Array(3)) await deploy()
+    expect(await to.tryTake()).toBe('a')
+  })
+
+  inFakeTime('loses no message whose last delivery arrives during a stop', async () => {
+    const { broker, to, deploy } = deploys([{ count: 2 }])
+    const { receive } = broker
+    broker.receive = (max, terms) => pass(150).then(() => receive(max, terms))
+    await deploy()
+    expect(await to.tryTake()).toBe('a')
+  })
+
+  inFakeTime('loses no message that cannot be decoded', async () => {
+    const { to, deploy } = deploys([{ bytes: Buffer.from('{'), count: 2 }])
+    await deploy()
+    expect(await to.size()).toBe(1)
+  })
+
+  inFakeTime('has no message set aside by one deploy', async () => {
+    const { acked, to, deploy } = deploys()
+    await deploy()
+    await deploy(async () => {})
+    expect([acked.length, await to.size()]).toEqual([1, 0])
+  })
+
+  inFakeTime('is refused with a limit of one delivery, which leaves none for the move', async () => {
+    const { stored, deploy } = deploys([{}], 1)
+    await expect(deploy()).rejects.toThrow(/after 1 deliveries.*Raise that limit.*allowsLoss/)
+    expect(stored[0].count).toBe(0)
+  })
+})
+
+inFakeTime('a deploy sets no message aside under deadLetter({ to }) and maxDeliveries: 1', async () => {
+  const { source, stopAfter } = setUp([{ count: 1 }], 21, { maxDeliveries: 1 })
+  const work = vi.fn()
+  await stopAfter(100, consume(source, work, { deadLetter: { to: newQueue({ codec: undefined }) } }))
+  expect(work).toHaveBeenCalledOnce()
+})
 
 describe('one odd message', () => {
   inFakeTime(

@@ -217,6 +217,18 @@ describe('the settings of a consumer', () => {
     expect(await to.tryTake()).toBe(1)
   })
 
+  it('lose no message to three stops under deadLetter({ to }) and a max_deliver of 3', async () => {
+    const { connection, send } = await open('stops', { max_deliver: 3 })
+    await send(['1'])
+    const to = new Queue('failed', { backend: memoryBackend() })
+    for (const _ of Array(3)) {
+      const source = brokerSource('stops', jetStream(connection, { stream: 'stops', consumer: 'worker' }), untilEmpty)
+      const stop = () => source.stop({ drainMs: 0, graceMs: 0 })
+      await run(pipe(source, deadLetter({ to }), mergeMap(stop, 1)))
+    }
+    expect(await to.tryTake()).toBe(1)
+  })
+
   it('do not make a queue look empty that waits at max_ack_pending', async () => {
     const { connection, send } = await open('full', { max_ack_pending: 2 })
     await send(['{', '{', '1'])

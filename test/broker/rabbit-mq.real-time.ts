@@ -256,7 +256,10 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
         const work = ({ attempt }: Delivery<number>) =>
           attempt === 1 ? Promise.reject(error) : void source.stop({ drainMs: BUSY_MS })
         expect(await consume(source, work, { outlastOutages: error instanceof Outage })).toMatchObject({ acked: 1 })
-        expect(warnings).toContainEqual(expect.stringContaining('consumer_timeout of 1000 ms'))
+        // RabbitMQ 4.3 cancels the subscription, and names no time.
+        expect(warnings).toContainEqual(
+          expect.stringMatching(/consumer_timeout of 1000 ms|cancelled.*consumer_timeout/),
+        )
       },
     )
 

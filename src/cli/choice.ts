@@ -2,8 +2,13 @@
  * The flags by which `dead`, `retries` and `retry --all` choose messages.
  */
 import type { Command } from 'commander'
-import type { Choice } from '../diagnosis/matching.js'
+import { printable } from '../contract/safe-text.js'
+import type { Grouping } from '../diagnosis/error-groups.js'
+import { type Choice, lineOf } from '../diagnosis/matching.js'
 import { flagsOf } from './output.js'
+
+/** Masks passwords first, because a URL with a `#` for its port does not look like one. */
+export const IN_TERMINAL: Grouping = { maxGroups: 1_000, show: (reason) => printable(lineOf(reason)) }
 
 export function withChoice(command: Command, condition = ''): Command {
   return command

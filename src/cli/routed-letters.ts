@@ -1,21 +1,21 @@
 /**
  * Describes routed letters: those that have left a queue, and those that the queue holds.
  */
-import { printable, shellWord } from '../contract/safe-text.js'
+import { shellWord } from '../contract/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
 import { asDeadLetter, beginsWithLetters, followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
-import { RoutedGroups } from '../diagnosis/dead/groups.js'
+import { type LettersOfHome, RoutedGroups } from '../diagnosis/dead/groups.js'
 import type { LetterState } from '../diagnosis/dead/routed.js'
-import { type Choice, fitsChoice, lineOf } from '../diagnosis/matching.js'
+import { type Choice, fitsChoice } from '../diagnosis/matching.js'
 import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
 import type { Queue } from '../index.js'
-import { flagsOfChoice } from './choice.js'
+import { flagsOfChoice, IN_TERMINAL } from './choice.js'
 import { describeLetter } from './letter.js'
 import { commandLine, flagsOf, table } from './output.js'
 import type { OpenedQueue } from './store.js'
 
-const MAX_GROUPS = 100
+const GROUPING = { ...IN_TERMINAL, maxGroups: 100 }
 
 type Options = Choice & { readonly url: string; readonly purge?: true }
 
@@ -51,13 +51,13 @@ export async function describeRouted({ backend, queue }: OpenedQueue, options: O
   for await (const letter of followLetters(backend, queue.name)) {
     if (!fits(letter, options)) continue
     const { holder, origin, enqueuedAt } = letter
-    const groups = holders.get(holder) ?? new RoutedGroups(MAX_GROUPS)
+    const groups = holders.get(holder) ?? new RoutedGroups(GROUPING)
     const sample = {
       id: origin.id,
       details: options.id !== undefined && detailsOf(letter),
       purge: purgeLine(letter, options.url),
     }
-    groups.add(origin, enqueuedAt, sample, printable(lineOf(origin.reason)))
+    groups.add(origin, enqueuedAt, sample)
     holders.set(holder, groups)
   }
   const texts: string[] = []
@@ -83,22 +83,12 @@ function detailsOf(letter: HeldLetter): string {
   ].join('\n')
 }
 
-function textOf(
-  holder: string,
-  ofHome: RoutedGroups<Sample>['homes'][number],
-  isHomeHere: boolean,
-  options: Options,
-): string {
+function textOf(holder: string, ofHome: LettersOfHome<Sample>, isHomeHere: boolean, options: Options): string {
   const { home, areRows, letters } = ofHome
   const { url, id, key } = options
   const { groups, ungrouped } = letters.largest()
-  const sample = groups[0]?.newest
-  const rows = groups.map((each) => [
-    each.count,
-    ago(each.lastDeadAt),
-    shellWord(each.newest.id),
-    each.line ?? each.error,
-  ])
+  const sample = groups[0]?.sample
+  const rows = groups.map((each) => [each.count, ago(each.lastAt), shellWord(each.sample.id), each.line ?? each.error])
   const [homeUrl, fromUrl] = isHomeHere ? [url, []] : ['URL', ['--from-url', url]]
   const retry = (ids: string[], flags: string[]) =>
     commandLine('retry', homeUrl, [home, ...ids], ['--from', holder, ...fromUrl, ...flags])

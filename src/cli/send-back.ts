@@ -3,11 +3,13 @@
  */
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/safe-text.js'
-import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
+import type { Choice } from '../diagnosis/matching.js'
 import { count } from '../diagnosis/words.js'
-import type { DeadLetter, Queue, RequeueReport } from '../index.js'
-import { choose as chooseOwn } from '../steering/dead-letters.js'
-import { describeLeftOut, flagsOfChoice } from './choice.js'
+import type { Queue, RequeueReport } from '../index.js'
+import { chooseLetters } from '../steering/dead-letters.js'
+import { chooseRouted } from '../steering/routed-letters.js'
+import { WholeScan } from '../steering/scan.js'
+import { describeLeftOut, flagsOfChoice, IN_TERMINAL } from './choice.js'
 import { mayGoOn } from './confirm.js'
 import { commandLine, type OutputOptions, print } from './output.js'
 import { describePauses } from './pauses.js'
@@ -19,8 +21,6 @@ export interface SendBackOptions extends OutputOptions, Omit<Choice, 'id'> {
   readonly url: string
   readonly yes?: true
 }
-
-type Filter = (letter: DeadLetter<unknown>) => boolean
 
 /** Runs `work` on the first queue and on the queue with its letters. Both must exist. `work` must follow the signal. */
 export function onBothQueues(
@@ -70,7 +70,7 @@ export async function sendAll(
   const [first, other] = [home.name, from.name].map(shellWord)
   const line = new ProgressLine()
   line.show(`Reading ${other}`, 0, 1)
-  const { chosen, others, filter } = await choose(home, from, options, signal).finally(() => line.clear())
+  const { chosen, others, filter } = await chooseRouted(home, from, options, signal).finally(() => line.clear())
   const show = (result: RequeueReport, text: string): void =>
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
   if (chosen === 0) {
@@ -105,26 +105,10 @@ export async function sendAll(
 
 /** Names the dead letters that the first queue keeps itself, because `--from` leaves them alone. */
 async function describeOwn(home: Queue, { url, json, ...choice }: SendBackOptions): Promise<string> {
-  const own = json ? 0 : (await chooseOwn(home, choice, false)).groups.count
+  if (json) return ''
+  const { dead } = await home.stats()
+  const own = (await chooseLetters(new WholeScan(home), dead, choice, { grouping: IN_TERMINAL })).groups.count
   if (own === 0) return ''
   const line = commandLine('dead', url, [home.name], [...flagsOfChoice(choice), '--requeue'])
   return `\n${shellWord(home.name)} still keeps ${count(own, 'dead letter')} of its own. To requeue: ${line}`
-}
-
-/** Counts the chosen letters, and returns a filter that leaves out later ones. */
-async function choose(
-  home: Queue,
-  from: Queue,
-  choice: Choice,
-  signal: AbortSignal,
-): Promise<{ chosen: number; others: number; filter: Filter }> {
-  let [newestAt, chosen, others] = [0, 0, 0]
-  const countOnly: Filter = (letter) => {
-    newestAt = Math.max(newestAt, letter.deadAt)
-    if (fitsChoice(letter, choice)) chosen += 1
-    if (isLeftOut(letter, choice)) others += 1
-    return false
-  }
-  await home.deadLetters.requeueAll({ from, filter: countOnly, signal })
-  return { chosen, others, filter: (letter) => letter.deadAt <= newestAt && fitsChoice(letter, choice) }
 }

@@ -1,60 +1,64 @@
 /**
- * Finds the dead letters that a person chooses, and later changes exactly these.
+ * Chooses and groups the dead letters of a queue, and later requeues or purges exactly these. `retries.ts` is the twin for retries.
  */
-import type { DeadLetter } from '../contract/queue.js'
-import { printable } from '../contract/safe-text.js'
-import { LetterGroups } from '../diagnosis/dead/groups.js'
-import { type Choice, fitsChoice, isLeftOut, lineOf } from '../diagnosis/matching.js'
-import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
+import type { StoredDeadLetter } from '../contract/driver.js'
+import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
+import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { type DeadLetterVerb, scanOfAll } from '../queue/dead-scan.js'
-import type { Queue } from '../queue.js'
+import type { Scan } from './scan.js'
 import { Selection } from './selection.js'
 
-export const MAX_GROUPS = 1_000
-
-export class Chosen {
-  /** The sample of a group is an id. */
-  readonly groups = new LetterGroups<string>(MAX_GROUPS)
-  /** The letters of other groups, whose errors contain the text of the chosen one. */
-  others = 0
-  last: DeadLetter<unknown> | undefined
-  readonly #selection: Selection | undefined
-
-  constructor(
-    readonly choice: Choice,
-    willChange: boolean,
-  ) {
-    this.#selection = willChange ? new Selection() : undefined
-  }
-
-  offer(letter: DeadLetter<unknown>): void {
-    if (isLeftOut(letter, this.choice)) this.others += 1
-    if (!fitsChoice(letter, this.choice)) return
-    this.#selection?.add(letter)
-    this.last = letter
-    // Masks passwords first, because a URL with a `#` for its port does not look like one.
-    this.groups.add(letter, letter.id, printable(lineOf(letter.reason)))
-  }
-
-  /** Changes the letters that this object has counted. Fulfils with their number, also if an `error` has ended the work. */
-  async change(queue: Queue, verb: DeadLetterVerb): Promise<{ count: number; error?: unknown }> {
-    const isSelected = this.#selection?.filter()
-    const scan = await scanOfAll(openQueueOf(queue) as OpenQueue<unknown>, {
-      verb,
-      isChosen: (letter) => fitsChoice(letter, this.choice) && isSelected?.(letter) === true,
-    })
-    return scan.run().then(
-      (count) => ({ count }),
-      (error) => ({ count: scan.count, error }),
-    )
-  }
+interface Reading {
+  readonly grouping: Grouping
+  /** Remembers each chosen letter, for `changeChosenLetters`. */
+  readonly willChange?: boolean
+  /** Whether the sample of a group needs its payload. */
+  readonly withPayloads?: boolean
+  /** Gets each letter that was read, chosen or not. */
+  onRead?(letter: StoredDeadLetter): void
 }
 
-export async function choose(queue: Queue, choice: Choice, willChange: boolean): Promise<Chosen> {
-  const chosen = new Chosen(choice, willChange)
-  for await (const letter of queue.deadLetters) {
-    chosen.offer(letter)
+export interface ChosenLetters {
+  readonly choice: Choice
+  readonly groups: ErrorGroups<StoredDeadLetter>
+  /** The letters of other groups, whose errors contain the text of the chosen one. */
+  readonly leftOut: number
+  readonly selection: Selection | undefined
+}
+
+/** Reads until the end, or the bound of the scan. The queue has `count` dead letters. */
+export async function chooseLetters(
+  scan: Scan,
+  count: number,
+  choice: Choice,
+  reading: Reading,
+): Promise<ChosenLetters> {
+  const groups = new ErrorGroups<StoredDeadLetter>(reading.grouping)
+  const selection = reading.willChange ? new Selection() : undefined
+  let leftOut = 0
+  for await (const letter of scan.messagesIn<StoredDeadLetter>('dead', count, !reading.withPayloads)) {
+    reading.onRead?.(letter)
+    if (isLeftOut(letter, choice)) leftOut += 1
+    if (fitsChoice(letter, choice)) {
+      selection?.add(letter)
+      groups.add(letter.reason, letter.deadAt, letter)
+    }
     if (letter.id === choice.id) break
   }
-  return chosen
+  return { choice, groups, leftOut, selection }
+}
+
+/** Resolves to the number of the changed letters, also if an `error` has ended the work. */
+export async function changeChosenLetters(
+  { open }: Scan,
+  { choice, selection }: ChosenLetters,
+  verb: DeadLetterVerb,
+): Promise<{ count: number; error?: unknown }> {
+  const isSelected = selection?.filter()
+  const isChosen = (letter: StoredDeadLetter) => fitsChoice(letter, choice) && isSelected?.(letter) === true
+  const scan = await scanOfAll(open, { verb, isChosen })
+  return scan.run().then(
+    (count) => ({ count }),
+    (error) => ({ count: scan.count, error }),
+  )
 }

@@ -1,62 +1,83 @@
 /**
- * Finds the waiting retries that a person chooses, and later changes exactly these messages. `dead/choice.ts` is the twin for dead letters.
+ * Chooses and groups the retries of a queue, and later runs or gives up exactly these. `dead-letters.ts` is the twin for dead letters.
  */
 import type { StoredMessage } from '../contract/driver.js'
-import { printable } from '../contract/safe-text.js'
 import type { RetryEnd, SeenRetry } from '../contract/waiting-retries.js'
-import { LetterGroups } from '../diagnosis/dead/groups.js'
-import { type Choice, fitsChoice, isLeftOut, lineOf } from '../diagnosis/matching.js'
+import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
+import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { newestErrorOf } from '../diagnosis/outage.js'
-import { describeLetterLoss } from '../diagnosis/words.js'
-import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { type StoredRetry, seenOf, storedRetries } from '../queue/retries.js'
-import type { Queue } from '../queue.js'
+import { type StoredRetry, seenOf } from '../queue/retries.js'
 import { endConfirmed, readLetterLimit } from './confirmed-retries.js'
-import { MAX_GROUPS } from './dead-letters.js'
+import type { Scan } from './scan.js'
 
-export class ChosenRetries {
-  /** The times of a group are those at which its retries are due, and its sample is an id. */
-  readonly groups = new LetterGroups<string>(MAX_GROUPS)
-  /** The retries of other groups, whose errors contain the text of the chosen one. */
-  others = 0
-  readonly #seen = new Map<string, SeenRetry>()
+export type RetryChoice = Omit<Choice, 'id'>
 
-  constructor(
-    readonly queue: Queue,
-    readonly choice: Choice,
-    /** That of the queue's counts before the listing. It tells whether a colleague has acted since. */
-    readonly endedRetriesTotal: number,
-  ) {}
-
-  offer(retry: StoredRetry): void {
-    const { id, key, dueAt } = retry
-    const reason = newestErrorOf(retry) ?? ''
-    if (isLeftOut({ key, reason }, this.choice)) this.others += 1
-    if (!fitsChoice({ key, reason }, this.choice)) return
-    this.groups.add({ reason, deadAt: dueAt }, id, printable(lineOf(reason)))
-    this.#seen.set(id, seenOf(retry))
-  }
-
-  /** Resolves to how many of the messages it has changed. */
-  end(end: RetryEnd): Promise<number> {
-    const { choice, endedRetriesTotal } = this
-    const fits = (retry: StoredMessage): boolean =>
-      fitsChoice({ key: retry.key, reason: newestErrorOf(retry) ?? '' }, choice)
-    return endConfirmed(this.#open, { retries: [...this.#seen.values()], fits, endedRetriesTotal }, end)
-  }
-
-  async describeLoss(): Promise<string> {
-    return describeLetterLoss(this.groups.count, await readLetterLimit(this.#open))
-  }
-
-  get #open(): OpenQueue<unknown> {
-    return openQueueOf(this.queue) as OpenQueue<unknown>
-  }
+interface Reading {
+  /** `next` of the step before. */
+  readonly after?: string | undefined
+  /** The most retries to choose. */
+  readonly limit?: number
+  readonly grouping?: Grouping
+  /** Whether the sample of a group needs its payload. */
+  readonly withPayloads?: boolean
 }
 
-export async function chooseRetries(queue: Queue, choice: Omit<Choice, 'id'>): Promise<ChosenRetries> {
-  const chosen = new ChosenRetries(queue, choice, (await queue.stats()).endedRetriesTotal ?? 0)
-  for await (const retry of storedRetries(openQueueOf(queue) as OpenQueue<unknown>, 'without payloads'))
-    chosen.offer(retry)
-  return chosen
+export interface ChosenRetries {
+  readonly retries: readonly SeenRetry[]
+  /** Empty without a `grouping`. */
+  readonly groups: ErrorGroups<StoredRetry>
+  /** How many retries do not fit the choice. */
+  readonly others: number
+  /** How many of those have an error that contains the text of the chosen group. */
+  readonly leftOut: number
+  /** Absent if the listing has come to its end. */
+  readonly next: string | undefined
+}
+
+/** Reads until the end, the limit, or the bound of the scan. */
+export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Reading): Promise<ChosenRetries> {
+  const { limit = Number.POSITIVE_INFINITY, grouping, withPayloads } = reading
+  const groups = new ErrorGroups<StoredRetry>(grouping ?? { maxGroups: 0 })
+  // A retry that becomes due or fails again during the listing comes a second time.
+  const [chosen, others] = [new Map<string, SeenRetry>(), new Map<string, boolean>()]
+  const offer = (retry: StoredRetry): void => {
+    const { id, dueAt } = retry
+    const failure = failureOf(scan, retry)
+    if (!fitsChoice(failure, choice)) return void (chosen.has(id) || others.set(id, isLeftOut(failure, choice)))
+    if (grouping && !chosen.has(id)) groups.add(failure.reason, dueAt, retry)
+    chosen.set(id, seenOf(retry))
+    others.delete(id)
+  }
+  let next = reading.after
+  do {
+    const wanted = { after: next, limit: limit - chosen.size, withoutPayloads: !withPayloads }
+    const page = await scan.read<StoredRetry>('retries', wanted)
+    page.items.forEach(offer)
+    next = page.next
+  } while (next !== undefined && chosen.size < limit && !scan.isSpent)
+  const leftOut = [...others.values()].filter(Boolean).length
+  return { retries: [...chosen.values()], groups, others: others.size, leftOut, next }
+}
+
+interface ConfirmedRetries extends Pick<ChosenRetries, 'retries'> {
+  readonly choice: RetryChoice
+  /** That of the queue's counts before the listing. It tells whether a colleague has acted since. */
+  readonly endedRetriesTotal: number | undefined
+}
+
+/** Resolves to how many messages it has changed, and to how many older dead letters `maxDead` has deleted for them. */
+export async function endChosenRetries(
+  scan: Scan,
+  { choice, ...confirmed }: ConfirmedRetries,
+  end: RetryEnd,
+): Promise<{ count: number; deleted?: number }> {
+  const fits = (retry: StoredMessage): boolean => fitsChoice(failureOf(scan, retry), choice)
+  const limit = end === 'dead' ? await readLetterLimit(scan.open) : undefined
+  const count = await endConfirmed(scan.open, { ...confirmed, fits }, end)
+  const deleted = limit && count > 0 ? limit.dead + count - limit.maxDead : 0
+  return { count, ...(deleted > 0 && { deleted }) }
+}
+
+function failureOf(scan: Scan, retry: StoredMessage): { readonly key: string | undefined; readonly reason: string } {
+  return { key: retry.key, reason: scan.errorOf(newestErrorOf(retry) ?? '') }
 }

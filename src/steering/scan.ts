@@ -1,5 +1,5 @@
 /**
- * Reads listings for one request, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
+ * Reads listings for one request or one command, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type {
@@ -7,6 +7,7 @@ import type {
   InspectedMessage,
   Page,
   Paged,
+  QueueStats,
   StoredDeadLetter,
   StoredFinished,
   StoredMessage,
@@ -14,9 +15,10 @@ import type {
 import { withoutQuotes } from '../contract/hidden-quotes.js'
 import { MAX_NAME_BYTES } from '../contract/options.js'
 import { readRetries, type WholeDriver } from '../contract/whole-driver.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { finishedAsMoved } from '../queue/moved.js'
 import { PAGE_BYTES, PAGE_SIZE, safePageSize } from '../queue/paging.js'
+import type { Queue } from '../queue.js'
 
 /** The number of messages that one search, grouping or listing reads. It then stops, and says how many it has read. @limit The dashboard */
 const MAX_SCANNED_MESSAGES = 10_000
@@ -49,7 +51,7 @@ export class Scan {
 
   constructor(
     readonly open: OpenQueue<unknown>,
-    readonly signal: AbortSignal,
+    readonly signal: AbortSignal | undefined,
     readonly hidePayloads = false,
   ) {}
 
@@ -59,6 +61,10 @@ export class Scan {
       this.#bytes >= MAX_SCANNED_BYTES ||
       performance.now() >= this.#beganAt + this.#maxMs
     )
+  }
+
+  stats(): Promise<QueueStats> {
+    return this.open.request((driver) => driver.stats())
   }
 
   /** Counts messages that were read. Rejects if the request has aborted. */
@@ -94,17 +100,21 @@ export class Scan {
   }
 
   /** Yields the messages of one state until the scan is spent. The queue has `count` of them. */
-  async *messagesIn(state: MessageState, count: number): AsyncGenerator<Stored, undefined> {
+  async *messagesIn<S extends Stored>(
+    state: MessageState,
+    count: number,
+    withoutPayloads = false,
+  ): AsyncGenerator<S, undefined> {
     let after: string | undefined
     let unread = count
     while (!this.isSpent) {
-      const { items, next } = await this.read(state, { after })
+      const { items, next } = await this.read<S>(state, { after, withoutPayloads })
       yield* items
       if (next === undefined) return
       after = next
       unread -= items.length
     }
-    if (state === 'dead') yield* await this.newestDeadLetters(unread)
+    if (state === 'dead') yield* (await this.newestDeadLetters(unread)) as S[]
   }
 
   /** Reads the waiting, claimed or dead message with this id, which may be any text of a search. */
@@ -121,6 +131,11 @@ export class Scan {
     return this.#shown(await this.open.request((driver) => driver.lastDeadLetters(limit))).toReversed()
   }
 
+  /** An error as the client sees it. */
+  errorOf(error: string): string {
+    return this.hidePayloads ? withoutQuotes(error) : error
+  }
+
   /** Filters and groups must see errors as the client does. Otherwise it could guess a hidden payload letter by letter. */
   #shown(items: readonly Stored[]): readonly Stored[] {
     return this.hidePayloads ? withoutQuotes(items) : items
@@ -130,5 +145,16 @@ export class Scan {
   get #pageSize(): number {
     const largest = this.#largestPayload
     return Math.min(PAGE_SIZE, largest === undefined ? safePageSize(this.open) : Math.ceil(PAGE_BYTES / largest))
+  }
+}
+
+/** A scan without bounds, for a person who can wait, and press Ctrl-C. */
+export class WholeScan extends Scan {
+  constructor(queue: Queue) {
+    super(openQueueOf(queue) as OpenQueue<unknown>, undefined)
+  }
+
+  override get isSpent(): boolean {
+    return false
   }
 }

@@ -1,11 +1,13 @@
 import { type Command, Option } from 'commander'
 import { shellWord } from '../../contract/safe-text.js'
 import type { Choice } from '../../diagnosis/matching.js'
-import { when } from '../../diagnosis/words.js'
+import { describeLetterLoss, when } from '../../diagnosis/words.js'
 import type { Queue } from '../../index.js'
-import { type ChosenRetries, chooseRetries } from '../../steering/retries.js'
+import { readLetterLimit } from '../../steering/confirmed-retries.js'
+import { type ChosenRetries, chooseRetries, endChosenRetries } from '../../steering/retries.js'
+import { WholeScan } from '../../steering/scan.js'
 import { queueVerb, YES } from '../arguments.js'
-import { describeLeftOut, flagsOfChoice, withChoice } from '../choice.js'
+import { describeLeftOut, flagsOfChoice, IN_TERMINAL, withChoice } from '../choice.js'
 import { mayGoOn } from '../confirm.js'
 import { commandLine, type OutputOptions, print, table } from '../output.js'
 import { describePauses } from '../pauses.js'
@@ -43,26 +45,29 @@ export function addRetries(program: Command): void {
 /** Prints the selected retries by error. With `--run` or `--give-up`, it then changes exactly these messages. */
 async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<void> {
   const { queue } = opened
-  const chosen = await chooseRetries(queue, options)
+  const scan = new WholeScan(queue)
+  const { endedRetriesTotal = 0 } = await queue.stats()
+  const chosen = await chooseRetries(scan, options, { grouping: IN_TERMINAL })
   const found = describe(queue, chosen)
   const action = options.run ? RUN : options.giveUp && GIVE_UP
   if (action && found.count === 0 && found.others) process.exitCode = 1
   if (!action || found.count === 0) return print(found, options, () => textOf(found, options))
   // JSON output is one document, so it is printed once, with the result.
   if (!options.json) print(found, options, () => textOf(found, options))
-  const loss = options.giveUp && (await chosen.describeLoss())
+  const loss = options.giveUp && describeLetterLoss(found.count, await readLetterLimit(scan.open))
   if (loss) process.stderr.write(`${loss}\n`)
   if (!(await mayGoOn(`${action.verb} ${found.count} of the retries of ${shellWord(queue.name)}`, options))) return
-  const changed = await chosen.end(action.end)
+  const confirmed = { retries: chosen.retries, choice: options, endedRetriesTotal }
+  const { count: changed } = await endChosenRetries(scan, confirmed, action.end)
   const gone = changed < found.count ? ` The other ${found.count - changed} had moved on meanwhile.` : ''
   const pauses = options.run && changed > 0 ? await describePauses(opened, options.url, options.key) : ''
   print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${pauses}`)
 }
 
-function describe(queue: Queue, { groups: all, others }: ChosenRetries): Found {
+function describe(queue: Queue, { groups: all, leftOut: others }: ChosenRetries): Found {
   const { groups: largest, ...ungrouped } = all.largest()
-  const groups = largest.map(({ line, error, count, newest, firstDeadAt }) => {
-    return { error: line ?? error, count, id: newest, dueAt: firstDeadAt }
+  const groups = largest.map(({ line, error, count, sample, firstAt }) => {
+    return { error: line ?? error, count, id: sample.id, dueAt: firstAt }
   })
   return { queue: queue.name, count: all.count, groups, ...ungrouped, ...(others > 0 && { others }) }
 }

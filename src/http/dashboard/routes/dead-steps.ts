@@ -1,16 +1,14 @@
 /**
  * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a scan.
  */
-import type { Page, Paged } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
-import { fitsError } from '../../../diagnosis/matching.js'
-import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../../../queue/dead-scan.js'
-import { Scan } from '../../../steering/scan.js'
-import { insideOf } from '../../queues.js'
+import type { DeadLetterVerb, ScanPosition } from '../../../queue/dead-scan.js'
+import { stepThroughDead } from '../../../steering/dead-steps.js'
 import type { DeadSelection, DeadStep } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
+import { scanOf } from './messages.js'
 import { readsOf } from './shared-reads.js'
 
 export const MAX_STEP_LETTERS = 1_000
@@ -43,51 +41,17 @@ export const SELECTION = {
   } satisfies Rules<DeadSelection>,
 }
 
-/** An id that names no dead letter has no `deadAt`. */
-interface Candidate {
-  readonly id: string
-  readonly reason?: string
-  readonly deadAt?: number
-}
-
 /** Without a verb it only counts. */
 export function takeStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
   return readsOf(context).admit(() => runStep(context, selection, verb))
 }
 
 async function runStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
-  const { ids, error, text, after, diedUntil = Infinity, limit = verb ? MAX_STEP_LETTERS : Infinity } = selection
+  const { ids, error, text, after, limit = verb && MAX_STEP_LETTERS } = selection
   // The cursor of a count stands behind letters that a change must still meet.
   const listing = [context.name, verb, ids, error, text]
-  const given = after === undefined ? undefined : decodeCursor<ScanPosition>(listing, after)
-  const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
-  const unique = ids && [...new Set(ids)]
-  const read = (page: Page, unread: number): Promise<Paged<Candidate>> =>
-    unique ? readByIds(scan, unique.slice(-unread).slice(0, page.limit)) : scan.read('dead', page)
-  const isChosen = ({ reason, deadAt }: Candidate) =>
-    deadAt !== undefined && deadAt <= diedUntil && fitsError(reason, selection)
-  const start = given ?? { unread: unique?.length ?? (await scan.open.request((driver) => driver.stats())).dead }
-  const letterScan = new DeadLetterScan(scan.open, { verb, read, isChosen }, start)
-  try {
-    await letterScan.run(limit, () => scan.isSpent)
-  } catch (error) {
-    // The client must learn of the letters that have changed. Its next step meets the error again.
-    if (letterScan.count === 0 || context.signal.aborted) throw error
-  }
-  const { count, lastDeadAt, position } = letterScan
-  const isDone = position.unread <= 0
-  const rest = !isDone && { after: encodeCursor(listing, position) }
-  return { count, ...(lastDeadAt !== undefined && { lastDeadAt }), ...rest, isDone }
-}
-
-/** A page ends with an id that names no dead letter. So a scan that stops within a page has passed only letters that it has changed. */
-async function readByIds(scan: Scan, ids: readonly string[]): Promise<Paged<Candidate>> {
-  const items: Candidate[] = []
-  for (const id of ids) {
-    const found = await scan.open.request((driver) => driver.explain(id))
-    items.push({ id, ...(found.state === 'dead' && { deadAt: found.endedAt }) })
-    await scan.spend([{}])
-    if (scan.isSpent || found.state !== 'dead') break
-  }
-  return { items, next: '' }
+  const from = after === undefined ? undefined : decodeCursor<ScanPosition>(listing, after)
+  const { count, lastDeadAt, next } = await stepThroughDead(await scanOf(context), { ...selection, limit }, verb, from)
+  const rest = next && { after: encodeCursor(listing, next) }
+  return { count, ...(lastDeadAt !== undefined && { lastDeadAt }), ...rest, isDone: !next }
 }

@@ -20,6 +20,8 @@ import { showListed, showWhole, type View } from './show.js'
 export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
 export const DEFAULT_ROWS = 50
 export const MAX_ROWS = 100
+/** The bounds of a scan limit its groups. */
+export const ALL_GROUPS = { maxGroups: Number.POSITIVE_INFINITY }
 
 interface Listing {
   readonly state?: MessageState
@@ -138,6 +140,6 @@ function viewOf({ name, codec }: OpenQueue<unknown>, { hidePayloads }: RouteCont
   return { queue: name, isJson: codec?.name === 'json', hidePayloads }
 }
 
-export function statsOf({ open }: Scan): Promise<QueueStats> {
-  return open.request((driver) => driver.stats())
+export async function scanOf(context: RouteContext): Promise<Scan> {
+  return new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
 }

@@ -4,16 +4,15 @@
  */
 import { Encoded, textOf } from '../../../contract/codec.js'
 import { describeValue } from '../../../contract/errors.js'
-import { withoutQuotes } from '../../../contract/hidden-quotes.js'
-import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
-import { fitsError } from '../../../diagnosis/matching.js'
-import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { changeLetters } from '../../../queue/dead-scan.js'
 import { encodePayload, repairOwn } from '../../../queue/repair.js'
-import { type RoutedLetter, routedLetterOf } from '../../../queue/routed-letters.js'
+import type { RoutedLetter } from '../../../queue/routed-letters.js'
 import { SendBack } from '../../../queue/send-back.js'
-import { Scan, type Stored } from '../../../steering/scan.js'
-import { type Position, startOf, Walk } from '../../../steering/walk.js'
+import {
+  purgeLetter,
+  type RoutedJob,
+  type RoutedPosition,
+  stepThroughRouted,
+} from '../../../steering/routed-letters.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
 import type { DeadRequeue, DeadStep, RoutedSelection } from '../answers.js'
@@ -21,14 +20,6 @@ import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { MAX_STEP_LETTERS, takeStep } from './dead-steps.js'
 import { readsOf } from './shared-reads.js'
-
-/** The work of one step on the letters of the queue `holder`. */
-interface Job {
-  readonly verb: 'count' | 'requeue' | 'purge'
-  readonly holder: OpenQueue<unknown>
-  take(letters: readonly RoutedLetter[]): unknown
-  hasChanged(): boolean
-}
 
 export async function countDead(context: RouteContext, selection: RoutedSelection): Promise<DeadStep> {
   const { from } = selection
@@ -57,14 +48,6 @@ export async function purgeDead(context: RouteContext, selection: RoutedSelectio
   const job = { verb: 'purge', holder, take, hasChanged: () => count > 0 } as const
   const rest = await changeHeld(context, selection, job)
   return { count, ...rest }
-}
-
-/** Leaves a row, as the count does, and a letter on which a handler works. */
-async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Promise<boolean> {
-  const { id, origin } = letter
-  if (origin.part !== undefined || letter.state === 'claimed') return false
-  if (letter.state === 'dead') return (await changeLetters(holder, 'purgeDead', [id], letter.deadAt)) > 0
-  return (await holder.calls.change((driver, token) => driver.cancel(id, token))) === 'cancelled'
 }
 
 export async function requeueDead(context: RouteContext, given: DeadRequeue): Promise<DeadStep> {
@@ -99,7 +82,7 @@ async function sendBack(context: RouteContext, request: DeadRequeue, from: strin
 function changeHeld(
   context: RouteContext,
   selection: RoutedSelection,
-  job: Job,
+  job: RoutedJob,
 ): Promise<Pick<DeadStep, 'after' | 'isDone'>> {
   return stepThrough(context, { limit: MAX_STEP_LETTERS, ...selection }, job).finally(() => {
     readsOf(context).invalidate(job.holder.name)
@@ -120,43 +103,15 @@ async function encodeRepair(context: RouteContext, { ids, payload }: DeadRequeue
 async function stepThrough(
   context: RouteContext,
   selection: RoutedSelection,
-  { verb, holder, take, hasChanged }: Job,
+  job: RoutedJob,
 ): Promise<Pick<DeadStep, 'after' | 'isDone'>> {
-  const { ids, error, text, after, limit = Number.POSITIVE_INFINITY } = selection
+  const { ids, error, text, after } = selection
+  const { signal, hidePayloads } = context
   const home = (await context.queue()).name
-  const listing = [home, holder.name, verb, ids, error, text]
-  // A store in memory stamps its messages by the queue's clock, and the other stores by the wall clock.
-  const now = Math.max(holder.clock.now(), Date.now())
-  // A letter that fails again comes back later, so a series that ends at its own start cannot go on for ever.
-  const [start, beganAt] =
-    after === undefined ? [startOf(LETTER_STATES), now] : decodeCursor<[Position, number]>(listing, after)
-  const { diedUntil = verb === 'count' || ids ? Number.POSITIVE_INFINITY : beganAt } = selection
-  const isSelected = ({ id, origin, enqueuedAt }: RoutedLetter): boolean =>
-    origin.queue === home &&
-    enqueuedAt <= diedUntil &&
-    (!ids || ids.includes(id) || ids.includes(origin.id)) &&
-    fitsError(context.hidePayloads ? withoutQuotes(origin.reason) : origin.reason, selection)
-  const fits = (stored: Stored) => lettersOf([stored]).some(isSelected)
-
-  const named = ids?.length === 1 && (await holder.request((driver) => driver.inspect(ids[0] as string)))
-  if (named && fits(named)) {
-    await take(lettersOf([named]))
-    return { isDone: true }
-  }
-  // This scan hides nothing, because the letters must return with their true headers.
-  const walk = new Walk(new Scan(holder, context.signal), { limit, fits, take: (all) => take(lettersOf(all)) }, start)
-  try {
-    await readsOf(context).admit(() => walk.run())
-  } catch (failure) {
-    // The client must learn of the letters that have moved. Its next step meets the error again.
-    if (!hasChanged() || context.signal.aborted) throw failure
-  }
-  return { ...(!walk.isDone && { after: encodeCursor(listing, [walk.position, beganAt]) }), isDone: walk.isDone }
-}
-
-function lettersOf(messages: readonly Stored[]): RoutedLetter[] {
-  return messages.flatMap((stored) => {
-    if ('endedAt' in stored) return []
-    return routedLetterOf('deadAt' in stored ? { ...stored, state: 'dead' } : stored) ?? []
-  })
+  const listing = [home, job.holder.name, job.verb, ids, error, text]
+  const from = after === undefined ? undefined : decodeCursor<RoutedPosition>(listing, after)
+  const next = await readsOf(context).admit(() =>
+    stepThroughRouted(job, { home, selection, from, signal, hidePayloads }),
+  )
+  return { ...(next && { after: encodeCursor(listing, next) }), isDone: !next }
 }

@@ -10,7 +10,7 @@ import { type Position, startOf, Walk } from '../../../steering/walk.js'
 import type { Message, MessageState, SearchResult } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
-import { keyOf, MAX_ROWS, type PageQuery, STATES, shareScan, statsOf } from './messages.js'
+import { keyOf, MAX_ROWS, type PageQuery, STATES, shareScan } from './messages.js'
 import { lastErrorOf, showListed } from './show.js'
 
 interface SearchQuery extends ErrorFilter, PageQuery {
@@ -81,7 +81,7 @@ function unreadDeadLetters({ states, searchedInState }: Position, count: number)
 
 async function countsOf(scan: Scan): Promise<Readonly<Record<MessageState, number>>> {
   const [stats, { total }] = await Promise.all([
-    statsOf(scan),
+    scan.stats(),
     scan.open.request((driver) => driver.finished({ limit: 1 })),
   ])
   return { ...stats, finished: total }

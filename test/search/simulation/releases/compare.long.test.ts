@@ -23,7 +23,7 @@ describe('a change that is planted in the last release is reported, in spite of 
   it.each([
     {
       change: 'a backoff is 1 % longer',
-      planted: { file: 'src/engine/claims/failure.ts', changes: { 'baseMs = 1_000,': 'baseMs = 1_010,' } },
+      planted: { file: 'src/engine/failure/decide.ts', changes: { 'baseMs = 1_000,': 'baseMs = 1_010,' } },
       subject: 'programs',
       line: /^pipeline \d+: calledAt/,
     },
@@ -36,7 +36,7 @@ describe('a change that is planted in the last release is reported, in spite of 
     {
       change: 'a stop aborts a job one millisecond earlier',
       planted: {
-        file: 'src/engine/consumer/stopping.ts',
+        file: 'src/engine/source/stopping.ts',
         changes: { '#bounds = { drainMs,': '#bounds = { drainMs: drainMs - 1,' },
       },
       subject: 'chains',

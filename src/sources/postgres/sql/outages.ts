@@ -16,12 +16,11 @@ CREATE OR REPLACE FUNCTION close_until_probe(outage jsonb, now_ms bigint) RETURN
   RETURN outage || jsonb_build_object('closedUntil', coalesce(now_ms + 1 + nullif((outage->>'probeMs')::bigint, 0), 0));
 END $$;
 
--- The record of a key after a "KeyMove". An earlier release does not say how its claims have ended. Each counts as an ack, or a key
--- would stay at one probe at a time after a rollback.
+-- The record of a key after a "KeyMove".
 CREATE OR REPLACE FUNCTION outage_after(k key_queues, moved jsonb, now_ms bigint) RETURNS jsonb LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE outage jsonb := k.outage; failure jsonb := moved->'failure'; claimed_by int := moved->>'claimed';
 BEGIN
-  IF coalesce((moved->>'has_succeeded')::boolean, claimed_by < 0) OR k.ready + k.claimed + k.waiting + (moved->>'lowest')::int = 0
+  IF (moved->>'has_succeeded')::boolean OR k.ready + k.claimed + k.waiting + (moved->>'lowest')::int = 0
   THEN outage := NULL; END IF;
   IF failure IS NOT NULL THEN
     outage := close_until_probe(jsonb_build_object('error', failure->'error', 'probeMs', failure->'probeMs',

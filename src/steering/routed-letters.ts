@@ -52,6 +52,20 @@ export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, 
   }
 }
 
+/** Groups the letters of one home, wherever they stand. Those of other homes do not count against the bounds of the scan. */
+export async function groupLettersOf(
+  home: string,
+  groups: RoutedGroups<Stored>,
+  scan: Scan,
+  filter: ErrorFilter,
+): Promise<void> {
+  for (const state of LETTER_STATES)
+    for await (const stored of scan.messagesIn(state, 0)) {
+      if (originIn(scan.open.name, stored)?.queue === home) offerRouted(groups, scan, stored, filter)
+      else scan.passOver(stored)
+    }
+}
+
 /** Counts the chosen letters, and returns a filter that leaves out later ones. */
 export async function chooseRouted(
   home: Queue,

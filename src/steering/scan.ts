@@ -26,7 +26,7 @@ const MAX_SCANNED_MESSAGES = 10_000
 const MAX_SCANNED_BYTES = 64 * 1_048_576
 /** The duration of one search, grouping or listing. @limit The dashboard */
 const MAX_SCAN_MS = 2_000
-/** The same, while a store without an index of retries passes over scheduled messages. @limit The dashboard */
+/** The same, while it passes over messages that no index can leave out: beside retries on etcd, or beside routed letters. @limit The dashboard */
 const MAX_PASSING_MS = 30_000
 /** A scan that cannot read all dead letters also reads this many of the newest. They show the trouble of the moment. */
 const NEWEST_LETTERS = 100
@@ -74,6 +74,13 @@ export class Scan {
     for (const { bytes } of page) this.#bytes += bytes?.byteLength ?? 0
     // The memory backend answers without a tick of the event loop. Other requests, and the abort of this one, need a tick.
     await yieldToEventLoop(undefined, { signal: this.signal })
+  }
+
+  /** Takes back the cost of a message that the caller neither wants nor keeps. */
+  passOver({ bytes }: Stored): void {
+    this.messages -= 1
+    this.#bytes -= bytes.byteLength
+    this.#maxMs = MAX_PASSING_MS
   }
 
   /** Reads one page, which may be shorter than `limit`. */

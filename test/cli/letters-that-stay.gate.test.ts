@@ -102,6 +102,17 @@ it('status shows that the first queue fails, and leads to all its letters', asyn
   expect((await paste(finding)).out).toContain('Dead letters of orders in refused: 3')
 })
 
+it('status counts the letters of a queue behind many others, and why gives a letter no attempts', async () => {
+  const { command, refused, orders } = await setUp()
+  const lettersOf = (queue: string, length: number) =>
+    Array.from({ length }, (_, at) => {
+      return { id: `${queue}-${at}`, payload: 0, headers: { 'millrace-queue': queue, 'millrace-id': `${at}` } }
+    })
+  await refused.enqueueAll([...lettersOf('mails', 30), ...lettersOf(orders.name, 40)])
+  expect((await command('status')).out).toMatch(/^orders .* 43 dead letters in refused$/m)
+  expect((await command('why refused orders-0')).out).not.toContain('attempts left')
+})
+
 it('peek and dead show the id and the attempts that a letter had in its first queue', async () => {
   const { command, refused } = await setUp()
   const origin = { 'millrace-queue': 'orders', 'millrace-id': 'x', 'millrace-reason': 'late', 'millrace-attempts': '3' }
@@ -120,6 +131,6 @@ it('keeps the JSON that scripts read', async () => {
   expect(await json('cancel orders order-0')).toEqual({ id: 'order-0', state: 'finished' })
   expect(await json('dead orders --purge --yes')).toMatchObject({ count: 1, purged: 1 })
   const [first] = await json('status')
-  expect(first).toMatchObject({ queue: 'orders', dead: 0, findings: [] })
-  expect(first).not.toHaveProperty('lettersByHome')
+  expect(first).toMatchObject({ queue: 'orders', dead: 0, findings: [{ code: 'failing' }] })
+  expect(first).not.toHaveProperty('held')
 })

@@ -7,7 +7,7 @@ import { listening } from '../support/http/mounted/mounts.js'
 import { OTHER_SCENES } from '../support/page/scenes/others.js'
 import { QUEUE_SCENES } from '../support/page/scenes/queues.js'
 import type { Scene } from '../support/page/scenes/scene.js'
-import { onServer, onSqlite } from '../support/page/stores.js'
+import { onRedisCluster, onServer, onSqlite } from '../support/page/stores.js'
 import { serve, type Tab, useBrowser } from '../support/page/tab.real-time.js'
 
 const { newTab } = useBrowser()
@@ -57,6 +57,7 @@ describe.each([
   ['SQLite', onSqlite, ALL_SCENES, serve],
   ['Redis, mounted in Express', () => onServer('Redis'), ALL_SCENES, inExpress],
   ['etcd', () => onServer('etcd'), QUEUE_SCENES, serve],
+  ['Redis Cluster', onRedisCluster, QUEUE_SCENES, serve],
 ] as const)('on %s', (_, openStore, scenes, serve) => {
   it.each(Object.entries(scenes))('%s takes effect once', async (_, setUp) => {
     const { backend, watched } = await openStore()

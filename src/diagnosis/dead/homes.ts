@@ -1,36 +1,56 @@
 /**
- * Shows a person that a queue fails although it keeps no dead letter, because `deadLetter({ to })` moves each away.
+ * Shows that a queue fails although it keeps no dead letter, because `deadLetter({ to })` moves each away.
  *
- * The command and the dashboard diagnose all queues of a store, so they have read the holders already. `diagnose()`
- * and the metrics leave this finding out: the holder has one, and one trouble should raise one alert.
+ * The CLI, the dashboard and its metrics read all queues of a store, so they know the holders. `diagnose()` reads only its own queue, and
+ * leaves this finding out.
  */
+import type { QueueStats } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
-import type { Details } from '../evidence.js'
-import type { Failures } from '../failures.js'
+import { describeName } from '../../contract/safe-text.js'
 import { bySeverity } from '../findings.js'
-import { dyingElsewhere } from '../rules/failing.js'
+import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.js'
+import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.js'
+import type { Census } from './census.js'
 
-/** The letters of one home in one holder. */
-export interface Held {
-  readonly holder: string
-  readonly letters: Failures
-}
+/** The holders of one store. */
+export class Holders {
+  readonly #holders: readonly (readonly [name: string, census: Census])[]
 
-interface Holder extends Pick<Details, 'lettersByHome'> {
-  readonly name: string
-}
+  constructor(queues: Iterable<readonly [name: string, census: Census | undefined]>) {
+    this.#holders = [...queues].flatMap(([name, census]) => (census ? [[name, census] as const] : []))
+  }
 
-export function heldByHome(queues: Iterable<Holder>): ReadonlyMap<string, readonly Held[]> {
-  const homes = new Map<string, Held[]>()
-  for (const { name: holder, lettersByHome = [] } of queues)
-    for (const [home, letters] of lettersByHome)
-      if (home !== holder) homes.set(home, [...(homes.get(home) ?? []), { holder, letters }])
-  return homes
-}
+  heldFor(home: string): LettersElsewhere[] {
+    return this.#holders.flatMap(([holder, { byHome, isWhole }]) => {
+      const letters = holder !== home && byHome.get(home)
+      return letters ? { holder, ...letters, isPartial: !isWhole } : []
+    })
+  }
 
-/** Adds a finding for each holder of the letters of `queue`. */
-export function withHeld(findings: readonly Finding[], queue: string, held: readonly Held[], now: number): Finding[] {
-  return [...findings, ...held.map(({ holder, letters }) => dyingElsewhere(queue, holder, letters, now))].sort(
-    bySeverity,
-  )
+  homesIn(holder: string): string[] {
+    return [...(this.#censusOf(holder)?.byHome.keys() ?? [])].filter((home) => home !== holder)
+  }
+
+  /** The holders whose unread messages may be letters of this queue. A store counts a move as a failure and as a forward. */
+  unreadFor(queue: string, { failedTotal = 0, forwardedTotal }: QueueStats): string[] {
+    const mayRoute = failedTotal > 0 && forwardedTotal > 0
+    const isUnread = ([holder, { isWhole, isOutdated }]: readonly [string, Census]) =>
+      !isWhole || (isOutdated && (mayRoute || holder === queue))
+    return this.#holders.filter(isUnread).map(([holder]) => holder)
+  }
+
+  /** Adds a finding for each holder that has letters of `queue`, or may have some. */
+  withLetters(findings: readonly Finding[], queue: string, stats: QueueStats, now: number): Finding[] {
+    const dying = this.heldFor(queue).map((letters) => dyingElsewhere(queue, letters, now))
+    const gaps = this.unreadFor(queue, stats).flatMap((holder) => {
+      const [what, error] = [`The dead letters in ${describeName(holder)}`, this.#censusOf(holder)?.error]
+      if (holder === queue) return error ? unreadable(what, error) : []
+      return partlyRead(what, 'Look again in a moment.')
+    })
+    return withoutNeedlessNotes([...findings, ...dying, ...gaps]).sort(bySeverity)
+  }
+
+  #censusOf(holder: string): Census | undefined {
+    return this.#holders.find(([name]) => name === holder)?.[1]
+  }
 }

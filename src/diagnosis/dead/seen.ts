@@ -24,17 +24,56 @@ export function lettersOf({ items, next }: Paged<Seen>): Letters | undefined {
   return failures && { ...failures, homes, areRows: letters.every(({ part }) => part !== undefined) }
 }
 
-/** Leaves out the rows that were set aside, because their messages have not failed. */
-export function lettersByHome(seen: readonly Seen[], stats: QueueStats): Map<string, Failures> {
-  const isPartial = seen.length < LETTER_STATES.reduce((sum, state) => sum + stats[state], 0)
-  const letters = seen.flatMap(failureOf).filter(({ part }) => part === undefined)
-  letters.sort((one, other) => other.at - one.at)
-  const byHome = new Map<string, Failures>()
-  for (const home of new Set(letters.map(({ queue }) => queue))) {
-    const ofHome = letters.filter(({ queue }) => queue === home)
-    byHome.set(home, summarize(ofHome, isPartial) as Failures)
+/** The routed letters that one queue holds. */
+export interface HeldLetters {
+  /** Leaves out the rows that were set aside, because their messages have not failed. */
+  readonly byHome: ReadonlyMap<string, { readonly count: number; readonly latest: Failures }>
+  /** All messages of the queue were read. */
+  readonly isWhole: boolean
+}
+
+/** Any producer can write the headers of a letter. */
+const MAX_HOMES = 1_000
+/** The error and the key of a finding are those of so many letters. */
+const LATEST = 25
+
+/** Counts letters by their home, in bounded memory. */
+export class LetterTally {
+  hasLetters = false
+  #hasAllHomes = true
+  readonly #homes = new Map<string, { count: number; latest: Failed[] }>()
+
+  add(seen: readonly Seen[]): void {
+    const letters = seen.flatMap(failureOf)
+    this.hasLetters ||= letters.length > 0
+    const whole = letters.filter(({ part }) => part === undefined)
+    for (const [home, ofHome] of Map.groupBy(whole, ({ queue }) => queue)) {
+      const { count = 0, latest = [] } = this.#homes.get(home) ?? {}
+      if (count === 0 && this.#homes.size === MAX_HOMES) this.#hasAllHomes = false
+      else {
+        const sorted = [...latest, ...ofHome].sort((one, other) => other.at - one.at)
+        this.#homes.set(home, { count: count + ofHome.length, latest: sorted.slice(0, LATEST) })
+      }
+    }
   }
-  return byHome
+
+  result(hasReadAll: boolean): HeldLetters {
+    const homes = [...this.#homes].map(([home, { count, latest }]) => {
+      return [home, { count, latest: summarize(latest, count > latest.length) as Failures }] as const
+    })
+    return { byHome: new Map(homes), isWhole: hasReadAll && this.#hasAllHomes }
+  }
+}
+
+/** Returns `undefined` if none of these messages is a letter. */
+export function heldAmong(seen: readonly Seen[], stats: QueueStats): HeldLetters | undefined {
+  const tally = new LetterTally()
+  tally.add(seen)
+  return tally.hasLetters ? tally.result(seen.length >= lengthOf(stats)) : undefined
+}
+
+export function lengthOf(stats: QueueStats): number {
+  return LETTER_STATES.reduce((sum, state) => sum + stats[state], 0)
 }
 
 function failureOf({ headers, key, enqueuedAt, log }: Seen): (Failed & Origin) | [] {

@@ -17,8 +17,8 @@ export type RetryChoice = Omit<RetryQuery, 'after'>
 export interface Listed extends RetryChoice, Pick<RetryList, 'letterLimit'> {
   readonly steps: readonly RetryList['retries'][]
   readonly total: number
-  /** How many retries have other errors. */
-  readonly others: number
+  /** Some retries have other errors. They get no number, because one that fails again may come in two steps. */
+  readonly hasOthers: boolean
 }
 
 const GONE = 'These messages have run, or were given up meanwhile.'
@@ -30,7 +30,7 @@ const ENDS = {
 /** Tells the user, and resolves to `undefined`, if the listing fails or is empty, or if a colleague was first. */
 export async function listRetries(queue: string, choice: RetryChoice): Promise<Listed | undefined> {
   const { error, endedRetriesTotal } = choice
-  let others = 0
+  let hasOthers = false
   let limit: Pick<RetryList, 'letterLimit'> = {}
   // A retry that fails again during the listing comes a second time.
   const ids = new Set<string>()
@@ -49,14 +49,14 @@ export async function listRetries(queue: string, choice: RetryChoice): Promise<L
       const fresh = step.retries.filter(({ id }) => !ids.has(id) && ids.add(id))
       if (fresh.length > 0) steps.push(fresh)
       if (step.letterLimit) limit = { letterLimit: step.letterLimit }
-      others += step.others ?? 0
+      hasOthers ||= step.others !== undefined
       after = step.after
     } while (after !== undefined)
   } catch (failure) {
     notify([`The retries cannot be read: ${(failure as RequestError).message}. Nothing changed.`, 'alarm'])
     return undefined
   }
-  return steps.length > 0 ? { ...choice, ...limit, steps, others, total: ids.size } : refuse(GONE)
+  return steps.length > 0 ? { ...choice, ...limit, steps, hasOthers, total: ids.size } : refuse(GONE)
 }
 
 function refuse(reason: string): undefined {
@@ -67,7 +67,7 @@ function refuse(reason: string): undefined {
 
 export async function endRetries(queue: string, end: RetryEnd, listed: Listed): Promise<void> {
   const { route, done } = ENDS[end]
-  const { steps, total, others, error, endedRetriesTotal = 0 } = listed
+  const { steps, total, hasOthers, error, endedRetriesTotal = 0 } = listed
   let [changed, deleted] = [0, 0]
   const describe = (): string =>
     done.replace('#', counted(changed, 'message')) +
@@ -82,7 +82,7 @@ export async function endRetries(queue: string, end: RetryEnd, listed: Listed): 
     }
     const gone =
       changed < total ? ` The other ${count(total - changed)} were running, had ended, or had another error.` : ''
-    const left = others > 0 ? ` Left ${counted(others, 'message')} with another error in the tab Retries.` : ''
+    const left = hasOthers ? ' Those with another error stay in the tab Retries.' : ''
     const text = changed > 0 ? describe() + gone + left : `${GONE} Nothing changed.`
     notify([text, changed === total && deleted === 0 ? 'good' : 'warning'])
   } catch (failure) {

@@ -4,6 +4,8 @@ import { queueTitle, quoted } from './names.js'
 
 const LIST = new Intl.ListFormat('en-GB')
 
+export const UNREAD_HOLDERS = 'Not all routed dead letters were read yet.'
+
 /** Returns the id that the user knows. */
 export function nameOfMessage({ id, origin }: { id: string; origin?: Message['origin'] }): string {
   return (origin?.id ?? id) + (origin?.part === undefined ? '' : `, part ${origin.part}`)
@@ -20,11 +22,14 @@ export function asShown(message: Message): Message {
 }
 
 /** Counts the dead letters of a queue, wherever they lie. */
-export function deadOf({ stats, routed = [] }: Routing & { stats: { dead: number } }): {
+export function deadOf({ stats, routed = [], isRoutingCut }: Routing & { stats: { dead: number } }): {
   value: number
   isCut: boolean
 } {
-  return { value: routed.reduce((sum, { count }) => sum + count, stats.dead), isCut: routed.some(({ isCut }) => isCut) }
+  return {
+    value: routed.reduce((sum, { count }) => sum + count, stats.dead),
+    isCut: isRoutingCut || routed.some(({ isCut }) => isCut),
+  }
 }
 
 /** `“orders” and “mails”` */

@@ -52,12 +52,41 @@ it('warns of a new letter behind more old ones than it reads', async () => {
   expect((await summaryOf('orders')).findings).toMatchObject([{ severity: 'warning' }])
 })
 
-it('says "at least" of letters that it has not all read', async () => {
-  const { summaryOf } = await setUp(40)
-  expect(await summaryOf('orders')).toMatchObject({
-    findings: [{ sentence: expect.stringMatching(/^At least 25 messages died\. /) }],
-    routed: [{ count: 25, isCut: true }],
+it('counts the letters of a queue behind any number of others', async () => {
+  const { make, refused, summaryOf } = await setUp(260)
+  await make('mails')
+  await refused.add(40, letterOf('mails'))
+  expect(await summaryOf('mails')).toMatchObject({
+    findings: [{ code: 'failing', sentence: expect.stringMatching(/^40 messages died, the latest 0 s ago\./) }],
+    routed: [{ count: 40, isCut: false }],
   })
+  expect(await summaryOf('orders')).toMatchObject({ routed: [{ count: 260, isCut: false }] })
+  expect(await summaryOf('refused')).toMatchObject({ routedFrom: ['orders', 'mails'] })
+})
+
+it('answers while it counts, and calls no queue healthy until it has read all letters', async () => {
+  const { make, refused, backend, monitor, awaiting, pass } = await setUp(100)
+  await Promise.all([make('mails'), make('sound')])
+  await refused.add(1, letterOf('mails'))
+  const slow = backend.inject({ verb: 'list', kind: 'hold-reply', nth: 4 })
+  const codes = async () =>
+    (await awaiting(monitor.overview())).queues.map(({ findings }) => findings.map(({ code }) => code))
+  expect(await codes()).toEqual([['unchecked'], ['failing'], ['failing'], ['unchecked']])
+  slow.release()
+  pass(2_000)
+  expect(await codes()).toEqual([['failing'], ['failing'], ['failing'], []])
+})
+
+it('reads a large holder again only after a change', async () => {
+  const { refused, summaryOf, countOf, pass } = await setUp(100)
+  await summaryOf('orders')
+  const lists = countOf('list')
+  pass(2_000)
+  await summaryOf('orders')
+  expect(countOf('list')).toBe(lists)
+  await refused.add(1, letterOf('orders'))
+  pass(2_000)
+  expect(await summaryOf('orders')).toMatchObject({ routed: [{ count: 101 }] })
 })
 
 it.each([
@@ -75,13 +104,13 @@ it('does not take a row that was set aside for a failed message', async () => {
   expect(await codesOf('orders')).toEqual([])
 })
 
-it('gives the metrics one finding, so that one trouble raises one alert', async () => {
+it('gives the metrics the finding too, so that an alert names the queue that fails', async () => {
   const { monitor, awaiting } = await setUp(3)
   const { queues } = await awaiting(monitor.scrape())
-  expect(queues.map(({ reading }) => reading?.findings.length)).toEqual([0, 1])
+  expect(queues.map(({ reading }) => reading?.findings.length)).toEqual([1, 1])
 })
 
-it('makes no request for these findings', async () => {
+it('makes no request for the findings of a few letters', async () => {
   const callsOfPolls = async (home: string) => {
     const { monitor, backend, pass } = await setUp(18, home)
     for (let poll = 0; poll < 30; poll += 1) {

@@ -2,6 +2,7 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Cluster } from 'ioredis'
 import { type Backend, consume, type Delivery, type EnqueueOptions, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
@@ -11,6 +12,7 @@ import { Task, Workflow } from 'millrace/workflow'
 import { onTestFinished } from 'vitest'
 import { startEtcd } from '../servers/etcd-server.js'
 import { startPostgres } from '../servers/postgres/server.js'
+import { startCluster } from '../servers/redis-cluster.js'
 import { startRedis } from '../servers/redis-server.js'
 import { startTcpProxy } from '../servers/tcp-proxy.js'
 
@@ -34,6 +36,18 @@ export async function onServer(store: keyof typeof SERVERS) {
   onTestFinished(() => network.stop())
   const connect = ({ port }: { port: number }) => closedAtEnd(SERVERS[store].open(`127.0.0.1:${port}`))
   return { backend: connect(server), watched: connect(network), network }
+}
+
+/** All queues have one hash tag, so that a letter can move between them in one step. */
+export async function onRedisCluster() {
+  const cluster = await startCluster()
+  onTestFinished(() => cluster.stop())
+  const connect = () => {
+    const client = new Cluster([...cluster.nodes])
+    onTestFinished(() => client.disconnect())
+    return closedAtEnd(redisBackend(client, { hashTag: 'shop' }))
+  }
+  return { backend: connect(), watched: connect() }
 }
 
 function closedAtEnd(backend: Backend): Backend {

@@ -22,7 +22,7 @@ import type { Finding } from '../../../contract/finding.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
 import type { RetryCount } from '../../../contract/waiting-retries.js'
-import { type Held, heldByHome, withHeld } from '../../../diagnosis/dead/homes.js'
+import { Holders } from '../../../diagnosis/dead/homes.js'
 import type { Load } from '../../../diagnosis/load.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, Routing, WorkflowSummary } from '../answers.js'
@@ -76,8 +76,8 @@ export class Monitor {
 
   async overview(): Promise<Overview> {
     await this.#refresh()
-    const held = this.#held
-    const queues = this.#queues.map((queue) => summaryOf(queue, held.get(queue.name) ?? []))
+    const holders = this.#holders
+    const queues = this.#queues.map((queue) => summaryOf(queue, holders))
     return {
       store: this.store,
       at: this.#sampledAt,
@@ -101,11 +101,11 @@ export class Monitor {
     const claims = details.claims.map(showClaim)
     const { settings, pipelines, failingKeys, pausedKeys, retryCount } = details
     const series = queue.history.series()
-    const held = this.#held.get(name) ?? []
+    const holders = this.#holders
+    const held = holders.heldFor(name)
     return {
       ...queue.reading,
-      findings: withHeld(queue.reading.findings, name, held, queue.reading.at),
-      ...routingOf(queue, held),
+      ...routingOf(name, queue.reading, holders),
       settings,
       series,
       claims,
@@ -125,8 +125,11 @@ export class Monitor {
       await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
       await this.#refresh(true)
     }
-    const queues = this.#queues.map(({ name, isEphemeral, reading, load, checked, error }) => {
-      return { name, isEphemeral, ...(reading && !error && { reading, load, retries: checked?.details.retryCount }) }
+    const holders = this.#holders
+    const queues = this.#queues.map(({ name, isEphemeral, reading: own, load, checked, error }) => {
+      if (!own || error) return { name, isEphemeral }
+      const reading = { ...own, findings: routingOf(name, own, holders).findings }
+      return { name, isEphemeral, reading, load, retries: checked?.details.retryCount }
     })
     const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
       summary ? { ...summary, counts } : [],
@@ -158,8 +161,8 @@ export class Monitor {
     return [...this.#sampler.queues.values()].filter(({ isNew }) => !isNew)
   }
 
-  get #held(): ReadonlyMap<string, readonly Held[]> {
-    return heldByHome(this.#queues)
+  get #holders(): Holders {
+    return new Holders(this.#queues.map(({ name, census }) => [name, census.result]))
   }
 
   get #workflows(): WorkflowSummary[] {
@@ -201,16 +204,25 @@ export class Monitor {
   }
 }
 
-function summaryOf(queue: WatchedQueue, held: readonly Held[]): QueueSummary {
+function summaryOf(queue: WatchedQueue, holders: Holders): QueueSummary {
   const { name, reading, error, history } = queue
   const names = { name, ...(isGroup(name) && partsOfGroup(name)) }
   if (error || !reading) return { ...names, error: describeSafely(error?.message, undefined) }
-  const { at, stats, isDiagnosed } = reading
-  const findings = withHeld(reading.findings, name, held, at)
-  return { ...names, stats, findings, isDiagnosed, ...routingOf(queue, held), ...history.rates() }
+  const { stats, isDiagnosed } = reading
+  return { ...names, stats, isDiagnosed, ...routingOf(name, reading, holders), ...history.rates() }
 }
 
-function routingOf({ homes }: WatchedQueue, held: readonly Held[]): Routing {
-  const routed = held.map(({ holder, letters }) => ({ queue: holder, count: letters.count, isCut: letters.isPartial }))
-  return { ...(homes.length > 0 && { routedFrom: homes }), ...(routed.length > 0 && { routed }) }
+/** The routed letters that concern a queue, and its findings with those of its letters. */
+function routingOf(name: string, reading: Reading, holders: Holders): Routing & Pick<Reading, 'findings'> {
+  const { findings, stats, at } = reading
+  const routedFrom = holders.homesIn(name)
+  const routed = holders
+    .heldFor(name)
+    .map(({ holder, count, isPartial }) => ({ queue: holder, count, isCut: isPartial }))
+  return {
+    findings: holders.withLetters(findings, name, stats, at),
+    ...(routedFrom.length > 0 && { routedFrom }),
+    ...(routed.length > 0 && { routed }),
+    ...(holders.unreadFor(name, stats).length > 0 && { isRoutingCut: true }),
+  }
 }

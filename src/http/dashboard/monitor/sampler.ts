@@ -5,7 +5,7 @@
  * a thousand troubled queues do not hold up the answer.
  */
 
-import type { Clock } from '../../../contract/clock.js'
+import { type Clock, waitAtMost } from '../../../contract/clock.js'
 import type { Backend, QueueDriver } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
@@ -96,6 +96,8 @@ export class Sampler {
     const outage = queues.find(({ error }) => error instanceof BackendUnavailableError)?.error
     if (isAllFailed && outage) throw outage
     this.#countEphemeral()
+    const counting = queues.flatMap((queue) => queue.countLetters() ?? [])
+    if (counting.length > 0) await waitAtMost(this.#clock, DETAILS_BUDGET_MS, Promise.all(counting))
     await this.#forEach([...this.workflows.values()], async (workflow, watchdog) => {
       await workflow.update(watchdog, this.now(), scope.changed.has(workflow.name))
       if (scope.isThorough) await workflow.count(watchdog, this.now())

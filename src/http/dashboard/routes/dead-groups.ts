@@ -1,47 +1,58 @@
 /**
  * Groups the dead letters of a queue by their error: its own, and those that other queues have routed to it.
  */
+import type { StoredDeadLetter } from '../../../contract/driver.js'
 import { RoutedGroups } from '../../../diagnosis/dead/groups.js'
 import type { ErrorGroups } from '../../../diagnosis/error-groups.js'
 import type { ErrorFilter } from '../../../diagnosis/matching.js'
 import { chooseLetters } from '../../../steering/dead-letters.js'
-import { groupLiveRouted, offerRouted } from '../../../steering/routed-letters.js'
+import { groupLettersOf, groupLiveRouted, offerRouted } from '../../../steering/routed-letters.js'
 import type { Scan, Stored } from '../../../steering/scan.js'
 import type { DeadGroups } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { ALL_GROUPS, MAX_ROWS, shareScan } from './messages.js'
 import { showListed, type View } from './show.js'
 
-export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): Promise<DeadGroups> {
+type Own = Omit<DeadGroups, 'routed' | 'isRoutingCut'>
+
+const NO_OWN: Own = { groups: [], searched: 0, total: 0, diedUntil: 0 }
+
+/** With `origin`, it groups only the letters that that queue has routed here. */
+export function groupDeadLetters(
+  context: RouteContext,
+  { text, origin }: ErrorFilter & { readonly origin?: string },
+): Promise<DeadGroups> {
   const read = async (scan: Scan, view: View): Promise<DeadGroups> => {
-    const { dead } = await scan.stats()
     const routed = new RoutedGroups<Stored>({ maxGroups: MAX_ROWS })
-    let [searched, diedUntil] = [0, 0]
-    const own = await chooseLetters(
-      scan,
-      dead,
-      { contains: text },
-      {
-        grouping: ALL_GROUPS,
-        withPayloads: true,
-        onRead(letter) {
-          searched += 1
-          diedUntil = Math.max(diedUntil, letter.deadAt)
-          offerRouted(routed, scan, letter, { text })
-        },
-      },
-    )
-    await groupLiveRouted(routed, scan, { text })
+    const own = origin === undefined ? await groupOwn(scan, view, routed, text) : NO_OWN
+    await (origin === undefined
+      ? groupLiveRouted(routed, scan, { text })
+      : groupLettersOf(origin, routed, scan, { text }))
+    const isCut = scan.isSpent
     const homes = routed.homes.map(({ home, areRows, letters }) => {
-      const isCut = scan.isSpent
       // A scan that is cut has not met the newest routed letter.
-      const until = Math.max(letters.lastAt, isCut ? Date.now() : 0)
-      return { origin: home, areRows, count: letters.count, isCut, diedUntil: until, ...largestOf(letters, view) }
+      const diedUntil = Math.max(letters.lastAt, isCut ? Date.now() : 0)
+      return { origin: home, areRows, count: letters.count, isCut, diedUntil, ...largestOf(letters, view) }
     })
-    const total = Math.max(dead, searched)
-    return { ...largestOf(own.groups, view), searched, total, diedUntil, ...(homes.length > 0 && { routed: homes }) }
+    const isRoutingCut = homes.length === MAX_ROWS || (isCut && (origin !== undefined || homes.length > 0))
+    return { ...own, ...(homes.length > 0 && { routed: homes }), ...(isRoutingCut && { isRoutingCut }) }
   }
-  return shareScan(context, ['dead-groups', text], read, ({ routed }) => (routed ? undefined : ['dead']))
+  const countsOf = ({ routed }: DeadGroups) => (routed || origin !== undefined ? undefined : (['dead'] as const))
+  return shareScan(context, ['dead-groups', text, origin], read, countsOf)
+}
+
+/** A dead letter of this queue may be a routed letter too. */
+async function groupOwn(scan: Scan, view: View, routed: RoutedGroups<Stored>, text: string | undefined): Promise<Own> {
+  const { dead } = await scan.stats()
+  let [searched, diedUntil] = [0, 0]
+  const onRead = (letter: StoredDeadLetter): void => {
+    searched += 1
+    diedUntil = Math.max(diedUntil, letter.deadAt)
+    offerRouted(routed, scan, letter, { text })
+  }
+  const reading = { grouping: ALL_GROUPS, withPayloads: true, onRead }
+  const { groups } = await chooseLetters(scan, dead, { contains: text }, reading)
+  return { ...largestOf(groups, view), searched, total: Math.max(dead, searched), diedUntil }
 }
 
 function largestOf(letters: ErrorGroups<Stored>, view: View): Pick<DeadGroups, 'groups' | 'ungrouped'> {

@@ -5,24 +5,30 @@
 import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.js'
 import { LinkButton, SearchField } from '../../parts/controls.js'
 import { Card, Heading } from '../../parts/layout.js'
-import { Empty, Loaded } from '../../parts/states.js'
+import { Empty, Loaded, NoneFound } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
+import { UNREAD_HOLDERS } from '../../text/letters.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { Found } from '../messages/found.js'
 import { BulkButtons, Group, selectionOf } from './group.js'
-import { HeldCard, RoutedCard } from './routed.js'
+import { HeldCard, OtherHomes, RoutedCard } from './routed.js'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {
   const { error, origin, search } = query
   const showsAll = !error && !search
   const text = (showsAll && query['text']) || undefined
-  const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'scan')
-  const holders = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data?.routedTo ?? []
+  const answer = useAnswer<DeadGroups>(
+    urlOf(['queues', queue, 'dead-groups'], { text, origin: error && origin }),
+    'scan',
+  )
+  const history = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data
+  const holders = history?.routedTo ?? []
+  const gap = (!history || history.isRoutingCut) && UNREAD_HOLDERS
   const label = useAbout().hidesPayloads ? 'Id or key' : 'Payload, id or key'
   const show = (query: Query) => goTo(links.deadLetters(queue, query))
   const bodyOf = (found: DeadGroups) => {
@@ -30,7 +36,8 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
     if (error) return <OneGroup {...{ queue, error, origin, found, holders }} />
     return (
       <>
-        {showsOwn(found, holders) && <AllGroups {...{ queue, found, text, holders }} />}
+        {showsOwn(found, holders) && <AllGroups {...{ queue, found, text, holders, gap }} />}
+        {found.isRoutingCut && <OtherHomes homes={history?.routedFrom ?? []} />}
         {holders.map((holder) => {
           const others = [...(found.total > 0 ? [queue] : []), ...holders.filter((other) => other !== holder)]
           return <HeldCard key={holder} {...{ queue, holder, text, others }} />
@@ -94,10 +101,11 @@ interface AllGroupsProps {
   found: DeadGroups
   text: string | undefined
   holders: readonly string[]
+  gap: string | false | undefined
 }
 
 /** The buttons stand in the card, because they leave the letters of the other cards alone. */
-function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
+function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
   const { groups, ungrouped, searched, total, routed, diedUntil } = found
   const errors = counted(groups.length, 'error')
   const isOnlyCard = !routed && holders.length === 0
@@ -107,14 +115,15 @@ function AllGroups({ queue, found, text, holders }: AllGroupsProps) {
   if (total === 0) {
     return (
       <div class="card">
-        <Empty
+        <NoneFound
           icon="good"
           tone="good"
+          gap={gap}
           title={text ? 'No dead letters with this error' : 'No dead letters'}
           action={<LinkButton href={links.queue(queue)}>Show the queue</LinkButton>}
         >
           A message that fails its last attempt appears here.
-        </Empty>
+        </NoneFound>
       </div>
     )
   }
@@ -155,7 +164,7 @@ function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
   const own = { ...found, isCut: found.searched < found.total }
   const lists = origin ? (found.routed ?? []).filter((letters) => letters.origin === origin) : [own]
   const group = lists.flatMap(({ groups }) => groups).find((each) => each.error === error)
-  const mayHaveMore = lists.some(({ isCut, ungrouped }) => isCut || ungrouped)
+  const mayHaveMore = [found.isRoutingCut, ...lists.map(({ isCut, ungrouped }) => isCut || ungrouped)].some(Boolean)
   const diedUntil = Math.max(0, ...lists.map((list) => list.diedUntil))
   const buttons = origin ? (
     <BulkButtons queue={origin} selection={{ error, diedUntil, from: queue }} />

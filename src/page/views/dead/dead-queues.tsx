@@ -8,7 +8,7 @@ import { DeadCount, NameLink, None, Text } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links } from '../../text/address.js'
 import { counted } from '../../text/format.js'
-import { deadOf } from '../../text/letters.js'
+import { deadOf, UNREAD_HOLDERS } from '../../text/letters.js'
 import { queueTitle } from '../../text/names.js'
 
 export function DeadQueuesView() {
@@ -41,7 +41,12 @@ function DeadQueues({ queues }: Overview) {
     .filter(({ letters }) => letters.value > 0)
     .sort((one, other) => other.letters.value - one.letters.value)
   const unreadable = queues.length - readable.length
-  const gap = unreadable > 0 && `This list lacks ${counted(unreadable, 'queue')} that cannot be read.`
+  const gap = [
+    unreadable > 0 && `This list lacks ${counted(unreadable, 'queue')} that cannot be read.`,
+    readable.some(({ isRoutingCut }) => isRoutingCut) && UNREAD_HOLDERS,
+  ]
+    .filter(Boolean)
+    .join(' ')
   return (
     <div class="card">
       {gap && rows.length > 0 && <p class="card-note">{gap}</p>}

@@ -1,9 +1,10 @@
 /** The letters that `deadLetter({ to })` has moved: in the view of the queue that holds them, and of their first. */
 import type { DeadGroups, RoutedLetters } from '../../../http/dashboard/answers.js'
 import { Card } from '../../parts/layout.js'
-import { Empty, Loaded } from '../../parts/states.js'
+import { Loaded, NoneFound } from '../../parts/states.js'
+import { Text } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
-import { urlOf } from '../../text/address.js'
+import { links, urlOf } from '../../text/address.js'
 import { counted } from '../../text/format.js'
 import { queueTitle, quoted } from '../../text/names.js'
 import { BulkButtons, Group, selectionOf } from './group.js'
@@ -42,10 +43,29 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
   )
 }
 
+/** Says that the cards of a holder are a part, and leads to the views that have all. */
+export function OtherHomes({ homes }: { homes: readonly string[] }) {
+  return (
+    <Card title="Not all letters were read">
+      <p class="card-note">
+        The view of each queue shows all its letters:{' '}
+        {homes.map((home, index) => (
+          <span key={home}>
+            {index > 0 && ', '}
+            <a href={links.deadLetters(home)}>
+              <Text>{queueTitle(home)}</Text>
+            </a>
+          </span>
+        ))}
+      </p>
+    </Card>
+  )
+}
+
 /** Shows the letters of `queue` that `holder` has. */
 export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCardProps, 'title' | 'letters'>) {
   const { holder, text } = card
-  const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text }), 'scan')
+  const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text, origin: queue }), 'scan')
   const letters = answer.steady?.routed?.find(({ origin, areRows }) => origin === queue && !areRows)
   const title = `In ${quoted(queueTitle(holder))}`
   if (letters)
@@ -57,7 +77,13 @@ export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCard
   return (
     <Card title={title}>
       <Loaded answer={answer} isPart>
-        {() => <Empty icon="search" title={text ? 'No error matches' : 'No dead letter of this queue was found'} />}
+        {(_, { isRoutingCut }) => (
+          <NoneFound
+            icon="search"
+            title={text ? 'No error matches' : 'No dead letter of this queue was found'}
+            gap={isRoutingCut && 'Not all messages there were read.'}
+          />
+        )}
       </Loaded>
     </Card>
   )

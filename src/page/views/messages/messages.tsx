@@ -1,5 +1,6 @@
 /** The messages of a queue: by state and page, or as a search has found them. */
 import { Fragment } from 'preact'
+import { useState } from 'preact/hooks'
 import type { QueueStats } from '../../../contract/driver.js'
 import type { RetryCount } from '../../../contract/waiting-retries.js'
 import type { MessagePage, MessageState } from '../../../http/dashboard/answers.js'
@@ -68,15 +69,14 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
   }))
   const held = state === 'dead' ? holders : []
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
+  // The list has its own read, so the tab would lag behind it.
+  const [listed, setListed] = useState<RetryCount>()
   const retries = {
     href: links.queue(queue, { state: 'retries' }),
     isCurrent: showsRetries,
     title: (
       <>
-        Retries{' '}
-        <span class="tally">
-          {count(Math.min(retryCount?.count ?? 0, stats.delayed + stats.ready)) + (retryCount?.isPartial ? '+' : '')}
-        </span>
+        Retries <span class="tally">{tallyOfRetries(stats, retryCount, listed)}</span>
       </>
     ),
   }
@@ -91,7 +91,7 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
   return (
     <Card title="Messages" class="messages" tools={tools}>
       <Tabs label="States" tabs={search ? [all, ...tabs] : tabs.toSpliced(states.indexOf('dead'), 0, retries)} />
-      {showsRetries && <Retries queue={queue} />}
+      {showsRetries && <Retries queue={queue} onCount={setListed} />}
       {search ? (
         <Found queue={queue} state={state} text={search} ofKey={inHistory?.key} />
       ) : (
@@ -112,6 +112,13 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
       ))}
     </Card>
   )
+}
+
+/** A list that is cut may know fewer retries than the store's count. */
+function tallyOfRetries({ delayed, ready }: QueueStats, polled?: RetryCount, listed?: RetryCount): string {
+  const ofStore = { count: Math.min(polled?.count ?? 0, delayed + ready), isPartial: polled?.isPartial }
+  const shown = listed && (!listed.isPartial || listed.count > ofStore.count) ? listed : ofStore
+  return count(shown.count) + (shown.isPartial ? '+' : '')
 }
 
 interface PageProps {

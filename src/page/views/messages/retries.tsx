@@ -1,5 +1,6 @@
 /** The messages that wait for a retry, grouped by their last error. */
-import { useEffect } from 'preact/hooks'
+import { useEffect, useLayoutEffect } from 'preact/hooks'
+import type { RetryCount } from '../../../contract/waiting-retries.js'
 import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.js'
 import { confirmRetries } from '../../dialogs/confirm.js'
 import { Action } from '../../parts/controls.js'
@@ -10,8 +11,14 @@ import { urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
 import { MessageLink } from './table.js'
 
-export function Retries({ queue }: { queue: string }) {
+/** `onCount` gets the number that the list shows, and `undefined` when it shows none any more. */
+export function Retries({ queue, onCount }: { queue: string; onCount: (count: RetryCount | undefined) => void }) {
   const answer = useAnswer<RetryGroups>(urlOf(['queues', queue, 'retry-groups']), 'scan')
+  const { steady } = answer
+  useLayoutEffect(() => {
+    onCount(steady && { count: steady.count, isPartial: steady.isCut })
+    return () => onCount(undefined)
+  }, [steady])
   // The link of a finding leads here, and the card is the last of a long view.
   useEffect(
     () => void document.querySelector('.messages')?.scrollIntoView({ block: 'nearest' }),

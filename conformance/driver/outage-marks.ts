@@ -38,9 +38,9 @@ const LONG_DELAYS = [
 ] as const
 
 const EXPIRIES = [
-  ['delayed', HOUR_MS, 'drop', 'expired'],
+  ['delayed', HOUR_MS, 'always-drop', 'expired'],
   ['delayed', HOUR_MS, 'dead-letter', 'dead'],
-  ['ready', 0, 'drop', 'expired'],
+  ['ready', 0, 'always-drop', 'expired'],
 ] as const
 
 export const outageMarks: Concern = {
@@ -141,6 +141,23 @@ export const outageMarks: Concern = {
       ),
     ),
 
+    waitingScenario(
+      'by default, a marked message leaves a dead letter with its last error, and frees its id',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          const claim = await bench.briefly(async () => {
+            await stage.put({ ttlMs: bench.briefMs })
+            return stage.one()
+          })
+          await stage.settle(claim, { ...WAIT, delayMs: HOUR_MS, outage: { ms: 0, calls: 1, error: 'Error: 503' } })
+          await untilOne(stage, 'dead')
+          const outcome = await stage.driver.outcome('a', false)
+          assert.equal(outcome.state === 'dead' && outcome.reason, 'it expired in an outage: Error: 503')
+          assert.deepEqual(await stage.put({}), ['enqueued'])
+          await stage.has({ ready: 1, enqueuedTotal: 2, purgedTotal: 1 })
+        }),
+    ),
+
     waitingScenario('a marked message expires only if an outage has ended its latest delivery', (bench) =>
       onStage(bench, {}, async (stage) => {
         const ends: Record<string, End> = { a: RELEASE, b: RETRY, c: { kind: 'release', delivered: false } }
@@ -150,7 +167,7 @@ export const outageMarks: Concern = {
           return stage.claim(3)
         })
         for (const claim of claims) await stage.settle(claim, ends[claim.id] as End)
-        await until('a message expires', async () => (await stage.driver.stats()).expiredTotal > 0)
+        await until('a message expires', async () => (await stage.driver.stats()).dead > 0)
         assert.deepEqual(
           (await stage.claim(3)).map(({ id }) => id),
           ['a', 'b'],

@@ -10,6 +10,15 @@ export interface MessageOutage {
   readonly ms: number
   /** The engine's count of the failed calls. The store only keeps the number. */
   readonly calls: number
+  /** The last error of a message with a time to live, for the reason of its dead letter. A store that gets none keeps the one before. */
+  readonly error?: string
+}
+
+/** The outage that has ended a claim. */
+export interface NewOutage extends MessageOutage {
+  /** The consumer routes all dead letters. So the store should not expire the message, and should set `hasExpired` in a late claim. */
+  readonly awaitsWorker?: true
+  readonly key?: KeyFailure
 }
 
 /** A failure that the worker blames on the key of its message. */
@@ -26,7 +35,7 @@ export interface KeyFailure {
 }
 
 /** The outage that a message keeps in its store. */
-export interface OutageMark {
+export interface OutageMark extends Pick<NewOutage, 'error' | 'awaitsWorker'> {
   readonly since: number
   readonly calls: number
   /** The `deliveryCount` of the last claim that an outage has ended. */

@@ -7,6 +7,7 @@
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ExportedMessage } from '../contract/driver.js'
+import { freesId, TTL_RAN_OUT } from '../contract/expiry.js'
 import { followedId, isRequest } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
 import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.js'
@@ -166,7 +167,7 @@ function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolea
 
 /** Each side finds by itself that a lease or a time to live is over, and so at another instant. */
 function isByTime({ reason, attempts }: NonNullable<ExportedMessage['death']>): boolean {
-  return attempts === 0 || LOST_LEASE.test(reason)
+  return attempts === 0 || reason.startsWith(TTL_RAN_OUT) || freesId(reason) || LOST_LEASE.test(reason)
 }
 
 /** Time moves a message only to a later stage. */

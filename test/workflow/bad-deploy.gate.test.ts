@@ -1,5 +1,6 @@
 /** A bug in new code undoes no run, wherever it stands. */
 import { createHmac } from 'node:crypto'
+import { validateHeaderValue } from 'node:http'
 import { Queue } from 'millrace'
 import { NonRetryableError } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
@@ -75,7 +76,6 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
   it.each([
     ['a plain error', new Error('out of stock'), true],
     ['a NonRetryableError that a TypeError has caused', new NonRetryableError('no', { cause: new TypeError() }), true],
-    ["Node's TypeError for a bad URL", errorOf(() => new URL('no address')), true],
     ['a TypeError without an undo', new TypeError('bug'), false],
   ])('%s fails the run within a minute', (_, error, hasUndo) =>
     inVirtualTime(async (world) => {
@@ -88,6 +88,11 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
 
   it.each([
     ["Node's TypeError for a missing argument", errorOf(() => createHmac('sha256', process.env.NO_SUCH_SECRET))],
+    ["Node's TypeError for a missing base URL", errorOf(() => new URL('/ship', process.env.NO_SUCH_URL))],
+    [
+      "Node's TypeError for a header without a value",
+      errorOf(() => validateHeaderValue('key', process.env.NO_SUCH_KEY)),
+    ],
     ['an InvalidOptionError', errorOf(() => new Queue('', {}))],
   ])('%s waits for a fix', (_, error) =>
     inVirtualTime(async (world) => {
@@ -163,12 +168,25 @@ it.each(['a task', 'a closure'])('%s with maxDeliveries: 1 runs once, also at a 
   }),
 )
 
-it('runs with a bad URL do not keep the places of maxRunning', () =>
+it.each(['in a closure', 'in the handler of a message'])(
+  'a bad URL %s fails its run while other runs succeed',
+  (place) =>
+    inVirtualTime(async (world) => {
+      const shop = openShop(world)
+      const orders = shop.orders(
+        PLACES[place](shop, (n) => new URL(n === 0 ? 'no address' : 'https://shop.example').host),
+      )
+      for (const n of range(60)) await orders.start(n, { id: `${n}` }).then(() => wait(5_000))
+      expect([await stateAfter(orders, '0', MINUTE), shop.refunds]).toEqual(['failed', [0]])
+    }),
+)
+
+it('runs that throw a NonRetryableError for a bad URL do not keep the places of maxRunning', () =>
   inVirtualTime(async (world) => {
     const orders = world.flow(undefined, { ...quiet, limits: { maxRunning: 2 } })
     const order = async (run, url) => {
       run.undo('refund', () => {})
-      await run.do('notify', () => new URL(url).host)
+      await run.do('notify', () => URL.parse(url)?.host ?? Promise.reject(new NonRetryableError('no URL')))
     }
     void orders.runWorker(order, { ...world.quiet, handleSignals: false })
     for (const url of ['no address', 'none either', 'https://shop.example']) await orders.start(url, { id: url })

@@ -5,7 +5,7 @@
 import type { Delivery } from '../../contract/delivery.js'
 import type { Backoff, DeliveryRetryDelay } from '../../contract/handler.js'
 import type { ForwardTarget } from '../../contract/queue.js'
-import type { KeyFailure, MessageOutage } from '../../contract/stored-outages.js'
+import type { NewOutage } from '../../contract/stored-outages.js'
 import type { Command } from '../claim/commands.js'
 import type { AnyDelivery } from '../claim/delivery.js'
 import type { HeldClaim } from '../claim/held-claim.js'
@@ -70,8 +70,14 @@ export type Decision =
   | { readonly kind: 'again' | 'requeue'; readonly delayMs: number; readonly outage?: OutageDelay['outage'] }
   /**
    * Gives the message up. `isBlamed` means that a policy has found the message at fault, whatever attempts it has left.
+   * `expiry` is the reason of a message whose time to live ends before its next call.
    */
-  | { readonly kind: 'dead-letter'; readonly to: ForwardTarget<never> | undefined; readonly isBlamed?: boolean }
+  | {
+      readonly kind: 'dead-letter'
+      readonly to: ForwardTarget<never> | undefined
+      readonly isBlamed?: boolean
+      readonly expiry?: string
+    }
 
 /** A delay that costs no attempt, with the step and the service for which its message waits. */
 export interface OutageDelay {
@@ -79,7 +85,7 @@ export interface OutageDelay {
   readonly service: Service
   readonly kind: 'requeue'
   readonly delayMs: number
-  readonly outage: { readonly since: number; readonly stored: MessageOutage & { readonly key?: KeyFailure } }
+  readonly outage: { readonly since: number; readonly stored: NewOutage }
 }
 
 export function isOutage(decision: Decision): decision is OutageDelay {

@@ -10,9 +10,10 @@ import type { HeldClaim } from '../claim/held-claim.js'
 import { PartClaim, type PartEnd, type Verdict } from '../claim/part-claim.js'
 import { failedPartOf, withPlace } from '../claim/place.js'
 import { failureBy } from '../claim/report.js'
-import { moveCommand } from '../letters/forward.js'
+import { type Death, moveCommand } from '../letters/forward.js'
 import { describeReason, topOfStack } from '../observe/causes/describe.js'
 import {
+  backoffAfter,
   decide,
   hasNoAttemptLeft,
   isLastAttempt,
@@ -22,6 +23,7 @@ import {
   requeueDelayMs,
 } from './decide.js'
 import { beginReport, report } from './failed-event.js'
+import { endIfExpiring } from './outages/expiry.js'
 import type { Outages } from './outages/outages.js'
 import { type Decision, isOutage, type OutageDelay } from './policies.js'
 
@@ -44,9 +46,11 @@ export function fail(delivery: AnyDelivery, error: unknown, given?: Decision): P
   let reportMove: ((outcome: Decision) => void) | undefined
   let decided: Decision
   const settling = held.settleAfter(async () => {
-    decided = decision ?? (await decide(delivery, error))
-    if (decided.kind === 'dead-letter' && decided.to) reportMove = beginReport(delivery, error)
-    else report(delivery, error, decided)
+    decided = endIfExpiring(delivery, error, decision ?? (await decide(delivery, error)))
+    // A message that has waited for a probe has had no call.
+    const cause = decided.kind === 'dead-letter' && decided.expiry ? (error ?? new Error(decided.expiry)) : error
+    if (decided.kind === 'dead-letter' && decided.to) reportMove = beginReport(delivery, cause)
+    else report(delivery, cause, decided)
     return withStack(delivery, await commandFor(delivery, error, decided), error)
   })
   return settling.then(
@@ -56,8 +60,12 @@ export function fail(delivery: AnyDelivery, error: unknown, given?: Decision): P
     },
     (refusal) => {
       if (!reportMove) throw refusal
-      const command = failedAttempt(held, error)
-      reportMove({ kind: 'requeue', delayMs: command.delayMs })
+      // An expired message must not run again.
+      const reason = decided.kind === 'dead-letter' && decided.expiry
+      const command = reason ? ({ kind: 'dead-letter', reason } as const) : failedAttempt(held, error)
+      reportMove(
+        'delayMs' in command ? { kind: 'requeue', delayMs: command.delayMs } : { kind: 'dead-letter', to: undefined },
+      )
       if (!held.isHeld) throw refusal
       // The queue for dead letters is full or down. The message stays, with the error that explains its failure.
       held.reporter.onError(refusal)
@@ -67,19 +75,19 @@ export function fail(delivery: AnyDelivery, error: unknown, given?: Decision): P
 }
 
 async function commandFor(delivery: AnyDelivery, error: unknown, decision: Decision): Promise<Command> {
-  const reason = withPlace(delivery.held, describeReason(error))
+  const reason = ('expiry' in decision && decision.expiry) || withPlace(delivery.held, describeReason(error))
   if (decision.kind === 'release') return decision.command ?? RELEASE
   if (isOutage(decision)) return outageCommand(decision)
   if (decision.kind !== 'dead-letter') return { kind: 'requeue', delayMs: decision.delayMs, countAttempt: true, reason }
-  return decision.to ? move(delivery, decision.to, reason) : { kind: 'dead-letter', reason }
+  return decision.to ? move(delivery, decision.to, { reason }) : { kind: 'dead-letter', reason }
 }
 
 export function outageCommand({ delayMs, outage }: OutageDelay): Command {
   return { kind: 'requeue', delayMs, countAttempt: false, isWait: true, isOutage: true, outage: outage.stored }
 }
 
-function move(delivery: AnyDelivery, to: ForwardTarget<never>, reason: string): Promise<Command> {
-  return outlastCodecOutage(delivery.held, () => moveCommand(delivery, to, reason, to === queueForAll(delivery)))
+function move(delivery: AnyDelivery, to: ForwardTarget<never>, death: Death): Promise<Command> {
+  return outlastCodecOutage(delivery.held, () => moveCommand(delivery, to, death, to === queueForAll(delivery)))
 }
 
 /**
@@ -159,7 +167,7 @@ export function requeue(delivery: AnyDelivery, options: RequeueOptions): Promise
   const { attempt, held, policies } = delivery
   const { reason, countAttempt = true } = options
   const backoff = typeof policies.later === 'object' ? policies.later : {}
-  const { delayMs = countAttempt && attempt >= BRIEF.attempts ? requeueDelayMs(held, attempt, backoff) : 0 } = options
+  const { delayMs = countAttempt && attempt >= BRIEF.attempts ? backoffAfter(delivery, backoff) : 0 } = options
   const described = reason !== undefined && { reason: describeReason(reason) }
   const command = { kind: 'requeue', delayMs: Math.max(0, delayMs), countAttempt, ...described } as const
   const to = countAttempt && (hasNoAttemptLeft(delivery) || isLastAttempt(delivery, command)) && queueForFinal(delivery)
@@ -197,11 +205,21 @@ export function makeDeadLetter(
     return held.settleParent(async () => endOfPart(held, cause, decision, { as: 'dead-lettered', settle }))
   }
 
-  const reason = withPlace(held, describeReason(cause))
-  const keep = () => held.settle(withStack(delivery, { kind: 'dead-letter', reason }, cause))
+  return moveOrKeep(delivery, to, { reason: withPlace(held, describeReason(cause)) }, cause)
+}
+
+/** Moves a whole message to the queue `to`. Without that queue, or if it refuses, the dead letter stays here. */
+export function moveOrKeep(
+  delivery: AnyDelivery,
+  to: ForwardTarget<never> | undefined,
+  death: Death,
+  cause?: unknown,
+): Promise<Settlement> {
+  const { held } = delivery
+  const keep = () => held.settle(withStack(delivery, { kind: 'dead-letter', ...death }, cause))
   if (!to) return keep()
 
-  const moving = held.settleAfter(async () => withStack(delivery, await move(delivery, to, reason), cause))
+  const moving = held.settleAfter(async () => withStack(delivery, await move(delivery, to, death), cause))
   return moving.catch((refusal) => {
     if (!held.isHeld) throw refusal
     held.reporter.onError(refusal)

@@ -10,7 +10,9 @@ export function errorsIn(error: unknown, payload?: unknown): Fields[] {
   const found = new Set([error].filter(isObject))
   for (const each of found) {
     const { cause, response, errors, previousErrors, meta } = each
-    const usual = [cause, response, errors, previousErrors].flat().filter(isObject)
+    // Supabase returns its error in a result, whose status is 0 if no server has answered.
+    const unanswered = each['status'] === 0 && each['error']
+    const usual = [cause, response, errors, previousErrors, unanswered].flat().filter(isObject)
     // Each ORM has a field of its own for the error of its driver. Prisma's is inside `meta`.
     const others = isError(each) ? [each, meta].flatMap(membersOf).filter(isError) : []
     for (const inner of [...usual, ...others]) if (inner !== payload && found.size < MAX_ERRORS) found.add(inner)

@@ -5,7 +5,7 @@ import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
+import { downUntil, FAILURES, HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
 
 /** Long after each deadline of these tests. A worker's idle time is costly to simulate. */
 const LATE_MS = 30 * MINUTE
@@ -33,7 +33,7 @@ describe('a message with a ttlMs', () => {
       const [{ queue }, handler] = [await numbers(helpers, 24, TTL), buggy(helpers, LATE_MS)]
       await queue.runWorker(handler, { ...quiet, signal: stopAt(LATE_MS + 2 * MINUTE) })
       expect(Math.max(...handler.calls.map(({ at }) => at))).toBeLessThan(TTL.ttlMs)
-      expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: 'TypeError: a bug', attempts: 10 })
+      expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: 'TypeError: a bug', attempts: 11 })
       expect(queue.inspect().stats.dead).toBe(24)
     }))
 
@@ -50,7 +50,7 @@ describe('a message with a ttlMs', () => {
       const nexts: string[] = []
       const onFailure = ({ next }: Failure) => nexts.push(next)
       await queue.runWorker(buggy(helpers), { deadLetter: { to }, onFailure, signal: stopAt(LATE_MS) })
-      expect(nexts).toEqual([...upTo(9).map(() => 'retry'), 'dead-letter'])
+      expect(nexts).toEqual([...upTo(10).map(() => 'retry'), 'dead-letter'])
       expect(to.inspect().stats.ready).toBe(1)
     }))
 
@@ -77,8 +77,12 @@ describe('a message with a ttlMs', () => {
       await wait(LATE_MS).then(() => queue.resume())
       await working
       expect(handler.done).toEqual([])
-      expect(await queue.get('0')).toMatchObject({ state: 'dead', reason: expect.stringContaining('deadline') })
-      expect(failures.at(-1)).toMatchObject({ next: 'dead-letter', payload: 0 })
+      expect(await queue.get('0')).toMatchObject({
+        state: 'dead',
+        reason: 'TypeError: a bug',
+        attempts: handler.calls.length,
+      })
+      expect(failures.at(-1)).toMatchObject({ next: 'dead-letter', payload: 0, attempt: handler.calls.length })
     }))
 
   it('runs after such a pause if an operator has given the queue a maxDeliveries', () =>
@@ -129,6 +133,51 @@ describe('a message with a ttlMs', () => {
     }))
 })
 
+describe('a message with a ttlMs in an outage', () => {
+  const worker = (ms: number) => ({ ...quiet, concurrency: 4, timeoutMs: 5 * SECOND, signal: stopAt(ms) })
+
+  it.each(Object.entries(FAILURES))('leaves a dead letter, and never runs late, if its service %s', (_, how) =>
+    marbles(
+      async (helpers) => {
+        const [{ queue }, send] = [await numbers(helpers, 4, TTL), downUntil(11 * MINUTE, how)]
+        const nexts = new Map<string, string>()
+        await queue.runWorker(send, { ...worker(15 * MINUTE), onFailure: ({ id, next }) => nexts.set(id, next) })
+        expect(queue.inspect().stats).toMatchObject({ dead: 4, expiredTotal: 0, ackedTotal: 0 })
+        expect([...nexts.values()]).toEqual(upTo(4).map(() => 'dead-letter'))
+      },
+      { maxFrames: HOUR },
+    ),
+  )
+
+  it('stays a dead letter, and does not run late, if the queue for dead letters is full', () =>
+    marbles(
+      async (helpers) => {
+        const [{ queue }, send] = [await numbers(helpers, 1, { ttlMs: MINUTE }), downUntil(MINUTE)]
+        const to = (await numbers(helpers, 1, { limits: { maxLength: 1 } })).queue
+        await queue.runWorker(send, { ...worker(5 * MINUTE), deadLetter: { to, all: true } })
+        expect(queue.inspect().stats).toMatchObject({ dead: 1, ackedTotal: 0 })
+      },
+      { maxFrames: HOUR },
+    ))
+
+  it.each([
+    ['', {}],
+    [' in an ordered key', { perKey: { concurrency: 1 } }],
+  ])('outlasts a blip after it has polled%s for longer than that time, under a maxDeliveries', (_, options) =>
+    inVirtualTime(async (helpers) => {
+      const { queue } = await numbers(helpers, 0, { ttlMs: MINUTE, maxDeliveries: 100, ...options })
+      await queue.enqueue(0, { key: 'export' })
+      const blips = new Set([2, 20])
+      const poll = async ({ attempt, requeue }: Delivery<number>) => {
+        if (blips.delete(attempt)) throw new Outage()
+        if (attempt < 30) await requeue({ delayMs: 10 * SECOND })
+      }
+      await queue.runWorker(poll, { ...quiet, signal: stopAt(10 * MINUTE) })
+      expect(queue.inspect().stats.ackedTotal).toBe(1)
+    }),
+  )
+})
+
 describe("a schedule's message", () => {
   /** Runs a schedule and its worker for `ms`. */
   async function play(timing, handler, ms: number, { options = {}, first = async (_: Schedules) => {} } = {}) {
@@ -160,6 +209,31 @@ describe("a schedule's message", () => {
       await play({ cron: '1 * * * *' }, handler, 3 * HOUR, { options })
       const slots = handler.calls.map(({ slotAt }) => slotAt)
       expect(slots).toEqual(slots.toSorted((a, b) => a - b))
+    }),
+  )
+
+  it('makes its last attempt shortly before the next slot', () =>
+    inVirtualTime(async (helpers) => {
+      const stats = await play({ cron: '1 * * * *' }, buggy(helpers, 50 * MINUTE), HOUR)
+      expect(stats).toMatchObject({ ackedTotal: 1, dead: 0 })
+    }))
+
+  it.each([0, 10 * SECOND, MINUTE])("lets the next slot run under overlap: 'skip', if it fails after %i ms", (workMs) =>
+    inVirtualTime(async (helpers) => {
+      const handler = buggy(helpers, 61 * MINUTE, workMs)
+      const stats = await play({ cron: '1 * * * *', overlap: 'skip' }, handler, 70 * MINUTE)
+      expect(stats).toMatchObject({ ackedTotal: 1, dead: 1 })
+      expect(handler.calls.at(-1)).toMatchObject({ slotAt: 61 * MINUTE })
+    }),
+  )
+
+  it.each([
+    ["outlasts the next slots under missed: 'all'", {}, { ackedTotal: 4, dead: 0 }],
+    ["ends at the next slot under missed: 'all' with overlap: 'skip'", { overlap: 'skip' }, { ackedTotal: 1, dead: 3 }],
+  ])('%s', (_, policy, expected) =>
+    inVirtualTime(async (helpers) => {
+      const timing = { cron: '1 * * * *', endAt: START + 3.5 * HOUR, missed: 'all', ...policy }
+      expect(await play(timing, buggy(helpers, 181 * MINUTE), 8 * HOUR)).toMatchObject(expected)
     }),
   )
 

@@ -104,6 +104,21 @@ describe('bad messages that get a 500 hold up no healthy job', () => {
   )
 })
 
+it('a run of 30 bad messages costs no healthy one under dropOldest', () =>
+  inHours(async (helpers) => {
+    const { queue, send } = await orders(helpers, 30, {
+      maxDeliveries: 5,
+      limits: { maxLength: 100, whenFull: 'dropOldest' },
+    })
+    const call = service(({ payload }) => payload < 30, FAILURES['answers 500'])
+    const working = work(2 * MINUTE, queue.source(), call)
+    // The bad messages return a few times before the first healthy one arrives.
+    await wait(20 * SECOND)
+    for (const n of upTo(300)) await send(30 + n).then(() => wait(20))
+    await working
+    expect(call.doneAt.size).toBe(300)
+  }))
+
 it('a few messages that get a 500 again and again do not spend a daily rate', () =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, 35, { rate: DAILY })

@@ -1,7 +1,11 @@
 /** Which errors of the real clients look like an outage. Each row provokes its error from a server on this machine. */
 import { once } from 'node:events'
+import { mkdtempSync, readFileSync } from 'node:fs'
 import { Agent, createServer, type RequestListener } from 'node:http'
 import { type LookupFunction, Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { getCACertificates, setDefaultCACertificates } from 'node:tls'
 import { Redis, type RedisOptions } from 'ioredis'
 import { Outage } from 'millrace'
 import pg from 'pg'
@@ -9,11 +13,13 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { type Symptom, symptomOf } from '../../../src/engine/failure/symptoms/symptoms.js'
 import { axios } from '../../support/clients/axios.js'
 import { clients } from '../../support/clients/index.js'
+import { writeCertificate } from '../../support/servers/certificate.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
+import { serveFailing, WAYS } from './corpus/failing-servers.real-time.js'
 
 const HOST = '127.0.0.1'
 const NONE = undefined
@@ -115,6 +121,38 @@ it.each(Object.entries(HTTP_CLIENTS))('reads the errors of %s', async (_, call) 
   for (const status of [304, 400, 401, 403, 404, 409, 413, 422])
     await row(NONE, `${status}`, call(await answering(status)))
   await row(NONE, 'a 400 that quotes its payload', call(await answering(400, 'Invalid', 'no state "timed out"')))
+})
+
+describe('reads the errors of fetch over TLS', () => {
+  function trustedCertificate() {
+    const files = writeCertificate(mkdtempSync(join(tmpdir(), 'tls-')), `IP:${HOST}`)
+    const [key, cert] = [readFileSync(files.key, 'utf8'), readFileSync(files.cert, 'utf8')]
+    const before = getCACertificates()
+    setDefaultCACertificates([cert])
+    onTestFinished(() => setDefaultCACertificates(before))
+    return { key, cert }
+  }
+  async function post(url: string, headers = {}): Promise<void> {
+    const response = await fetch(url, { method: 'POST', body: '{}', headers })
+    if (!response.ok) throw new Error('the call has failed', { cause: response })
+    await response.json()
+  }
+
+  it.each(Object.entries(WAYS))('if a server of %s fails', async (protocol, ways) => {
+    const tls = trustedCertificate()
+    for (const [what, [truth, fail]] of Object.entries(ways)) {
+      using server = await serveFailing(protocol, fail, tls)
+      await row(what === '503' ? 'down' : truth === 'bad' ? NONE : 'unclear', what, post(server.url))
+    }
+  })
+
+  it('if a request of HTTP/2 is malformed', async () => {
+    const tls = trustedCertificate()
+    for (const headers of [{ te: 'gzip' }, { 'content-length': '100' }, { huge: 'a'.repeat(200_000) }]) {
+      using server = await serveFailing('HTTP/2', (_, response) => response.end('{}'), tls)
+      await row(NONE, `the header ${Object.keys(headers)}`, post(server.url, headers))
+    }
+  })
 })
 
 it('reads the errors that only one HTTP client has', async () => {

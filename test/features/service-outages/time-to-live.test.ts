@@ -61,11 +61,10 @@ describe.each(Object.entries(JOBS))('%s', (_, stepsOf) => {
       expect(await state()).toBe('done')
     }))
 
-  it('expires in a long outage, and the worker warns', () =>
-    play(async ({ work, state, downBetween, warnings }) => {
+  it('becomes a dead letter in a long outage', () =>
+    play(async ({ work, state, downBetween }) => {
       await work(stepsOf(downBetween(WORK_MS, Number.POSITIVE_INFINITY)))
-      expect(await state()).toBe('expired')
-      expect(warnings).toContainEqual(expect.stringMatching(/ttlMs.*whenExpired/))
+      expect(await state()).toBe('dead')
     }))
 })
 
@@ -104,15 +103,9 @@ it.each([
   play(async ({ files, work, downBetween }) => {
     await files.enqueueAll(upTo(5).map(() => ({ payload: 20 })))
     const { acked } = await work([...upstream, after(10, downBetween(0, ttlMs + 5_000))])
-    expect([acked, (await files.stats()).expiredTotal]).toEqual([0, 6])
+    expect([acked, (await files.stats()).dead]).toEqual([0, 6])
   }),
 )
-
-it('a message without finished work expires without a warning of its own', () =>
-  play(async ({ work, state, downBetween, warnings }) => {
-    await work([after(10, downBetween(0, Number.POSITIVE_INFINITY))])
-    expect([await state(), warnings.filter((text) => text.includes('whenExpired'))]).toEqual(['expired', []])
-  }))
 
 describe.each([
   ['a handler', []],
@@ -126,7 +119,7 @@ describe.each([
       const timeoutMs = 30_000
       const call = (delivery) => now() <= ttlMs + timeoutMs && hang(delivery)
       await work([...upstream, mergeMap(call, { concurrency: 2, timeoutMs })])
-      expect(await state()).toBe('expired')
+      expect(await state()).toBe('dead')
     }))
 
   it('one timeout ends no message', () =>

@@ -54,13 +54,6 @@ export const REPEATS = {
       `${released(id)} Its split has not advanced in this delivery. ` +
       'Look for a part that always meets a RetryAfter or a release, and let that part fail instead.',
   },
-  /** An outage has sent a half-done message back to its queue, where its `ttlMs` may expire it. */
-  'expiring-work': {
-    code: 'MILLRACE_OUTAGE',
-    text: ({ id, leftMs }: OfMessage & { leftMs: number }) =>
-      `an outage has interrupted the work on message ${describeName(id)}. By its ttlMs, the message expires half done unless it runs again within ${Math.ceil(leftMs / 1_000)} s. ` +
-      "To keep such a message, make its job resumable, or set whenExpired: 'dead-letter' in the producer.",
-  },
   /** A concurrency of 0 has released a message that had passed a stage. */
   'paused-step': {
     code: 'MILLRACE_STALLED',

@@ -20,6 +20,9 @@ export interface Entry {
 /** The payload of each call whose `what` ends with 'the payload says "timed out"'. */
 export const PAYLOAD = { note: 'Login timed out' }
 
+/** These clients report the reset of a malformed request as a 500, or as a lost connection. So only other successes can blame the message. */
+export const HIDDEN_BAD = ['got: HTTP/2, stream reset: PROTOCOL_ERROR', 'octokit: HTTP/2, stream reset: PROTOCOL_ERROR']
+
 const BUILT_IN = { Error, TypeError, SyntaxError, RangeError, AggregateError }
 
 export const CORPUS: readonly Entry[] = readFileSync(new URL('errors.jsonl', import.meta.url), 'utf8')

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { namesAddress } from '../../../../src/engine/failure/symptoms/addresses.js'
 import { symptomOf } from '../../../../src/engine/failure/symptoms/symptoms.js'
-import { CORPUS, type Entry, PAYLOAD } from './corpus.js'
+import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.js'
 
 const titleOf = ({ client, what }: Entry) => `${client}: ${what}`
 const errorWith = (message: string, fields: object) => Object.assign(new Error(message), fields)
@@ -10,12 +10,21 @@ const errorWith = (message: string, fields: object) => Object.assign(new Error(m
 it.each([
   ['a refused connection means that the service is down', ({ what }) => what === 'refused', 'down'],
   ['a failing resolver means that the service is down', ({ what }) => what === 'resolver fails', 'down'],
-  ['a bad message looks like no outage', ({ truth }) => truth === 'bad', undefined],
+  [
+    'a broken stream, session or body may be an outage',
+    ({ what, truth }) => what.startsWith('HTTP/') && /blip|busy/.test(truth),
+    'unclear',
+  ],
   ['wrong credentials look like no outage', ({ what }) => what === 'credentials', undefined],
 ])('under each client, %s', (_, isChosen, expected) => {
   const chosen = CORPUS.filter(isChosen)
   expect(chosen.length).toBeGreaterThan(10)
   expect(chosen.filter(({ error }) => symptomOf(error, PAYLOAD) !== expected).map(titleOf)).toEqual([])
+})
+
+it('a bad message looks like no outage, unless its client hides the cause', () => {
+  const bad = CORPUS.filter(({ truth }) => truth === 'bad')
+  expect(bad.filter(({ error }) => symptomOf(error, PAYLOAD)).map(titleOf)).toEqual(HIDDEN_BAD)
 })
 
 it('a crash or an internal error never clears the message, which may have caused it', () => {

@@ -1,4 +1,4 @@
-/** The last release knows no deadline, and lets a retry keep one of the places of its key. It shares a queue with today's code. */
+/** The last release drops a message that expires in an outage, and leaves no dead letter to a worker. It shares a queue with today's code. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { served } from '../../../support/http/client.js'
@@ -10,11 +10,13 @@ import { Process } from './process.js'
 
 const { empty } = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000
+const OUTAGE = { kind: 'requeue', countAttempt: false, isWait: true, outage: { ms: 0, calls: 1 } }
 const FAILURE = { kind: 'requeue', countAttempt: true }
 
 function share(kind, options = {}) {
   const store = empty(kind)
-  const [today, old] = [new Queue('q', { backend: store.backend(), ...options }), new Process(NEWEST, store)]
+  const backend = store.backend()
+  const [today, old] = [new Queue('q', { backend, ...options }), new Process(NEWEST, store)]
   /** Lets the release end the next message, if there is one. Resolves to its id. */
   async function endByOld(end: object): Promise<string | undefined> {
     const request = { max: 1, leaseMs: HOUR_MS, take: false, consumer: 'old' }
@@ -22,7 +24,7 @@ function share(kind, options = {}) {
     if (claim) await old.ask('drive', 'q', 'settle', [{ ...end, id: claim.id, token: claim.token }])
     return claim?.id
   }
-  return { today, old, endByOld }
+  return { today, old, endByOld, backend }
 }
 
 describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last release on %s', (kind) => {
@@ -38,16 +40,59 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last
 
   it('an HTTP worker ends a message at its deadline, after failures in that release, which can requeue it', async () => {
     const { today, old, endByOld } = share(kind)
-    await today.enqueue('code', { id: 'a', ttlMs: HOUR_MS })
+    await today.enqueue('code', { id: 'a', ttlMs: HOUR_MS / 12 })
     for (const _ of upTo(12)) await endByOld({ ...FAILURE, delayMs: 0 })
     const { call, receive } = await served(today)
-    // The wait after attempt 13 is 55 to 68 minutes, so one of these two failures is the last.
-    await call('fail', { token: (await receive()).token })
-    if ((await today.retry('a', { expect: { state: 'delayed' } })) === 'promoted')
-      expect((await call('fail', { token: (await receive()).token })).body).toEqual({ state: 'dead' })
+    // The wait after attempt 13 is 55 to 68 minutes, and shrinks to a sixteenth at most.
+    expect((await call('fail', { token: (await receive()).token })).body).toEqual({ state: 'dead' })
     expect(await today.get('a')).toMatchObject({ state: 'dead' })
     await old.ask('call', 'q', 'retry', 'a')
     expect(await endByOld({ kind: 'ack' })).toBe('a')
+  })
+
+  it('that release still does a message whose dead letter the store has left to a worker', async () => {
+    const { today, endByOld, backend } = share(kind, { maxDeliveries: 1 })
+    await today.enqueue('code', { id: 'a' })
+    const driver = backend.open('q', { async close() {} })
+    const request = { max: 1, leaseMs: 1, take: false, consumer: 'dead', makesDeadLetters: true }
+    await driver.claim({ ...request, token: { session: 'dead', seq: 1, floor: 1 } }).finally(() => driver.close())
+    await until('the lease ends', async () => (await today.stats()).ready === 1)
+    expect(await endByOld({ kind: 'ack' })).toBe('a')
+  })
+
+  it.each([
+    [undefined, { dead: 1 }],
+    ['dead-letter', { dead: 1 }],
+    ['drop', { expiredTotal: 1 }],
+  ])('whenExpired: %s outlasts a retry and an outage in that release', async (whenExpired, expected) => {
+    const { today, endByOld } = share(kind, { whenExpired })
+    await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
+    await endByOld({ ...FAILURE, delayMs: 0 })
+    await endByOld({ ...OUTAGE, delayMs: HOUR_MS })
+    await until('the message expires', async () => (await today.stats()).delayed === 0)
+    expect(await today.stats()).toMatchObject(expected)
+  })
+
+  it('that release requeues and does a message that has expired in an outage', async () => {
+    const { today, old, endByOld } = share(kind)
+    await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
+    await endByOld({ ...OUTAGE, delayMs: HOUR_MS })
+    await until('the message expires', async () => (await today.stats()).delayed === 0)
+    await old.ask('call', 'q', 'retry', 'a')
+    expect(await endByOld({ kind: 'ack' })).toBe('a')
+  })
+
+  it("that release keeps the dead letter of a message that today's worker has sent back in an outage", async () => {
+    const { today, old, backend } = share(kind, { whenExpired: 'dead-letter' })
+    await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
+    const driver = backend.open('q', { async close() {} })
+    const token = (seq: number) => ({ session: 'new', seq, floor: seq })
+    const [claim] = (await driver.claim({ token: token(1), max: 1, leaseMs: HOUR_MS, take: false, consumer: 'new' }))
+      .claims
+    const outage = { ...OUTAGE.outage, error: 'Outage: 503', awaitsWorker: true }
+    await driver.settle([{ ...OUTAGE, outage, delayMs: HOUR_MS, id: 'a', token: claim.token }], token(2))
+    await driver.close()
+    await until('that release has expired it', async () => (await old.ask('call', 'q', 'stats')).dead === 1)
   })
 
   it.skipIf(kind === 'etcd')('a key with several places loses no message, whoever fails or acks it', async () => {

@@ -31,6 +31,19 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
     fields: ['moreCalls'],
     when: (program) => hasLabels(program) && pathOf(program.steps, 0).some(meetsOutage),
   },
+  // The dead letter comes instead of the last wait, and no warning says that work may expire.
+  {
+    changelog: 'One that expires in an outage becomes a dead letter',
+    fields: ['warnings', 'ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreDead'],
+    when: ({ sink, ttlMs, steps }) =>
+      sink === 'runWorker' && ttlMs !== undefined && [0, 1].some((tenant) => pathOf(steps, tenant).some(meetsOutage)),
+  },
+  {
+    changelog: 'The last waits before a deadline shrink to fit',
+    fields: ['ends', 'attempts', 'calls', 'calledAt', 'endedAt', 'moreCalls', 'longerWaits'],
+    when: ({ ttlMs, maxDeliveries }, before) =>
+      ttlMs !== undefined && maxDeliveries === undefined && before.attempts.some((count) => count >= 5),
+  },
 ]
 
 const chains: readonly Kind<Plan, SeenOfChain>[] = []

@@ -60,7 +60,9 @@ end
 function Outages.new_mark(message, outage)
   local old = Message.mark_of(message)
   local since = old and old.since or now - outage.ms
-  return { since = since, calls = outage.calls, delivery = message.deliveries + 1, expiresAt = Message.ttl_end_of(message) }
+  local mark = { since = since, calls = outage.calls, delivery = message.deliveries + 1, expiresAt = Message.ttl_end_of(message) }
+  if mark.expiresAt then mark.error, mark.awaitsWorker = outage.error or old and old.error or nil, outage.awaitsWorker end
+  return mark
 end
 
 -- For each record of a claimed message, what `:outages` has for its key, or false.

@@ -85,6 +85,15 @@ export interface Page {
   readonly withoutPayloads?: boolean
 }
 
+export interface KeyPage extends Page {
+  /** Also counts all messages of the key in that state. */
+  readonly withTotal?: boolean
+}
+
+export interface PagedOfKey extends Paged<StoredMessage> {
+  readonly total?: number
+}
+
 export interface PurgePage extends Page {
   /** A message that was enqueued later stays. */
   readonly enqueuedUntil?: number | undefined

@@ -1,10 +1,11 @@
 import { unlessRefused } from '../contract/codec-calls.js'
-import type { Explanation, StoredDeadLetter, StoredMessage } from '../contract/driver.js'
+import type { Explanation, Page, StoredDeadLetter, StoredMessage } from '../contract/driver.js'
 import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { countsOf, splitsIn } from '../engine/store/stored-cursor.js'
 import { withValues } from '../engine/store/stored-result.js'
+import { pageOfKey } from './key-listing.js'
 import { explainStored } from './moved.js'
 import { pages } from './paging.js'
 
@@ -15,20 +16,23 @@ const STATES: States = ['ready', 'delayed', 'claimed']
 /** Lists messages without claiming them: one state after the other, or in the order of `ids`. */
 export function listing<T>(
   queue: OpenQueue<T>,
-  { state, ids, limit = Number.POSITIVE_INFINITY }: WaitingFilter,
+  { state, key, ids, limit = Number.POSITIVE_INFINITY }: WaitingFilter,
 ): AsyncGenerator<QueuedMessage<T>, undefined> {
   const states = state ? [state] : STATES
-  return ids ? listByIds(queue, [...ids], states, limit) : listByStates(queue, states, limit)
+  return ids ? listByIds(queue, [...ids], states, key, limit) : listByStates(queue, states, key, limit)
 }
 
 async function* listByStates<T>(
   queue: OpenQueue<T>,
   states: States,
+  key: string | undefined,
   limit: number,
 ): AsyncGenerator<QueuedMessage<T>, undefined> {
   let left = limit
   for (const state of states) {
-    for await (const page of pages((page) => queue.call((driver) => driver.list(state, page)), left)) {
+    const read = (page: Page) =>
+      key === undefined ? queue.call((driver) => driver.list(state, page)) : pageOfKey(queue, key, state, page)
+    for await (const page of pages(read, left)) {
       left -= page.length
       for (const stored of page) yield await toQueuedMessage(queue, stored)
     }
@@ -39,12 +43,14 @@ async function* listByIds<T>(
   queue: OpenQueue<T>,
   ids: readonly string[],
   states: States,
+  key: string | undefined,
   limit: number,
 ): AsyncGenerator<QueuedMessage<T>, undefined> {
   let left = limit
   for (const id of ids) {
     const found = await queue.call((driver) => driver.inspect(id))
     if (!found || found.state === 'dead' || !states.includes(found.state)) continue
+    if (key !== undefined && found.key !== key) continue
     const { errors: _, blockedBy: __, ...stored } = found
     yield await toQueuedMessage(queue, stored)
     if (--left === 0) return

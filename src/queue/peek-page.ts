@@ -5,25 +5,31 @@ import { requireFeature } from '../contract/checks.js'
 import type { Page, Paged } from '../contract/driver.js'
 import { InvalidOptionError, UnsupportedError } from '../contract/errors.js'
 import type { MessagePage, PageOptions, PageState } from '../contract/message-page.js'
-import { checkOptions, integer, oneOf, type Rules } from '../contract/options.js'
+import { checkOptions, integer, name, oneOf, type Rules } from '../contract/options.js'
 import type { DeadLetter, QueuedMessage } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { toFinishedMessage } from './history.js'
+import { pageOfKey } from './key-listing.js'
 import { toDeadLetter, toQueuedMessage } from './listing.js'
 import { PAGE_SIZE } from './paging.js'
 
 const RULES: Rules<PageOptions> = {
   state: oneOf('ready', 'delayed', 'claimed', 'dead', 'finished'),
+  key: name,
   limit: integer(1, PAGE_SIZE),
   // `decodeCursor` checks this option.
   after: () => {},
 }
 
 export async function peekPage<T>(queue: OpenQueue<T>, options: PageOptions): Promise<MessagePage<T>> {
-  const { state, limit = PAGE_SIZE, after = null } = checkOptions(options, 'peekPage', RULES, { required: ['state'] })
-  const list = `${state} ${queue.name}`
+  const checked = checkOptions(options, 'peekPage', RULES, { required: ['state'] })
+  const { state, key, limit = PAGE_SIZE, after = null } = checked
+  if ('key' in checked) name(key, 'peekPage.key')
+  const list = key === undefined ? `${state} ${queue.name}` : JSON.stringify([state, queue.name, key])
   const page = { limit, ...(after !== null && { after: decodeCursor(list, after) }) }
-  const { items, total, next } = await readPage(queue, state, page)
+  const { items, total, next } = await (key === undefined
+    ? readPage(queue, state, page)
+    : readOfKey(queue, key, state, page))
   return { items, total, ...(next !== undefined && { next: encodeCursor(list, next) }) }
 }
 
@@ -38,6 +44,13 @@ async function readPage<T>(queue: OpenQueue<T>, state: PageState, page: Page): P
     queue.call((driver) => driver.stats()),
   ])
   return { ...found, items: [...found.items], total: stats[state] }
+}
+
+async function readOfKey<T>(queue: OpenQueue<T>, key: string, state: PageState, page: Page): Promise<MessagePage<T>> {
+  if (state === 'dead' || state === 'finished')
+    throw new InvalidOptionError('peekPage.key', key, `left out beside the state '${state}'`)
+  const { total = 0, ...found } = await pageOfKey(queue, key, state, { ...page, withTotal: true })
+  return { ...found, total, items: await Promise.all(found.items.map((stored) => toQueuedMessage(queue, stored))) }
 }
 
 async function readDead<T>(queue: OpenQueue<T>, page: Page): Promise<Paged<DeadLetter<T>>> {
@@ -67,5 +80,5 @@ function decodeCursor(list: string, cursor: string): string {
   } catch {
     // The error below says more than that of the parser.
   }
-  throw new InvalidOptionError('peekPage.after', cursor, 'the `next` of a page of this queue and state')
+  throw new InvalidOptionError('peekPage.after', cursor, 'the `next` of a page of this queue, state and key')
 }

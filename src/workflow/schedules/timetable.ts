@@ -49,6 +49,13 @@ export class Timetable {
     return NEVER
   }
 
+  /** The first `count` slots after an instant. */
+  slotsAfter(instant: number, count: number): number[] {
+    const slots: number[] = []
+    for (let slot = this.next(instant); slot < NEVER && slots.length < count; slot = this.next(slot)) slots.push(slot)
+    return slots
+  }
+
   /** The last slot up to an instant, which must have one. It bisects the time, because a long outage can have millions. */
   last(instant: number): number {
     let slot = this.next()

@@ -102,7 +102,7 @@ describe('the script', () => {
     for (const { name } of touched) expect(COMMANDS).toContain(name)
     const others = touched.filter(({ name, isDeclared }) => name !== 'publish' && !isDeclared)
     expect([...new Set(others.map(({ key }) => key))].toSorted()).toEqual(
-      ['backlogs', 'keyed', 'lines', 'open', 'opening', 'outages', 'paused', 'starts', 'untried'].map(
+      ['backlogs', 'deferred', 'keyed', 'lines', 'open', 'opening', 'outages', 'paused', 'starts', 'untried'].map(
         (name) => `millrace:{one}:${name}`,
       ),
     )

@@ -107,3 +107,33 @@ it('list reads a hundred schedules with one call', () =>
     expect(listed.filter(({ name, options }) => name === `${options.everyMs}`)).toHaveLength(101)
     expect(read).toHaveBeenCalledTimes(2)
   }))
+
+describe('get', () => {
+  it('shows what list shows, and the slots that lie ahead until endAt', () =>
+    inVirtualTime(async ({ schedules, queue }) => {
+      await schedules.set('report', queue, null, { ...HOURLY, endAt: at(8) })
+      await wait(2.5 * HOUR)
+      const [listed] = await schedules.list()
+      expect(await schedules.get('report')).toEqual({ ...listed, nextTimes: range(5, 3).map(at) })
+      expect(await schedules.get('report', { times: 99 })).toMatchObject({ nextTimes: range(6, 3).map(at) })
+    }))
+
+  it('shows no times during a pause, and nothing of an unknown name', () =>
+    inVirtualTime(async ({ schedules, queue, backend }) => {
+      expect([await schedules.get('report'), await backend.queues()]).toEqual([undefined, []])
+      await schedules.set('report', queue, null, HOURLY)
+      await schedules.pause('report')
+      expect(await schedules.get('report')).toMatchObject({ pausedAt: START, nextTimes: [] })
+    }))
+
+  it('shows why a slot could not be sent', () =>
+    inVirtualTime(async ({ backend }) => {
+      const world = new World(backend, { limits: { maxLength: 1 } })
+      await world.schedules.set('report', world.queue, null, HOURLY)
+      world.work()
+      await wait(2 * HOUR + 50)
+      expect(await world.schedules.get('report')).toMatchObject({
+        lastError: expect.stringContaining('QueueFullError'),
+      })
+    }))
+})

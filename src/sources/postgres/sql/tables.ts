@@ -4,6 +4,7 @@
  * An old snapshot keeps each dead row in its indexes. So no frequent search begins at the start of an index: the state of the
  * queue says where the first live entry can be.
  */
+import { WORKFLOW } from '../../../contract/names.js'
 import { CRASH_REASONS } from '../../../contract/waiting-retries.js'
 
 /** The counters of the lifecycle that a quick call adds to, the most frequent first. */
@@ -134,6 +135,12 @@ export const WAITS_FOR_RETRY = {
 
 export const DUE_RETRIES = `CREATE INDEX IF NOT EXISTS messages_due_retries ON messages (queue, arrived_at, arrival)
   WHERE ${WAITS_FOR_RETRY.ready};`
+
+/** No listing shows the records of workflows by key, and each step of a run would pay for their entries. */
+export const IS_DELAYED_WITH_KEY = `state = 'delayed' AND key IS NOT NULL AND NOT starts_with(queue, '${WORKFLOW}')`
+
+export const DELAYS_OF_KEYS = `CREATE INDEX IF NOT EXISTS messages_delayed_of_key ON messages (queue, key, due_at, arrival)
+  WHERE ${IS_DELAYED_WITH_KEY};`
 
 /** The counts of failed attempts, ended retries and pauses, and the indexes of retries and paused keys. */
 export const RETRIES = `ALTER TABLE queue_states

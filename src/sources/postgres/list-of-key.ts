@@ -1,0 +1,56 @@
+/**
+ * The verb `listOfKey`. A plain statement finds the ids, so it also works in a schema that lacks the index of delayed messages.
+ */
+import type { KeyPage, Paged, StoredMessage } from '../../contract/driver.js'
+import { cutPage, startOf, storedMessage } from '../lifecycle/administration.js'
+import type { QueueStore } from '../lifecycle/queue-store.js'
+import type { Database } from './connection/database.js'
+import { IS_DELAYED_WITH_KEY } from './sql/tables.js'
+import { fromText, toText } from './working-set/rows.js'
+
+export interface Search {
+  readonly key: string
+  readonly state: 'ready' | 'delayed'
+  readonly page: KeyPage
+}
+
+interface Found {
+  /** Each id with its position. One more than the limit shows that another page follows. */
+  readonly rows: readonly (readonly [id: string, ...position: number[]])[]
+  readonly total: number | null
+}
+
+const INDEXES = {
+  ready: { rows: 'true', key: 'key_queue', position: ['rank', 'place', 'arrival'] },
+  delayed: { rows: IS_DELAYED_WITH_KEY, key: 'key', position: ['due_at', 'arrival'] },
+}
+
+/** Resolves to `undefined` for ready messages if the keys take no turns. */
+export async function findOfKey(
+  database: Database,
+  queue: string,
+  { key, state, page }: Search,
+): Promise<Found | undefined> {
+  const { schema, target } = database
+  const { rows, key: column, position } = INDEXES[state]
+  const start = startOf(state, page)
+  // With `=`, the planner could walk the index of the whole state, and filter it.
+  const from = (after: readonly string[]): string => `FROM ${schema}.messages
+    WHERE queue = $1 AND ${rows} AND (${column}, ${position}) > ($2, ${after}) AND ${column} <= $2 ORDER BY ${column}, ${position}`
+  const first = position.map(() => '-2')
+  const statement = `SELECT json_build_object(
+      'rows', ARRAY(SELECT json_build_array(id, ${position}) ${from(position.map((_, at) => `($3::bigint[])[${at + 1}]`))} LIMIT $4::bigint + 1),
+      'total', ${page.withTotal ? `(SELECT count(*) FROM (SELECT ${from(first)}) own)` : 'NULL'})
+    WHERE ${state === 'delayed'} OR (SELECT has_keys FROM ${schema}.queue_states WHERE queue = $1 ORDER BY version DESC LIMIT 1)`
+  const names = [queue, key].map((name) => target.charset.escape(toText(name)))
+  const [found] = await database.readIfPresent(statement, [...names, `{${start ?? first}}`, String(page.limit)])
+  return found === undefined ? undefined : JSON.parse(found)
+}
+
+/** Reads the messages that were found. Leaves out those that have moved since the search. */
+export function readOfKey(queue: QueueStore, { rows }: Found, { key, state, page }: Search): Paged<StoredMessage> {
+  const read = rows.slice(0, page.limit).flatMap(([id]) => queue.read(fromText(id)) ?? [])
+  const messages = read.filter((message) => message.state === state && message.key === key)
+  const last = rows.length > page.limit && rows[page.limit - 1]
+  return { ...(last && { next: last.slice(1).join(':') }), ...cutPage(state, messages, page.limit, storedMessage) }
+}

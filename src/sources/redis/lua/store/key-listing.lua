@@ -1,0 +1,81 @@
+-- Lists the ready or the delayed messages of one key, in a queue whose keys take turns.
+--
+-- `:keyed` has the ready ones. `:deferred` has the delayed ones, by key and arrival. The first listing builds that index, so that no
+-- other queue pays for it. These fields of `:queue` say how far it is:
+--
+--   hasDeferred    each move keeps the index up to date
+--   deferredFrom   a build runs, and has come to this entry of `:delayed`
+--   deferredAt     when the last build began. A later change by 0.17.0, which does not keep the index, deletes the field
+
+local function index_of(queue) return QueueStore.key_for(queue, 'deferred') end
+
+function KeyListing.add_deferred(queue, key, member) call('ZADD', index_of(queue), 0, Gate.prefix_of(key) .. member) end
+
+-- Notes that a message has left `:delayed`, or has entered it.
+function KeyListing.move_deferred(queue, message, from, to)
+  local key, arrival = Message.key_of(message), message.leftArrival or message.arrival
+  if from == DELAYED_KEY then call('ZREM', index_of(queue), Gate.prefix_of(key) .. arrival .. message.id) end
+  if to == DELAYED_KEY then KeyListing.add_deferred(queue, key, Message.member_of(message)) end
+end
+
+function KeyListing.forget_index(queue)
+  call('UNLINK', index_of(queue))
+  call('HDEL', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom', 'deferredAt')
+  if queue.keyIndex then queue.keyIndex.hasDeferred = nil end
+end
+
+-- The count also notices an eviction, and a sweep of 0.17.0, which leaves no trace of its session.
+local function is_complete(queue)
+  Retries.check_sessions(queue)
+  return call('HGET', queue[QUEUE_KEY], 'deferredAt') and call('ZCARD', index_of(queue)) == call('ZCARD', queue[DELAYED_KEY])
+end
+
+-- Adds a page of the delayed messages to the index. Returns whether that was the last. Lua reads a message only with its payload.
+local function build_page(queue, after)
+  local entries, bytes = Listings.entries_after(queue[DELAYED_KEY], after.score, after.member, MAX_SEARCHED), 0
+  for i, entry in ipairs(entries) do
+    local record = call('HGET', queue[MESSAGES_KEY], QueueStore.id_in(DELAYED_KEY, entry.member))
+    local key = record and string.byte(record) == LIVE and KeyIndex.key_in(record) or NO_KEY
+    KeyListing.add_deferred(queue, key, entry.member)
+    bytes = bytes + #(record or '')
+    if i < #entries and (i >= MAX_SEARCHED or bytes > MAX_PAGE_BYTES) then
+      call('HSET', queue[QUEUE_KEY], 'deferredFrom', cmsgpack.pack(entry))
+      return false
+    end
+  end
+  call('HDEL', queue[QUEUE_KEY], 'deferredFrom')
+  return true
+end
+
+-- Returns whether the index can serve the page. Only a first page checks it, or a listing beside 0.17.0 would build it for each page.
+local function prepare_index(queue, isFirstPage)
+  local from = call('HGET', queue[QUEUE_KEY], 'deferredFrom')
+  if from then return build_page(queue, cmsgpack.unpack(from)) end
+  if KeyIndex.of(queue).hasDeferred and (not isFirstPage or is_complete(queue)) then return true end
+  call('UNLINK', index_of(queue))
+  call('HSET', queue[QUEUE_KEY], 'hasDeferred', 1, 'deferredAt', now)
+  KeyIndex.of(queue).hasDeferred = true
+  return build_page(queue, {})
+end
+
+function KeyListing.list_of_key(queue, args)
+  local set, after = QueueStore.set_of(args.state), Wire.attachment(args.after.member)
+  -- The index would not expire with an ephemeral queue.
+  if not QueueStore.has(queue, HAS_KEY_QUEUES) or set == DELAYED_KEY and QueueStore.has(queue, IS_EPHEMERAL) then
+    return { state = 'unindexed' }
+  end
+  if set == DELAYED_KEY and not prepare_index(queue, not after) then return { state = 'indexing' } end
+
+  local keyIndex, prefix, entries = KeyIndex.of(queue), Gate.prefix_of(args.key), {}
+  local index, memberAt, last = index_of(queue), 1, '(' .. prefix .. '\255\255\255'
+  if set == READY_KEY then index, memberAt = keyIndex.keyed, 3 + keyIndex.placeSize end
+  for i, found in ipairs(call('ZRANGEBYLEX', index, '(' .. prefix .. (after or ''), last, 'LIMIT', 0, args.limit + 1)) do
+    local position = sub(found, #prefix + 1)
+    local member = sub(position, memberAt)
+    entries[i] = { member = member, score = call('ZSCORE', queue[set], member), position = position }
+  end
+  local page = Listings.page_of_messages(queue, set, entries, args.limit)
+  page.last = page.last and { score = '0', member = page.last.position }
+  page.total = args.withTotal and call('ZLEXCOUNT', index, '[' .. prefix, last)
+  return page
+end

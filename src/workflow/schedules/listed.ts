@@ -1,0 +1,43 @@
+/**
+ * A schedule as the application sees it.
+ */
+import type { ScheduleOptions } from './options.js'
+import type { Schedule } from './store.js'
+
+/** A schedule as `list` shows it. Times are epoch milliseconds by the store's clock. */
+export interface ListedSchedule {
+  readonly name: string
+  /** The queue of its target. */
+  readonly queue: string
+  readonly options: ScheduleOptions
+  /** The last slot that was sent. */
+  readonly lastAt: number | undefined
+  /** The last message of `runNow`. It is not a slot. */
+  readonly manual: { readonly queue: string; readonly id: string; readonly at: number } | undefined
+  /** The next slot. It lies in the past while it is overdue. It is `Infinity` if no slot is left before `endAt`. */
+  readonly nextAt: number
+  /** Why a worker could not send that slot: the queue is full, say. */
+  readonly lastError: string | undefined
+  /** When the schedule was paused. Absent if it is not. */
+  readonly pausedAt?: number
+}
+
+/** A schedule as `get` shows it. */
+export interface ScheduleStatus extends ListedSchedule {
+  /** The next slots that lie ahead. There are fewer before `endAt`, and none during a pause. */
+  readonly nextTimes: readonly number[]
+}
+
+export function listedOf(schedule: Schedule, lastError: string | undefined): ListedSchedule {
+  const { name, definition, cursor, manual, timetable, pausedAt } = schedule
+  return {
+    name,
+    queue: definition.queue,
+    options: definition.options,
+    lastAt: cursor.sent?.slotAt,
+    manual: manual && { queue: manual.queue, id: manual.id, at: manual.slotAt },
+    nextAt: timetable.next(),
+    lastError,
+    ...(pausedAt !== undefined && { pausedAt }),
+  }
+}

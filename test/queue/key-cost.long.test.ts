@@ -1,6 +1,6 @@
 /** Counts the server's work for `peek({ key })`. `MILLRACE_SCALE=50` stores a million messages of other keys. */
 import { Redis } from 'ioredis'
-import { type Backend, Queue } from 'millrace'
+import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, onTestFinished } from 'vitest'
@@ -50,8 +50,8 @@ it.for(Object.keys(STORES))(
     const server = await start()
     onTestFinished(() => server.stop())
     async function use(action: (queue: Queue) => Promise<unknown>): Promise<void> {
-      const backend: Backend = backendOf(server.url)
-      await action(new Queue('jobs', { backend, perKey: {} })).finally(() => backend.close())
+      await using backend = backendOf(server.url)
+      await action(new Queue('jobs', { backend, perKey: {} }))
     }
     const add = (queue: Queue, count: number, keyOf: (at: number) => string, delayMs: number) =>
       queue.enqueueAll(range(count).map((at) => ({ payload: at, key: keyOf(at), delayMs: at % 2 ? delayMs : 0 })))

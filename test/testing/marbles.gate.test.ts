@@ -22,6 +22,21 @@ describe('a marble test', () => {
       { startAt: 5_000 },
     ))
 
+  it('lets Date and Temporal.Now follow its time from startAt, until it has ended', async () => {
+    const startAt = Date.UTC(2130, 0)
+    const test = async () => {
+      await firstValueFrom(of(0).pipe(delay(5_000)))
+      const times = [Date.now(), Date.parse(new Date().toJSON()), Temporal.Now.instant().epochMilliseconds]
+      expect(times).toEqual(Array(3).fill(startAt + 5_000))
+      expect(`${Temporal.Now.plainDateISO('UTC')}`).toBe('2130-01-01')
+      throw new Error('the end')
+    }
+    await expect(marbles(test, { startAt })).rejects.toThrow('the end')
+    expect(Math.max(Date.now(), Temporal.Now.instant().epochMilliseconds)).toBeLessThan(startAt)
+  })
+
+  it('leaves Date real without a startAt', () => marbles(() => expect(new Date().getFullYear()).toBeGreaterThan(2000)))
+
   it.each([0.1, 1 / 3, 2.7])('plays timers of %d ms after a startAt', (ms) =>
     marbles(
       async ({ scheduler }) => {

@@ -122,6 +122,10 @@ export abstract class BaseBackend implements Backend {
     if (this.#owners.size === 0) await this.disconnect()
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   async #close(): Promise<void> {
     const closeAll = (owners: BackendOwner[]) => Promise.allSettled(owners.map(async (owner) => owner.close()))
     const first = new Set(this.#owners.values())

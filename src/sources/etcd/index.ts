@@ -53,6 +53,6 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * const backend = etcdBackend({ hosts: ['http://10.0.0.1:2379', 'http://10.0.0.2:2379', 'http://10.0.0.3:2379'] })
  * await using orders = new Queue<Order>('orders', { backend })
  */
-export function etcdBackend(target: EtcdTarget): Backend {
+export function etcdBackend(target: EtcdTarget): Backend & AsyncDisposable {
   return new EtcdBackend(clientFactory(target), REAL_CLOCK, firstAddressOf(target))
 }

@@ -26,7 +26,7 @@ export interface MemoryBackendOptions {
  * const backend = memoryBackend()
  * await using orders = new Queue<Order>('orders', { backend })
  */
-export function memoryBackend(options: MemoryBackendOptions = {}): Backend {
+export function memoryBackend(options: MemoryBackendOptions = {}): Backend & AsyncDisposable {
   checkOptions(options, 'memoryBackend', { scheduler: has('an RxJS scheduler', 'now', 'schedule') })
   return new MemoryBackend(options.scheduler ?? defaultScheduler())
 }

@@ -86,7 +86,10 @@ export interface SqliteBackendOptions {
  * const backend = sqliteBackend('orders.db')
  * await using orders = new Queue<Order>('orders', { backend })
  */
-export function sqliteBackend(database: string | URL | SqliteDatabase, options: SqliteBackendOptions = {}): Backend {
+export function sqliteBackend(
+  database: string | URL | SqliteDatabase,
+  options: SqliteBackendOptions = {},
+): Backend & AsyncDisposable {
   checkOptions(options, 'sqliteBackend', RULES)
   const { durability = 'full', busyTimeoutMs = 5_000 } = options
   const found = readDatabase(database)

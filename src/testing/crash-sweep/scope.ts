@@ -1,4 +1,3 @@
-/// <reference lib="esnext.temporal" />
 /**
  * Knows whose code is running, and gives the code under test a `Date` and a `Math.random` that are the same in each play of a case.
  *
@@ -6,6 +5,7 @@
  */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { createHash } from 'node:crypto'
+import { useVirtualDate } from '../virtual-date.js'
 import type { Attempt } from './attempt.js'
 
 export interface Scope {
@@ -25,12 +25,7 @@ const REAL_WAITS = /^(Timeout|FSREQ|TCP|GETADDRINFO|HTTP|PROCESS|WORKER|ZLIB|SCR
 /** Replaces the globals, until the returned function is called. */
 export function enableScopes(): () => void {
   const [RealDate, realRandom] = [Date, Math.random]
-  const now = (): number => scopes.getStore()?.now() ?? RealDate.now()
-  globalThis.Date = new Proxy(RealDate, {
-    get: (target, field) => (field === 'now' ? now : Reflect.get(target, field)),
-    construct: (target, given, subclass) => Reflect.construct(target, given.length > 0 ? given : [now()], subclass),
-  })
-  const restoreTemporal = setTemporalNow(now)
+  const restoreDate = useVirtualDate(() => scopes.getStore()?.now() ?? RealDate.now())
   Math.random = () => scopes.getStore()?.random() ?? realRandom()
   const hook = createHook({
     init(_id, type, _trigger, resource) {
@@ -41,28 +36,9 @@ export function enableScopes(): () => void {
     hook.disable()
     // Otherwise each promise of the later tests would pay for the storage.
     scopes.disable()
-    globalThis.Date = RealDate
     Math.random = realRandom
-    restoreTemporal()
+    restoreDate()
   }
-}
-
-/** `Temporal.Now` reads the system's clock, and never calls `Date`. Returns the function that undoes it. */
-function setTemporalNow(now: () => number): () => void {
-  // Some builds of Node lack it.
-  if (typeof Temporal === 'undefined') return () => {}
-  const real = Object.getOwnPropertyDescriptors(Temporal.Now)
-  const instant = () => Temporal.Instant.fromEpochMilliseconds(Math.floor(now()))
-  const zonedDateTimeISO = (zone: Temporal.TimeZoneLike = Temporal.Now.timeZoneId()) =>
-    instant().toZonedDateTimeISO(zone)
-  Object.assign(Temporal.Now, {
-    instant,
-    zonedDateTimeISO,
-    plainDateTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDateTime(),
-    plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
-    plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
-  })
-  return () => void Object.defineProperties(Temporal.Now, real)
 }
 
 export function seededRandom(seed: string): () => number {

@@ -59,6 +59,8 @@ const EXEMPT = [
   /\.(pipe|toPromise|toJSON|fetch|listener)$/,
   // Only the compiler knows these.
   /^ForwardTarget\.|\.(nack|input)$/,
+  // This one only names its cure.
+  /\.enqueueMany$/,
   // The program writes these.
   /Options?\./,
   // The helpers of a test never reach a program's store.

@@ -33,6 +33,10 @@ it.each([
   ['enqueue', 'delay', 'Did you mean delayMs, in milliseconds?'],
   ['enqueue', 'delaySeconds', 'Did you mean delayMs, in milliseconds?'],
   ['enqueue', 'ttl_ms', 'Did you mean ttlMs, in milliseconds?'],
+  ['enqueue', 'replace', 'Did you mean ifExists?'],
+  ['enqueue', 'transaction', 'Only enqueueWithin, cancelWithin and the like join a transaction'],
+  ['enqueue', 'startAfter', 'Did you mean delayMs, in milliseconds?'],
+  ['enqueue', 'run_at', 'Did you mean runAt?'],
   ['enqueue', 'jobId', 'Did you mean id?'],
   ['enqueue', 'attempts', "Set the queue's maxDeliveries"],
   ['enqueue', 'colour', 'The options are id, '],
@@ -53,6 +57,10 @@ it.each([Queue, Topic, Workflow])('a $name without options asks for a backend', 
 it('a backend or a queue in the place of the options shows the object', () => {
   expect(() => new Queue('jobs', backend)).toThrow('{ backend }')
   expect(() => deadLetter(queue)).toThrow('{ to: queue }')
+})
+
+it('enqueueMany names enqueueAll', () => {
+  expect(() => queue.enqueueMany(['a'])).toThrow('Call enqueueAll(')
 })
 
 it('a loop over a queue names its source', async () => {

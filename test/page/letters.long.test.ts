@@ -63,8 +63,7 @@ it('leads from the first queue to the letter, and keeps an edit that is refused'
 it('sends the letters of one error back, stops a second series, and says why letters stay', async () => {
   const { backend, watched } = await onServer('Redis')
   const { orders, refused } = await refuseOrders(backend, errorsOf(40))
-  const tab = await open(await serve(watched), 'dead')
-  await tab.follow('refused')
+  const tab = await open(await serve(watched), 'queues/refused/dead')
   await tab.follow('Error: HTTP 503')
   await tab.sees('and found 10.')
   await tab.press('Send back')

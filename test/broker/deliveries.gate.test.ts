@@ -171,11 +171,12 @@ describe("the broker's limit", () => {
 
   it('does not end a message while the queue for dead letters is full', () =>
     onFakeClock(async () => {
-      const { source, acked, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
+      const { source, acked, warnings, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
       const to = newQueue({ limits: { maxLength: 2 } })
       await to.enqueueAll([{ payload: Buffer.from('x') }, { payload: Buffer.from('y') }])
       const working = consume(source, fails, { ...retry, deadLetter: { to, all: true } })
       await pass(200_000)
+      expect(warnings).toContainEqual(expect.stringContaining('a stop loses the message'))
       await to.purge()
       await stopAfter(40_000, working)
       expect([(await to.stats()).ready, acked.length]).toEqual([2, 2])

@@ -16,7 +16,7 @@ import {
 import { DiskReserve } from './file/disk-reserve.js'
 import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.js'
 import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
-import { noteHolder, refuseSecondPackage } from './file/second-package.js'
+import { markAsHeld, refuseSecondPackage } from './file/second-package.js'
 import { hasWalResetBug } from './file/wal-reset-bug.js'
 import { checkVersion, prepareTables, usableVersionOf } from './schema.js'
 
@@ -58,7 +58,7 @@ export class Connection {
   reserve: DiskReserve | undefined
   #statements: Statements | undefined
   #files: OpenFiles | undefined
-  #noteClose: (() => void) | undefined
+  #mark: Disposable | undefined
   readonly #logLimit = new LogLimit(() => {
     const remedy = 'It grows until that connection ends its transaction'
     this.warn('MILLRACE_SQLITE_LONG_READER', `a long reader keeps the log of ${this.target.path} in use. ${remedy}`)
@@ -88,7 +88,8 @@ export class Connection {
     const own = this.#statements?.database ?? target.shared
     if (!own && !fileAt(target.path)) return undefined
     checkNoDeletedIndex(target.path)
-    const database = own ?? this.#openFile()
+    using _mark = own ? undefined : this.#markFile()
+    const database = own ?? target.open()
     try {
       return work(database)
     } finally {
@@ -154,14 +155,16 @@ export class Connection {
       return target.shared
     }
     checkNoDeletedIndex(target.path)
-    const database = this.#openFile()
+    using untilOpen = new DisposableStack()
+    untilOpen.use(this.#markFile())
+    const database = target.open()
     try {
       // Check the tables first, because the next statement changes the file.
       usableVersionOf(database)
       const files = isInMemory(target) ? undefined : this.#useLog(database)
       prepareTables(database)
       this.#files = files
-      if (target.packageName !== BUILT_IN) this.#noteClose = noteHolder(target.path)
+      this.#mark = untilOpen.move()
       return database
     } catch (error) {
       database.close()
@@ -169,14 +172,16 @@ export class Connection {
     }
   }
 
-  #openFile(): SqliteDatabase {
-    if (this.target.mayMeetBuiltIn) refuseSecondPackage(this.target.path)
-    return this.target.open()
+  /** Call it before the file is opened. */
+  #markFile(): Disposable | undefined {
+    const { target } = this
+    if (target.mayMeetBuiltIn) refuseSecondPackage(target.path)
+    return target.packageName === BUILT_IN || isInMemory(target) ? undefined : markAsHeld(target.path)
   }
 
   #forget(): void {
-    this.#noteClose?.()
-    this.#statements = this.#files = this.#noteClose = undefined
+    this.#mark?.[Symbol.dispose]()
+    this.#statements = this.#files = this.#mark = undefined
   }
 
   #useLog(database: SqliteDatabase): OpenFiles {

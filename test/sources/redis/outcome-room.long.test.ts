@@ -1,7 +1,7 @@
 /** The default bound on outcomes yields to the size of the server. */
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
-import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
+import { backendOn, freshServer, inspect, queueOn, untilLater } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'
 
 ignoreStalls()
@@ -117,4 +117,18 @@ it('a server that a backlog keeps full still knows the last 1,000 ids of another
     for (;;) await backlog.enqueue('x'.repeat(50_000))
   }).rejects.toThrow('OOM')
   expect(await stateOf(queue, 'm4000')).toBe('done')
+})
+
+it('the expired outcomes of closed queues make room for a backlog, also under a given maxOutcomes', async () => {
+  const server = await serverOf('16mb', 'volatile-lru')
+  const [backend, redis] = [backendOn(server.url), inspect(server)]
+  for (let index = 0; index < 40; index += 1) {
+    const script = queueOn(backend, { retention: { maxOutcomes: 1_000, outcomesMs: 2_000 } })
+    await runJobs(script, 2, 100_000, 2)
+    await script.close()
+  }
+  await untilLater(redis, 2_000)
+  const backlog = queueOn(backend)
+  for (let index = 0; index < 200; index += 1) await backlog.enqueue('x'.repeat(50_000))
+  expect(await backlog.size()).toBe(200)
 })

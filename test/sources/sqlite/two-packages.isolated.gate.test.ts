@@ -1,12 +1,17 @@
 /** better-sqlite3 and `node:sqlite` ignore each other's locks within one process. */
+import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { Worker } from 'node:worker_threads'
 import Database from 'better-sqlite3'
 import { BackendError, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
+import { bundled } from '../../support/bundled.js'
+
+const THREAD = await bundled(new URL('children/take-in-thread.ts', import.meta.url))
 
 const newPath = () => join(mkdtempSync(join(tmpdir(), 'packages-')), 'shop.db')
 
@@ -60,4 +65,18 @@ it('takes the path beside a backend that has got a connection of better-sqlite3'
   onTestFinished(() => void db.close())
   await queueIn(db).enqueue('a')
   expect(await queueIn(path).take()).toBe('a')
+})
+
+it('takes the path beside a backend of another thread', async () => {
+  const path = newPath()
+  await queueIn(path).enqueue('a')
+  const thread = new Worker(THREAD, { workerData: path })
+  expect(await once(thread, 'message')).toEqual(['a'])
+})
+
+it('refuses it beside a backend for another file of its folder', async () => {
+  const path = newPath()
+  await queueIn(`${path}.jobs`).enqueue('a')
+  using _db = new DatabaseSync(path)
+  await expect(queueIn(path).enqueue('lost')).rejects.toThrow('sqliteBackend(db)')
 })

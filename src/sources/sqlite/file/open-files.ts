@@ -112,7 +112,7 @@ export class OpenFiles {
 export function checkNoDeletedIndex(path: string): void {
   const file = `${deletedIndexes.size > 0 && fileAt(path)}`
   const index = deletedIndexes.get(file)
-  if (index && isOpenInProcess(index, { isDeleted: true })) throw staleConnection(path)
+  if (index && descriptorsOf(index, { isDeleted: true }).length > 0) throw staleConnection(path)
   deletedIndexes.delete(file)
 }
 
@@ -127,11 +127,11 @@ function identityOf(file: Stats | undefined): string | undefined {
   return file && `${file.dev}:${file.ino}`
 }
 
-/** Whether this process has a descriptor of the file. Windows has no `/dev/fd`, but it deletes no open file either. */
-export function isOpenInProcess(identity: string, { isDeleted = false } = {}): boolean {
-  return (statSync('/dev/fd', MAY_MISS) ? readdirSync('/dev/fd') : []).some((descriptor) => {
+/** The descriptors that this process has of a file. Windows has no `/dev/fd`, but it deletes no open file either. */
+export function descriptorsOf(identity: string | undefined, { isDeleted = false } = {}): number[] {
+  return (statSync('/dev/fd', MAY_MISS) ? readdirSync('/dev/fd') : []).map(Number).filter((descriptor) => {
     try {
-      const file = fstatSync(Number(descriptor))
+      const file = fstatSync(descriptor)
       return (file.nlink === 0) === isDeleted && identityOf(file) === identity
     } catch {
       // The listing had a descriptor of its own.

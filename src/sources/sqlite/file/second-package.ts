@@ -3,30 +3,39 @@
  * one process ignore each other's locks, and lose commits. The locks of Windows belong to a handle.
  *
  * A descriptor does not show which package has opened it. So each holder but a backend counts, if the program has loaded `node:sqlite`.
+ * A backend shows itself to all threads by a descriptor of the file's folder. One of the file itself would drop its locks at a close.
  */
+import { closeSync, openSync, realpathSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { BackendError } from '../../../contract/errors.js'
-import { fileAt, isOpenInProcess } from './open-files.js'
+import { descriptorsOf, fileAt } from './open-files.js'
 
-/** For each file, how many backends have it open with better-sqlite3. */
-const holders = new Map<string | undefined, number>()
+/** The path for which this thread has opened each such descriptor. */
+const marks = new Map<number, string>()
 
 export function refuseSecondPackage(path: string): void {
   const loaded: string[] | undefined = Reflect.get(process, 'moduleLoadList')
   const file = loaded?.includes('NativeModule sqlite') ? fileAt(path) : undefined
-  if (file === undefined || holders.has(file) || !isOpenInProcess(file)) return
+  if (file === undefined || descriptorsOf(file).length === 0) return
+  if (descriptorsOf(fileAt(folderOf(path))).some((mark) => fileAt(marks.get(mark) ?? path) === file)) return
   throw new BackendError(
     `this program has opened ${path} itself. If node:sqlite and better-sqlite3 both open a file, commits get lost. ` +
       'Pass your connection instead of the path: sqliteBackend(db)',
   )
 }
 
-/** Notes that a backend has opened the file with better-sqlite3. Returns the function that notes its close. */
-export function noteHolder(path: string): () => void {
-  const file = fileAt(path)
-  holders.set(file, (holders.get(file) ?? 0) + 1)
-  return () => {
-    const others = (holders.get(file) ?? 0) - 1
-    if (others > 0) holders.set(file, others)
-    else holders.delete(file)
+/** Shows that a backend uses the file with better-sqlite3, until the result is disposed. */
+export function markAsHeld(path: string): Disposable | undefined {
+  try {
+    const mark = openSync(folderOf(path), 'r')
+    marks.set(mark, path)
+    return { [Symbol.dispose]: () => marks.delete(mark) && closeSync(mark) }
+  } catch {
+    // SQLite names a missing folder itself, and needs no right to read one.
+    return undefined
   }
+}
+
+function folderOf(path: string): string {
+  return dirname(fileAt(path) ? realpathSync(path) : path)
 }

@@ -58,7 +58,7 @@ function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): Ou
   return outageOf({ attempt, log: log.filter(({ at }) => at >= claimedAt) }) ? 'lane' : 'call'
 }
 
-/** The wait that stands for all others. Its `since` is the earliest of its outage. */
+/** The wait that stands for all others. Its `since` is the earliest of its outage, and its `error` the latest of its key. */
 export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefined {
   const [first] = waits.toSorted(
     (one, other) => PLACES.indexOf(one.place) - PLACES.indexOf(other.place) || one.since - other.since,
@@ -66,7 +66,9 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
   if (!first) return undefined
   const isSame = ({ step, key, error }: OutageWait): boolean =>
     step === first.step && (key === first.key || groupOf(error) === groupOf(first.error))
-  return { ...first, since: Math.min(...waits.filter(isSame).map(({ since }) => since)) }
+  const ofKey = waits.filter(({ step, key }) => step === first.step && key === first.key)
+  const { error } = ofKey.reduce((one, other) => (Number(other.loggedAt) > Number(one.loggedAt) ? other : one), first)
+  return { ...first, error, since: Math.min(...waits.filter(isSame).map(({ since }) => since)) }
 }
 
 /** Follows the verb "wait". A step of a run waits for the fix of a bug as it does for a service. */

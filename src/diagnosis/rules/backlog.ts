@@ -1,5 +1,5 @@
 /**
- * Messages wait: `no-consumer`, `falling-behind` and `catching-up`.
+ * Messages wait: `no-consumer`, `falling-behind` and `catching-up`, or else a note of a standstill.
  */
 import type { Finding } from '../../contract/finding.js'
 import type { Sample } from '../evidence.js'
@@ -7,7 +7,7 @@ import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
 import { isAbandoned, START_WORKER } from './abandoned.js'
 import { findBlocker, isolationAdvice } from './blocker.js'
-import { type Facts, FEW, LONG_WAIT_MS, WAIT_MS, waiting } from './facts.js'
+import { type Facts, FEW, LONG_WAIT_MS, MANY, WAIT_MS, waiting } from './facts.js'
 import { describeLetters, keptLetters } from './failing.js'
 import { forecastOf } from './forecast.js'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
@@ -33,6 +33,27 @@ export function backlog(facts: Facts): Finding | undefined {
     return findBlocker(facts)?.code === 'failing' || 2 * trend.died > finished ? undefined : catchingUp(facts, trend)
   const isGrowing = arrived - finished >= noise && finished + lanes > 0 && (isLong || isSteady(trend))
   return isGrowing ? fallingBehind(facts, trend) : undefined
+}
+
+/**
+ * For a queue without another finding, whose rates show no trouble although it lasts. Killed workers keep their claims until their leases
+ * end. And when a backlog turns, its growth and its decline cancel out for a moment.
+ */
+export function standstill(facts: Facts): Finding | undefined {
+  const { now, stats, trend, claims } = facts
+  if (!trend || stats.oldestReadyAgeMs < LONG_WAIT_MS || isHeldOnPurpose(facts, trend)) return undefined
+  const note = (code: Finding['code'], news: string, text: string): Finding => ({
+    code,
+    severity: 'note',
+    sentence: `${news} ${waiting(stats)}`,
+    remedy: { text },
+  })
+  const hasTurned = trend.samples.some((sample) => sample.stats.ready >= stats.ready + MANY)
+  if (trend.finished > 0)
+    return hasTurned ? note('catching-up', 'The backlog has begun to shrink.', 'Wait.') : undefined
+  if (claims[0] && now - claims[0].claimedAt < LONG_WAIT_MS) return undefined
+  const news = `No message has finished for ${duration(1_000 * trend.seconds)} or more.`
+  return note('stuck', news, 'Check that the workers are alive. If the work is just slow, add workers.')
 }
 
 /** The backlog grows between most samples. A burst makes it grow only once. */

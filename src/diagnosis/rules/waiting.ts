@@ -6,6 +6,7 @@ import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { looksLikeBug } from '../../engine/failure/symptoms/stored-errors.js'
 import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.js'
+import { trafficBetween } from '../trend.js'
 import { age, count, MINUTE_MS } from '../words.js'
 import { brokenWorker } from './broken-worker.js'
 import { type Facts, listOf, nameOf } from './facts.js'
@@ -73,9 +74,15 @@ function failingMessage(facts: Facts): Words | undefined {
     wait && {
       sentence: `${nameOf(wait)} ${describePlace(wait)}, and loses no attempt. ${describeCause(wait)}`,
       remedy: {
-        text: looksLikeBug(wait.error) ? cureOf(wait) : 'Wait. Its service may be back already.',
+        text: looksLikeBug(wait.error) || !succeedsNow(facts) ? cureOf(wait) : 'Wait. Its service may be back already.',
         action: { verb: 'why', queue: facts.queue, id: wait.id },
       },
     }
   )
+}
+
+/** The trend as a whole still has the successes from before a new outage. */
+function succeedsNow({ trend, stats }: Facts): boolean {
+  const before = trend?.samples.at(-2)?.stats ?? stats
+  return trafficBetween(before, stats).finished > 0
 }

@@ -24,8 +24,8 @@ import { MAX_PROBE_WAIT_MS } from './waits.js'
 const QUIET_MS = 3_000
 
 export class Announcer {
-  /** By id: the attempt for which the log has a line. */
-  readonly #logged = new RecentMap<string, number>()
+  /** By id: the attempt and the error for which the log has a line. */
+  readonly #logged = new RecentMap<string, string>()
   /** The claims that have got a line, each with its parts that wait. */
   readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
   readonly #named = new RecentMap<string, true>()
@@ -45,7 +45,8 @@ export class Announcer {
     const [step, error] = [this.#name, service.error]
     this.#outcomes = this.step.outcomes ?? held.reporter.outcomes
     this.#outcomes?.onOutage(service, { step, since, error, id, ...keyOf(held) }, until)
-    if (this.#logged.get(id) !== held.claim.attempt && isLineDue(delivery.root)) this.#log(delivery, service, ms)
+    if (this.#logged.get(id) !== `${held.claim.attempt} ${error}` && isLineDue(delivery.root))
+      this.#log(delivery, service, ms)
     const extent = since >= (this.worker.failingSince ?? Number.POSITIVE_INFINITY) ? 'total' : 'partial'
     if (!this.#takeWarning(delivery, error, extent)) return
     const seemsDown = service.isDown || !service.mayBeUp
@@ -112,7 +113,7 @@ export class Announcer {
 
   #log({ id, held, root, renewals }: AnyDelivery, { error }: Service, ms: number): void {
     if (!held.queue.backend.features.history) return
-    this.#logged.set(id, held.claim.attempt)
+    this.#logged.set(id, `${held.claim.attempt} ${error}`)
     this.#waiting.set(root, (this.#waiting.get(root) ?? new Set<HeldClaim>()).add(held))
     renewals.log(root, outageLine({ step: this.#name, ms, error }))
   }

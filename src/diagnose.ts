@@ -18,16 +18,7 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
   const { promise, resolve, reject } = Promise.withResolvers<Finding[]>()
   const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   loadDiagnosis()
-    .then(async ({ diagnoseQueue, readPipelines, withStoreFindings }) => {
-      const { findings } = await diagnoseQueue(queue.name, (read) => queue.call(read, signal), {
-        features: queue.backend.features,
-        clock: queue.clock,
-        signal,
-        readReports: ({ ready, claimed, delayed, dead }) =>
-          ready + claimed + delayed + dead > 0 ? readPipelines(queue.backend, queue.name) : undefined,
-      })
-      return withStoreFindings(queue.backend, findings)
-    })
+    .then(({ diagnoseOpenQueue }) => diagnoseOpenQueue(queue, { signal }))
     .then(resolve, reject)
   return promise.finally(forgetSignal)
 }

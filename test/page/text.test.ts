@@ -1,7 +1,6 @@
 /** The pure parts of the page: addresses, formats, the layout of JSON, the order of the overview, and the stages of a run. */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { LimitError } from '../../src/contract/errors.js'
 import type { Severity } from '../../src/contract/finding.js'
 import type { QueueSummary } from '../../src/http/dashboard/answers.js'
 import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
@@ -228,5 +227,7 @@ describe('the bar of a progress', () => {
 })
 
 it.each(['maxBodyBytes', 'maxPayloadBytes'] as const)('the page words the limit %s without that option', (limit) => {
-  expect(inPlainWords(new LimitError(limit, 100, 202).message)).toBe('this has 202 bytes, but the limit is 100 bytes')
+  expect(inPlainWords('any', { kind: 'limit', limit, maximum: 100, value: 202 })).toBe(
+    'this has 202 bytes, but the limit is 100 bytes',
+  )
 })

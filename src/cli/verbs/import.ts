@@ -164,7 +164,8 @@ class Import {
 
   #refuse(line: number, error: unknown): Error {
     this.#nextLine = line
-    return new Error(`${this.#unit} ${line}: ${(error as Error).message.replace('entries[0].', 'its ')}`)
+    const { message, field = '' } = error as Error & { field?: string }
+    return new Error(`${this.#unit} ${line}: ${message.replace(field, () => field.replace('entries[0].', 'its '))}`)
   }
 
   /** Rewrites one line at a terminal. Writes few lines into a log. */

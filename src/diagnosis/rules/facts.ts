@@ -4,7 +4,6 @@
 
 import type { QueueStats } from '../../contract/driver.js'
 import type { DriverFeatures } from '../../contract/features.js'
-import type { Finding } from '../../contract/finding.js'
 import type { KeyBacklog } from '../../contract/listings.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { WorkerSetting } from '../../engine/observe/reports/worker-state.js'
@@ -68,14 +67,9 @@ export function listOf(names: readonly string[], total: number, limit = FEW): st
 }
 
 /** A sentence to append, if the message is split. */
-export function partsOf(claim: SeenClaim): string {
-  const parts = describeParts(claim)
+export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
+  const parts = !hidesParts && describeParts(claim)
   return parts ? ` It has ${parts}.` : ''
-}
-
-/** For the dashboard, which shows progress in its tables, and with `hidePayloads` nowhere. */
-export function withoutParts(finding: Finding): Finding {
-  return { ...finding, sentence: finding.sentence.replace(/ It has [\d,]+ parts? done(, [\d,]+ set aside)?\./g, '') }
 }
 
 /** `configure` is both the method and the subcommand. */

@@ -6,7 +6,7 @@
 import { sizeOf } from '../../contract/ceilings.js'
 import type { Clock } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'
-import { QueueFullError } from '../../contract/errors.js'
+import { describeFullQueue, QueueFullError } from '../../contract/errors.js'
 import { onAbort } from '../async/signals.js'
 
 const FIRST_PAUSE_MS = 5
@@ -42,10 +42,7 @@ export function rethrowRefusal(error: unknown, messages: readonly NewMessage[]):
   const needed = distinct.reduce((sum, message) => sum + (error.limit === 'maxBytes' ? sizeOf(message) : 1), 0)
   if (needed > error.maximum) {
     Object.defineProperty(error, PERMANENT, { value: true })
-    error.message = error.message.replace(
-      'Enqueue again later',
-      `This call alone needs ${needed}. Enqueue less at once`,
-    )
+    error.message = describeFullQueue(error, `This call alone needs ${needed}. Enqueue less at once`)
   }
   throw error
 }

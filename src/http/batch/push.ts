@@ -38,8 +38,8 @@ export async function checkPushBatch(open: OpenQueue<unknown>, { messages }: Bat
     if (check.status === 'fulfilled') continue
     const fault = payloadFaultOf(check.reason)
     if (!fault) throw check.reason
-    const { message } = check.reason as Error
-    throw new Refusal(fault, `messages[${index}].${message.startsWith('payload') ? '' : 'payload: '}${message}`)
+    const { message, field = 'payload' } = check.reason as Error & { field?: string }
+    throw new Refusal(fault, `messages[${index}].${message.startsWith(field) ? '' : `${field}: `}${message}`)
   }
 }
 

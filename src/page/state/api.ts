@@ -1,4 +1,5 @@
 /** Requests to the server. Their URLs are relative to this script, so the dashboard works under any path. */
+import type { ErrorFacts } from '../../http/dashboard/answers.js'
 import { inPlainWords } from '../text/results.js'
 import { key, offeredKey } from './navigation.js'
 
@@ -9,6 +10,13 @@ export const SLOW_MS = 60_000
 const MIN_SKEW_MS = 3000
 
 let skewMs = 0
+
+/** The body of an error. A proxy may send any other. */
+interface Body {
+  readonly message?: unknown
+  readonly code?: unknown
+  readonly facts?: ErrorFacts
+}
 
 /** The time of the server. The clock of a phone may differ by minutes. */
 export function serverNow(): number {
@@ -48,7 +56,7 @@ export function get<T>(url: string, signal: AbortSignal, timeoutMs: number): Pro
 /** A body that is a string is JSON already. */
 export function post<T>(url: string, body: object | string): Promise<T> {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
-  const headers = { 'content-type': 'application/json' }
+  const headers = { 'content-type': 'application/json', 'millrace-facts': 'true' }
   return request(url, { method: 'POST', body: text, headers, signal: AbortSignal.timeout(SLOW_MS) })
 }
 
@@ -72,16 +80,22 @@ async function request<T>(url: string, init: RequestInit, bearer = key.value): P
   if (response.ok) throw new RequestError(401, 'the server has answered with a page, so you may have to sign in again')
   throw new RequestError(
     response.status,
-    inPlainWords(String(body?.message ?? `the server has answered with status ${response.status}`)),
+    describeRefusal(response.status, body ?? {}, init.method === 'POST'),
     body?.code,
   )
+}
+
+/** In an outage, the view shows the cause. The error of a change may advise an option of the API instead. */
+function describeRefusal(status: number, { message, code, facts }: Body, isChange: boolean): string {
+  if (isChange && code === 'ERR_MILLRACE_BACKEND_UNAVAILABLE') return 'the store cannot be reached'
+  return inPlainWords(String(message ?? `the server has answered with status ${status}`), facts)
 }
 
 function noAnswer({ name }: Error): never {
   throw new RequestError(0, name === 'TimeoutError' ? 'no answer came in time' : 'the connection has failed')
 }
 
-function parse(text: string): { readonly message?: unknown; readonly code?: unknown } | undefined {
+function parse(text: string): Body | undefined {
   try {
     return JSON.parse(text)
   } catch {

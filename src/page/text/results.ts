@@ -1,6 +1,7 @@
 /** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
 import type { CancelReply, RetryReply } from '../../contract/driver.js'
-import type { DeadStep } from '../../http/dashboard/answers.js'
+import { WORKFLOW } from '../../contract/names.js'
+import type { DeadStep, ErrorFacts } from '../../http/dashboard/answers.js'
 import type { Workflow } from '../../workflow/index.js'
 import { counted, size } from './format.js'
 import type { Label } from './labels.js'
@@ -59,18 +60,31 @@ export function describeLeft(left: Left): string {
     .join(' ')
 }
 
+const FIELDS: Readonly<Record<string, string>> = {
+  'push.id': 'the id',
+  'push.key': 'the key',
+  'push.priority': 'the priority',
+  'push.delayMs': 'the delay',
+}
+
 /** The server's errors name options of the API, which the user of the page cannot pass. */
-export function inPlainWords(message: string): string {
-  const [, limit, given] = /^max\w*Bytes is (\d+), but this request has (\d+)/.exec(message) ?? []
-  if (limit) return describeExcess(Number(given), Number(limit))
-  return message
-    .replace('The option force deletes them too', 'To delete them too, tick the box in the dialog')
-    .replace(/^push\.(id|key|priority|delay)(Ms)? /, 'the $1 ')
-    .replace(
-      /: (?:perKey\.)?max(Length|Bytes) is (\d+)\. Enqueue again later.*$/,
-      (_, unit, most) =>
-        `: it holds at most ${unit === 'Bytes' ? size(Number(most)) : counted(Number(most), 'message')}. Try again later`,
-    )
+export function inPlainWords(message: string, facts: ErrorFacts | undefined): string {
+  switch (facts?.kind) {
+    case 'limit':
+      return facts.limit.endsWith('Bytes') ? describeExcess(facts.value, facts.maximum) : message
+    case 'full': {
+      const most = facts.limit === 'maxBytes' ? size(facts.maximum) : counted(facts.maximum, 'message')
+      return `the queue is full${facts.isOfKey ? ' for this key' : ''}: it holds at most ${most}. Try again later`
+    }
+    case 'not-empty': {
+      const content = facts.queue.startsWith(WORKFLOW) ? 'workflow holds runs' : 'queue holds messages'
+      return `the ${content}. To delete them too, tick the box in the dialog`
+    }
+    case 'option':
+      return message.replace(facts.field, (field) => FIELDS[field] ?? field)
+    default:
+      return message
+  }
 }
 
 function describeExcess(given: number, limit: number): string {

@@ -89,7 +89,7 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
     advice,
     finished,
     message = finished,
-  } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, number })
+  } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, showsKey: true, number })
   const { progress: _, cursor: __, ...shown } = { progress: undefined, cursor: undefined, ...explanation }
   const whole = message && showWhole(message, view)
   const home = whole?.origin?.part === undefined ? whole?.origin?.queue : undefined

@@ -2,7 +2,6 @@
 
 import { useRef, useState } from 'preact/hooks'
 import type { LogLine } from '../../../contract/driver.js'
-import type { Advice } from '../../../contract/finding.js'
 import { FOLLOW_UP, STEP } from '../../../contract/names.js'
 import { isPartsProgress } from '../../../contract/parts-progress.js'
 import { adviseOnGoneLetter } from '../../../diagnosis/dead/advice.js'
@@ -45,7 +44,9 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
         trail={trailTo(queue)}
         badge={fresh && !isOtherId && <Badge label={isGone ? GONE : labelOf(fresh)} />}
       >
-        {fresh?.message && <Actions queue={queue} message={fresh.message} takesJson={fresh.takesJson} />}
+        {fresh?.message && !('cancelRequested' in fresh.explanation) && (
+          <Actions queue={queue} message={fresh.message} takesJson={fresh.takesJson} />
+        )}
         {state === 'unknown' && !isOtherId && (
           <LinkButton href={links.deadLetters(queue, { search: id })}>Search dead letters</LinkButton>
         )}
@@ -62,7 +63,7 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
                 onResult={setLetter}
               />
             )}
-            {detail.message && <Body queue={queue} stored={detail.message} />}
+            {detail.message && <Body queue={queue} stored={detail.message} takesJson={detail.takesJson} />}
           </>
         )}
       </Loaded>
@@ -86,19 +87,11 @@ function Reason(detail: MessageDetail) {
   return (
     <Why
       subject="This message"
-      advice={withoutKeyNote(advice)}
+      advice={advice}
       tone={labelOf(detail)[1]}
       except={message?.origin && !message.endedAt ? ['retry', 'cancel', 'send-back'] : ['retry', 'cancel']}
     />
   )
-}
-
-/** The details show the key. The note stays if it also names the message that holds that key. */
-function withoutKeyNote(advice: Advice): Advice {
-  return {
-    ...advice,
-    notes: advice.notes.filter((note) => !note.startsWith('Its key is') || note.endsWith('that key.')),
-  }
 }
 
 interface ActionsProps {
@@ -144,12 +137,21 @@ function Actions({ queue, message, takesJson }: ActionsProps) {
 }
 
 /** A routed letter goes back to its first queue. A row cannot, so only a dead row can be repaired, where it is. */
+function wayBackOf({ origin, state }: Message): Message['origin'] {
+  return origin?.part === undefined && state !== 'claimed' ? origin : undefined
+}
+
+/** Whether the message is a letter with a payload of the kind that the editor takes. */
+function isRepairable(message: Message, takesJson: boolean): boolean {
+  const { state, payload } = message
+  return takesJson && payload?.format !== 'base64' && (wayBackOf(message) !== undefined || state === 'dead')
+}
+
 function LetterActions({ queue, message, takesJson }: ActionsProps) {
   const { id, state, payload, headers } = message
-  const origin = message.origin?.part === undefined && state !== 'claimed' ? message.origin : undefined
+  const origin = wayBackOf(message)
   const diedUntil = origin ? message.enqueuedAt : message.deadAt
-  const isEditable =
-    takesJson && payload && payload.format !== 'base64' && !payload.isCut && (origin || state === 'dead')
+  const isEditable = payload && !payload.isCut && isRepairable(message, takesJson)
   return (
     <>
       {isEditable && (
@@ -168,7 +170,7 @@ function LetterActions({ queue, message, takesJson }: ActionsProps) {
   )
 }
 
-function Body({ queue, stored }: { queue: string; stored: Message }) {
+function Body({ queue, stored, takesJson }: { queue: string; stored: Message; takesJson: boolean }) {
   const message = asShown(stored)
   const { errors, payload, progress, cursor, result, log, headers = {} } = message
   const headerFacts = Object.entries(headers)
@@ -182,6 +184,7 @@ function Body({ queue, stored }: { queue: string; stored: Message }) {
           ) : (
             <Empty icon="lock" title="This server hides payloads and headers" />
           )}
+          {payload?.isCut && isRepairable(stored, takesJson) && <p class="card-note">It is too large to edit here.</p>}
         </Card>
         {result && (
           <Card title="Result" hint={describeContent(result)}>

@@ -3,6 +3,8 @@ import { BackendUnavailableError, Outage, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
+import { groupFailedRuns } from '../../src/diagnosis/failed-runs.js'
+import { onRuns } from '../../src/diagnosis/open.js'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { all, DAY, on, range, wait } from '../support/workflow/world.js'
@@ -127,3 +129,15 @@ describe('a diagnosis says what it has not read:', () => {
     expect(await queue.diagnose()).toMatchObject([{ code: 'unchecked', isOfStore: true }])
   })
 })
+
+it('failed runs form one group whatever their steps are called, and the error of one step still chooses its runs', () =>
+  on(memoryBackend(), async ({ backend, flow }) => {
+    const order = flow((run, name) => run.do(name, () => Promise.reject(new Error('no card')), { maxDeliveries: 1 }))
+    for (const id of ['charge acme', 'charge bolt']) await order.start(id, { id }).then(() => order.outcome(id))
+    const groups = (error?: string) =>
+      onRuns(backend, order.name, (reader) => groupFailedRuns(reader, { error, show: String }))
+    expect((await groups()).groups).toMatchObject([{ error: 'StepError: step "#" failed: Error: no card', count: 2 }])
+    expect((await groups((await order.outcome('charge acme')).reason)).groups).toMatchObject([
+      { id: 'charge acme', count: 1 },
+    ])
+  }))

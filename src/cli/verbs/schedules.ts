@@ -60,11 +60,12 @@ function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Listed['o
   )
 }
 
-function noteOf({ nextAt, lastError, pausedAt }: Listed): string {
+function noteOf({ nextAt, lastError, pausedAt, skipsFor }: Listed): string {
   if (!Number.isFinite(nextAt)) return 'ended'
   if (pausedAt !== undefined) return `paused ${ago(pausedAt)}`
   if (lastError !== undefined) return `last error: ${cut(lastError)}`
-  return nextAt < Date.now() ? 'overdue' : ''
+  if (nextAt < Date.now()) return 'overdue'
+  return skipsFor ? `skips its slots until ${shellWord(skipsFor.id)} has ended` : ''
 }
 
 async function schedulesOf(backend: Backend, owner: string): Promise<Schedules> {

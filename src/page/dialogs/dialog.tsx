@@ -17,12 +17,14 @@ interface DialogProps {
   buttons: ComponentChildren
   /** While it is given, Escape and a reload ask first. */
   loss?: Loss | false
+  /** The user has chosen to lose the work. */
+  onDiscard?: () => void
   onSubmit: () => unknown
   children: ComponentChildren
 }
 
 /** A modal form. The browser keeps the focus in it, closes it on Escape, and gives the focus back. */
-export function Dialog({ title, buttons, loss, onSubmit, children }: DialogProps) {
+export function Dialog({ title, buttons, loss, onDiscard, onSubmit, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null)
   const [isAsking, setAsking] = useState(false)
   const id = useId()
@@ -44,6 +46,10 @@ export function Dialog({ title, buttons, loss, onSubmit, children }: DialogProps
     if (!loss) return
     event.preventDefault()
     setAsking(true)
+  }
+  const discard = () => {
+    onDiscard?.()
+    closeDialog()
   }
   const ignoreRepeat = (event: MouseEvent) => {
     if (!isRepeat(event) || !(event.target as Element).closest('button')) return
@@ -71,7 +77,7 @@ export function Dialog({ title, buttons, loss, onSubmit, children }: DialogProps
           <div key="loss" class="dialog-buttons">
             <p role="alert">{loss[0]}</p>
             <Button onClick={() => setAsking(false)}>{loss[1]}</Button>
-            <Button onClick={closeDialog}>{loss[2]}</Button>
+            <Button onClick={discard}>{loss[2]}</Button>
           </div>
         ) : (
           <div key="own" class="dialog-buttons">

@@ -13,6 +13,9 @@ import { queueTitle, quoted, quotedInFull } from '../text/names.js'
 import { Dialog, EDIT } from './dialog.js'
 import { useSubmit } from './submit.js'
 
+/** By queue. What was typed outlasts its dialog, until it is sent or discarded. */
+const drafts = new Map<string, ReturnType<typeof newDraft>>()
+
 export function askForMessage(queue: string): void {
   dialog.value = <EnqueueDialog queue={queue} />
 }
@@ -23,16 +26,22 @@ function randomId(): string {
   return `manual-${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
 }
 
+/** All tries of one draft have one id. So a try whose answer was lost stores no second message. */
+function newDraft() {
+  return { ownId: randomId(), payload: '', id: '', key: '', priority: '', delay: '' }
+}
+
 function EnqueueDialog({ queue }: { queue: string }) {
-  // All tries of one dialog have one id. So a try whose answer was lost stores no second message.
-  const [ownId] = useState(randomId)
-  const [fields, setFields] = useState({ payload: '', id: '', key: '', priority: '', delay: '' })
+  const [fields, setFields] = useState(() => drafts.get(queue) ?? newDraft())
+  const { ownId } = fields
   const field = (name: keyof typeof fields) => ({
     value: fields[name],
     spellcheck: false,
     autocapitalize: 'off' as const,
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => {
-      setFields((before) => ({ ...before, [name]: currentTarget.value }))
+      const typed = { ...(drafts.get(queue) ?? fields), [name]: currentTarget.value }
+      drafts.set(queue, typed)
+      setFields(typed)
       onEdit()
     },
   })
@@ -48,6 +57,7 @@ function EnqueueDialog({ queue }: { queue: string }) {
         ? ['Your earlier try has enqueued the message. Nothing changed.', 'warning']
         : [`Message ${quoted(id)} is enqueued.`, 'good'],
     )
+    drafts.delete(queue)
     goTo(links.message(queue, id))
     return undefined
   }
@@ -67,6 +77,7 @@ function EnqueueDialog({ queue }: { queue: string }) {
       title={`Send a message to ${quotedInFull(queueTitle(queue))}`}
       buttons={buttons}
       loss={fields.payload !== '' && EDIT}
+      onDiscard={() => drafts.delete(queue)}
       onSubmit={onSubmit}
     >
       <label class="field">

@@ -28,8 +28,8 @@ interface Letter {
   diedUntil: number | undefined
 }
 
-/** A refused edit outlasts its dialog. If the letter has died again, only a new dialog can save it. */
-let refused: { readonly letter: string; readonly text: string | undefined } | undefined
+/** An edit outlasts its dialog, until it is saved or discarded. If the letter has died again, only a new dialog can save it. */
+let draft: { readonly letter: string; readonly text: string | undefined } | undefined
 
 export function confirmLetter(letter: Letter): void {
   dialog.value = <LetterDialog {...letter} />
@@ -45,12 +45,11 @@ function LetterDialog(letter: Letter) {
   const doubt = findDoubt(letter)
   const [original] = useState(() => payload && editable(payload))
   const name = JSON.stringify([origin?.queue ?? queue, origin?.id ?? letter.id, original])
-  const [text, setText] = useState(refused?.letter === name ? refused.text : original)
+  const [text, setText] = useState(draft?.letter === name ? draft.text : original)
   const { onSubmit, isBusy, problem, onEdit } = useSubmit(async () => {
     const json = text?.replace(/^\uFEFF/, '')
-    refused = { letter: name, text }
     const refusal = (json === undefined ? undefined : findMistake(json)) ?? (await requeue(letter, json))
-    if (refusal === undefined) refused = undefined
+    if (refusal === undefined) draft = undefined
     return refusal
   })
   const buttons = (
@@ -66,6 +65,9 @@ function LetterDialog(letter: Letter) {
       title={payload ? 'Edit the payload' : 'Send back 1 dead letter?'}
       buttons={buttons}
       loss={text !== original && EDIT}
+      onDiscard={() => {
+        draft = undefined
+      }}
       onSubmit={onSubmit}
     >
       {origin && <Way from={queue} to={origin.queue} />}
@@ -80,6 +82,7 @@ function LetterDialog(letter: Letter) {
             autocapitalize="off"
             value={text}
             onInput={({ currentTarget }) => {
+              draft = { letter: name, text: currentTarget.value }
               setText(currentTarget.value)
               onEdit()
             }}

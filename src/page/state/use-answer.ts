@@ -23,6 +23,8 @@ export interface Answer<T> {
   readonly error?: RequestError
 }
 
+type Mode = 'live' | 'scan' | 'once'
+
 interface Reading<T> extends Omit<Answer<T>, 'steady'> {
   /** The key and the URL of the request. */
   readonly source: string
@@ -34,15 +36,25 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
  * A `'scan'` gets more time for its answer, and ends at a refusal. `'once'` does not poll: it reads again only after a change, after an
  * outage, or when `reloads` rises.
  */
-export function useAnswer<T>(url: string, mode: 'live' | 'scan' | 'once' = 'live', reloads = 0): Answer<T> {
-  const source = `${key.value} ${url}`
+export function useAnswer<T>(url: string, mode: Mode = 'live', reloads = 0): Answer<T> {
+  return useReading(url, (signal) => get<T>(url, signal, mode === 'live' ? QUICK_MS : SLOW_MS), mode, reloads)
+}
+
+/** As `useAnswer`, for an answer of several requests. `name` tells it from other answers, as a URL does. */
+export function useReading<T>(
+  name: string,
+  request: (signal: AbortSignal) => Promise<T>,
+  mode: Mode,
+  reloads = 0,
+): Answer<T> {
+  const source = `${key.value} ${name}`
   const [last, setLast] = useState<Reading<T>>({ source })
   const change = changes.value
 
   useLayoutEffect(() => {
     const left = new AbortController()
     const read = async () => {
-      const reading = { source, change, ...(await load<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS)) }
+      const reading = { source, change, ...(await load(name, request(left.signal))) }
       if (left.signal.aborted) return
       const isOutage = reading.error?.isOutage
       setLast((before) => (isOutage && before.source === source ? { ...before, ...reading } : reading))
@@ -61,15 +73,15 @@ export function useAnswer<T>(url: string, mode: 'live' | 'scan' | 'once' = 'live
   return steady === undefined ? reading : { ...reading, steady, isStale }
 }
 
-async function load<T>(url: string, signal: AbortSignal, timeoutMs: number): Promise<Answer<T>> {
+async function load<T>(name: string, request: Promise<T>): Promise<Answer<T>> {
   try {
-    const data = await get<T>(url, signal, timeoutMs)
+    const data = await request
     if (isPaused.value) pausedAt.value = serverNow()
     const { staleFrom } = data as Kept
     return { data, at: staleFrom ?? serverNow(), isStale: staleFrom !== undefined }
   } catch (thrown) {
     const error = thrown as RequestError
-    if (error.isRefusal && url !== 'about') refusals.value++
+    if (error.isRefusal && name !== 'about') refusals.value++
     return { error }
   }
 }

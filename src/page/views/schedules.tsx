@@ -12,6 +12,7 @@ import { setFilters } from '../state/navigation.js'
 import { useAnswer } from '../state/use-answer.js'
 import { links, type Query } from '../text/address.js'
 import { counted, dateAndTime, exactDuration } from '../text/format.js'
+import type { Label } from '../text/labels.js'
 import { queueTitle } from '../text/names.js'
 
 /** A slot that is later than this has met no worker. */
@@ -51,9 +52,12 @@ export function isMatch({ name, owner }: Schedule, filter: string): boolean {
   return `${owner} ${name}`.toLowerCase().includes(filter.trim().toLowerCase())
 }
 
-export function troubleOf({ nextAt, lastError, pausedAt }: Schedule, now: number): string | undefined {
-  const isOverdue = pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS
-  return lastError ?? (isOverdue ? 'No worker has sent it. Start a worker of these schedules.' : undefined)
+export function troubleOf(schedule: Schedule, now: number): { label: Label; text: string } | undefined {
+  const { nextAt, lastError, pausedAt, skipsFor } = schedule
+  if (lastError) return { label: ['Failing', 'alarm'], text: lastError }
+  if (pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS)
+    return { label: ['Overdue', 'warning'], text: 'No worker has sent it. Start a worker of these schedules.' }
+  return skipsFor && { label: ['Skipping', 'warning'], text: 'It skips its slots until its last run has ended.' }
 }
 
 interface SchedulesProps {
@@ -117,13 +121,14 @@ function NextRun({ schedule: { nextAt, pausedAt }, now }: { schedule: Schedule; 
 }
 
 function Name({ schedule, now }: { schedule: Schedule; now: number }) {
-  const { name, owner, lastError } = schedule
+  const { name, owner, skipsFor } = schedule
   const trouble = troubleOf(schedule, now)
   return (
     <span class="wraps">
-      <Text>{name}</Text> {trouble && <Badge label={lastError ? ['Failing', 'alarm'] : ['Overdue', 'warning']} />}
+      <Text>{name}</Text> {trouble && <Badge label={trouble.label} />}
       <span class="hint block">
-        <Text>{trouble ? `${owner} · ${trouble}` : owner}</Text>
+        <Text>{trouble ? `${owner} · ${trouble.text}` : owner}</Text>{' '}
+        {skipsFor && <a href={targetOf(skipsFor.queue).hrefOfSent(skipsFor.id)}>Show it</a>}
       </span>
     </span>
   )

@@ -78,7 +78,7 @@ class StepReader {
   }
 
   async #ofMessage(queue: string, id: string): Promise<Cause[]> {
-    const message = await this.#request(queue, async (driver) => driver.inspect?.(id))
+    const message = await this.#request(queue, async (driver) => driver.inspect?.(id, { withoutPayload: true }))
     if (!message || message.state === 'dead') return []
     const { state, key, attempt, errors } = message
     const outage = outageOf(message) ?? (state === 'ready' ? await this.#outageAhead(queue, key) : undefined)

@@ -1,8 +1,10 @@
 /**
  * A schedule as the application sees it.
  */
+import type { Backend } from '../../contract/driver.js'
 import type { ScheduleOptions } from './options.js'
 import type { Schedule } from './store.js'
+import { findOverlap } from './target.js'
 
 /** A schedule as `list` shows it. Times are epoch milliseconds by the store's clock. */
 export interface ListedSchedule {
@@ -18,6 +20,8 @@ export interface ListedSchedule {
   readonly nextAt: number
   /** Why a worker could not send that slot: the queue is full, say. */
   readonly lastError: string | undefined
+  /** With `overlap: 'skip'`: the message or run that has made the schedule skip its last slot, and that has not ended yet. */
+  readonly skipsFor?: { readonly queue: string; readonly id: string }
   /** When the schedule was paused. Absent if it is not. */
   readonly pausedAt?: number
 }
@@ -28,7 +32,12 @@ export interface ScheduleStatus extends ListedSchedule {
   readonly nextTimes: readonly number[]
 }
 
-export function listedOf(schedule: Schedule, lastError: string | undefined): ListedSchedule {
+export async function listedOf(
+  backend: Backend,
+  schedule: Schedule,
+  lastError: string | undefined,
+): Promise<ListedSchedule> {
+  const skipsFor = await findOverlap(backend, schedule)
   const { name, definition, cursor, manual, timetable, pausedAt } = schedule
   return {
     name,
@@ -38,6 +47,7 @@ export function listedOf(schedule: Schedule, lastError: string | undefined): Lis
     manual: manual && { queue: manual.queue, id: manual.id, at: manual.slotAt },
     nextAt: timetable.next(),
     lastError,
+    ...(skipsFor && { skipsFor }),
     ...(pausedAt !== undefined && { pausedAt }),
   }
 }

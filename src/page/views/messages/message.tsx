@@ -179,12 +179,12 @@ function Body({ queue, stored, takesJson }: { queue: string; stored: Message; ta
       <div class="stack">
         {errors.length > 0 && <Errors {...message} />}
         <Card title="Payload" hint={payload && describeContent(payload)}>
+          {payload?.isCut && isRepairable(stored, takesJson) && <p class="card-note">It is too large to edit here.</p>}
           {payload ? (
             <Stored content={payload} />
           ) : (
             <Empty icon="lock" title="This server hides payloads and headers" />
           )}
-          {payload?.isCut && isRepairable(stored, takesJson) && <p class="card-note">It is too large to edit here.</p>}
         </Card>
         {result && (
           <Card title="Result" hint={describeContent(result)}>

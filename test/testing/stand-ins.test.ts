@@ -51,7 +51,8 @@ describe('a test status', () => {
     await using workflow = new Workflow('w', { backend: memoryBackend() })
     await workflow.start(1, { id: 'test' })
     const status = await workflow.status('test')
-    expect(status).toMatchObject(testRunStatus({ input: 1, startedAt: status.startedAt }))
+    const { instance, startedAt } = status
+    expect(status).toMatchObject(testRunStatus({ input: 1, instance, startedAt }))
   })
 
   it('has the state of its end', () => {

@@ -40,7 +40,7 @@ export function backlog(facts: Facts): Finding | undefined {
  * end. And when a backlog turns, its growth and its decline cancel out for a moment.
  */
 export function standstill(facts: Facts): Finding | undefined {
-  const { now, stats, trend, claims } = facts
+  const { stats, trend } = facts
   if (!trend || stats.oldestReadyAgeMs < LONG_WAIT_MS || isHeldOnPurpose(facts, trend)) return undefined
   const note = (code: Finding['code'], news: string, text: string): Finding => ({
     code,
@@ -51,7 +51,8 @@ export function standstill(facts: Facts): Finding | undefined {
   const hasTurned = trend.samples.some((sample) => sample.stats.ready >= stats.ready + MANY)
   if (trend.finished > 0)
     return hasTurned ? note('catching-up', 'The backlog has begun to shrink.', 'Wait.') : undefined
-  if (claims[0] && now - claims[0].claimedAt < LONG_WAIT_MS) return undefined
+  // A short look cannot tell a standstill from slow work.
+  if (1_000 * trend.seconds < LONG_WAIT_MS) return undefined
   const news = `No message has finished for ${duration(1_000 * trend.seconds)} or more.`
   return note('stuck', news, 'Check that the workers are alive. If the work is just slow, add workers.')
 }

@@ -81,7 +81,7 @@ export class WatchedWorkflow {
       this.#findings = await watchdog.guard(() => diagnoseWorkflow(this.#backend, name))
       this.#readAt = now
     } catch (error) {
-      this.#findings = [unreadable('The runs', error)]
+      this.#findings = [{ ...unreadable('The runs', error), severity: 'alarm' }]
       this.#readAt = -Infinity
     }
   }

@@ -47,7 +47,7 @@ export function OverviewView({ query }: { query: Query }) {
 }
 
 function countsOf({ data, error, at = 0 }: Answer<ScheduleList>): ScheduleCounts | undefined {
-  if (error) return error.isRefusal ? { all: 0, troubled: 0, isCut: true } : undefined
+  if (error) return error.isRefusal ? { all: 0, troubled: 0 } : undefined
   return (
     data && {
       all: data.schedules.length,

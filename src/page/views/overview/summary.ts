@@ -9,7 +9,7 @@ const LIST = new Intl.ListFormat('en-GB')
 export interface ScheduleCounts {
   readonly all: number
   readonly troubled: number
-  /** The store has more, or the server refuses to list them. */
+  /** The store has more than were listed. */
   readonly isCut?: boolean | undefined
 }
 

@@ -31,7 +31,7 @@ it('refuses bad arguments, and names the field', async () => {
     'QueueOptions.history must be left out': () => new Queue('q', { backend, history: {}, ephemeral: true }),
     'history must be left out': () => queue.configure({ history: {} }),
     'in an ephemeral queue': () => queueOn(backend, { history: {} }, 'q').stats(),
-    'peek.key': () => queue.peek({ key: 'k' }),
+    'peek.id': () => queue.peek({ id: 'a' }),
     'peek.text': () => queue.peek({ state: 'finished', text: '' }),
     'rerun.number': () => queue.rerun('a', { number: 0 }),
   }

@@ -98,6 +98,10 @@ const OF_MESSAGES = {
     },
   },
   delayMs: { optionsOf: () => ({ delayMs: MINUTE }), meaning: (facts) => assertReadyAfter(MINUTE, facts) },
+  runAt: {
+    optionsOf: () => ({ runAt: new Date(Date.now() + MINUTE) }),
+    meaning: (facts) => assertReadyAfter(MINUTE, facts),
+  },
   maxDelayMs: {
     optionsOf: () => ({ delayMs: 5 * MINUTE, maxDelayMs: MINUTE }),
     meaning: (facts) => assertReadyAfter(MINUTE, facts),

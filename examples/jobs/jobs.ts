@@ -2,7 +2,6 @@
 import {
   type Backend,
   type Delivery,
-  deadLetter,
   type Enqueued,
   type FailureOf,
   mergeMap,
@@ -29,12 +28,10 @@ export interface Services {
 }
 
 const MINUTE_MS = 60_000
-const ATTEMPTS = { mail: 12, report: 1, video: 3 }
 
 export function openJobs(backend: Backend): Queue<Job> {
   return new Queue('jobs', {
     backend,
-    maxDeliveries: ATTEMPTS.mail + 1, // the last delivery is for `refuseIfCrashed`
     perKey: {},
     history: {}, // keeps finished jobs, with their results
     waitForStoreMs: 60 * MINUTE_MS, // `addJob` outlasts a restart of the store
@@ -61,10 +58,7 @@ export function runJobs(
   services: Services,
   options?: RunWorkerOptions,
 ): Promise<Summary> {
-  async function mail(delivery: Delivery<Mail>): Promise<void> {
-    refuseIfCrashed(delivery)
-    await services.sendMail(delivery.payload.to, delivery.signal)
-  }
+  const mail = ({ payload, signal }: Delivery<Mail>) => services.sendMail(payload.to, signal)
 
   /** A deploy or a crash delivers the report again, and only the row knows whether the report had begun. */
   async function report({ payload, signal }: Delivery<Report>): Promise<void> {
@@ -74,7 +68,6 @@ export function runJobs(
 
   /** After a deploy or a failure, the next worker begins at the stored cursor. */
   async function video(delivery: Delivery<Video>): Promise<string> {
-    refuseIfCrashed(delivery)
     const { payload, cursor, signal } = delivery
     for (let scene = Number(cursor ?? 0); scene < payload.scenes; scene += 1) {
       delivery.progress({ done: scene, total: payload.scenes })
@@ -90,24 +83,17 @@ export function runJobs(
 
   const flow = pipe(
     jobs.source(),
-    // This policy decides before the worker waits for an outage. So a report that times out gets no second call.
-    deadLetter<Job>({ when: (_, { attempt, payload }) => attempt >= ATTEMPTS[payload.kind] }),
+    retryLater<Job>({ attempts: ({ payload }) => ({ mail: 12, report: 1, video: 3 })[payload.kind] }),
     route('kind', {
-      mail: (mails) =>
-        pipe(mails, retryLater({ baseMs: 1_000 }), mergeMap(mail, { concurrency: 8, timeoutMs: 30_000 })),
+      mail: mergeMap(mail, { concurrency: 8, timeoutMs: 30_000 }),
       report: mergeMap(report, { concurrency: 2, timeoutMs: MINUTE_MS }),
       video: (videos) =>
         pipe(
           videos,
-          retryLater(() => 10 * MINUTE_MS),
+          retryLater({ delayMs: 10 * MINUTE_MS }),
           mergeMap(video, { concurrency: 2, timeoutMs: 240 * MINUTE_MS }),
         ),
     }),
   )
   return runWorker(flow, { onFailure, ...options })
-}
-
-/** A crash calls no hook. If it has ended the last attempt, the next worker fails the job here, and so calls `onFailure`. */
-function refuseIfCrashed({ attempt, payload }: Delivery<Job>): void {
-  if (attempt > ATTEMPTS[payload.kind]) throw new Error('the worker has crashed in the last attempt')
 }

@@ -5,7 +5,11 @@
  * none of our names.
  */
 const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] = [
-  ['maxDeliveries times', 'attempts maxAttempts retries maxRetries retryLimit', "Set the queue's maxDeliveries"],
+  [
+    'maxDeliveries attempts times',
+    'maxAttempts retries maxRetries retryLimit',
+    "Set the queue's maxDeliveries, or the worker's retry: { attempts }",
+  ],
   ['retry baseMs', 'backoff retryDelay retryBackoff', 'Put retryLater({ baseMs }) before the handler'],
   ['deadLetter to', 'deadLetters deadLetterQueue dlq', 'Put deadLetter({ to }) before the handler'],
   ['ageing', 'aging priorityAging priorityAgeing', "Set the queue's ageing: { stepMs }"],

@@ -10,7 +10,7 @@ export interface MessageOutage {
   readonly ms: number
   /** The engine's count of the failed calls. The store only keeps the number. */
   readonly calls: number
-  /** The last error of a message with a time to live, for the reason of its dead letter. A store that gets none keeps the one before. */
+  /** The last error of a message that time may end, for the reason of its dead letter. A store that gets none keeps the one before. */
   readonly error?: string
 }
 
@@ -42,6 +42,8 @@ export interface OutageMark extends Pick<NewOutage, 'error' | 'awaitsWorker'> {
   readonly delivery: number
   /** The end of the time to live. Each delay moves the arrival, from which `ttlMs` counts. */
   readonly expiresAt?: number
+  /** After a `requeue` with `keepsAge`: the arrival before the outage. */
+  readonly readyAt?: number
 }
 
 export interface FailingKey {

@@ -18,7 +18,7 @@ export interface Settled<T, R> {
 /** With `resumable`, a generator yields cursors, and `value` is what the generator returns. */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
-  options: MergeMapOptions & StepOptions & { readonly resumable: true },
+  options: MergeMapOptions & Pick<StepOptions, 'concurrency'> & { readonly resumable: true },
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
  * Runs a handler like `mergeMap`, but emits how each message ended, such as `'acked'` or `'requeued'`, once the backend
@@ -53,7 +53,7 @@ export function mergeMapSettled<T, R>(
  */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  options: MergeMapOptions & StepOptions,
+  options: MergeMapOptions & Pick<StepOptions, 'concurrency'>,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /** Short for `mergeMapSettled(handler, { concurrency: n, resumable: true })`. */
 export function mergeMapSettled<T, R>(
@@ -64,12 +64,12 @@ export function mergeMapSettled<T, R>(
 /** As `mergeMap`, but emits how each delivery ended. A number is short for `{ concurrency }`. */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  nOrOptions: Concurrency | (MergeMapOptions & StepOptions),
+  nOrOptions: Concurrency | (MergeMapOptions & Pick<StepOptions, 'concurrency'>),
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  n: Concurrency | StepOptions,
+  n: Concurrency | (MergeMapOptions & Pick<StepOptions, 'concurrency'>),
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>> {
   return handlerOperator<Delivery<T>, R, Settled<T, R>>('mergeMapSettled', handler, n, options, {

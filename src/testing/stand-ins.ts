@@ -30,6 +30,7 @@ export function testDelivery<T>(payload: T, members: Partial<Omit<Delivery<T>, '
     queue: 'test',
     payload,
     attempt: 1,
+    isLastAttempt: false,
     deliveryCount: members.attempt ?? 1,
     priority: 0,
     key: undefined,

@@ -3,7 +3,7 @@
  */
 
 import type { Delivery } from '../../contract/delivery.js'
-import type { Backoff, DeliveryRetryDelay } from '../../contract/handler.js'
+import type { Backoff, RetryOptions } from '../../contract/handler.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import type { NewOutage } from '../../contract/stored-outages.js'
 import type { Command } from '../claim/commands.js'
@@ -40,7 +40,9 @@ export interface Policies {
   /** The rules of `deadLetter({ when })`. The rule nearest to the handler comes first. */
   readonly deadLetters?: readonly DeadLetterRule[]
   readonly inPlace?: (Backoff & { readonly times: number }) | undefined
-  readonly later?: Backoff | DeliveryRetryDelay
+  readonly later?: RetryOptions
+  /** The options of a `retryLater` with `attempts` or `forMs`. A nearer one without them does not replace these. */
+  readonly limits?: RetryOptions
   readonly circuits?: readonly CircuitPolicy[]
   readonly outages?: Outages | undefined
   /** The queue that gets messages without an attempt left. */
@@ -70,7 +72,7 @@ export type Decision =
   | { readonly kind: 'again' | 'requeue'; readonly delayMs: number; readonly outage?: OutageDelay['outage'] }
   /**
    * Gives the message up. `isBlamed` means that a policy has found the message at fault, whatever attempts it has left.
-   * `expiry` is the reason of a message whose time to live ends before its next call.
+   * `expiry` is the reason of a message whose `ttlMs` or `forMs` ends before its next call.
    */
   | {
       readonly kind: 'dead-letter'

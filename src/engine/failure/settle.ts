@@ -166,8 +166,9 @@ export function failedAttempt(held: HeldClaim, error: unknown): Command & { read
 export function requeue(delivery: AnyDelivery, options: RequeueOptions): Promise<Settlement> {
   const { attempt, held, policies } = delivery
   const { reason, countAttempt = true } = options
-  const backoff = typeof policies.later === 'object' ? policies.later : {}
-  const { delayMs = countAttempt && attempt >= BRIEF.attempts ? backoffAfter(delivery, backoff) : 0 } = options
+  const { later = {} } = policies
+  const waitMs = (): number => (typeof later.delayMs === 'number' ? later.delayMs : backoffAfter(delivery, later))
+  const { delayMs = countAttempt && attempt >= BRIEF.attempts ? waitMs() : 0 } = options
   const described = reason !== undefined && { reason: describeReason(reason) }
   const command = { kind: 'requeue', delayMs: Math.max(0, delayMs), countAttempt, ...described } as const
   const to = countAttempt && (hasNoAttemptLeft(delivery) || isLastAttempt(delivery, command)) && queueForFinal(delivery)

@@ -92,6 +92,29 @@ const LETTERS = {
     freesId: true,
     byStore: true,
   },
+  "it fails in the worker's last attempt": {
+    worker: { retry: { attempts: 2, delayMs: 0 } },
+    work: throwing(new Error('jammed')),
+    reason: 'Error: jammed',
+    attempts: 2,
+  },
+  "a worker dies in the worker's last attempt": {
+    worker: { retry: { attempts: () => 1 } },
+    async before(world) {
+      await world.jobs.enqueue('tea', { id: 'a' })
+      await claimElsewhere(world).then(() => isUnclaimed(world.jobs))
+    },
+    reason: 'the lease ended on attempt 1 of 5',
+  },
+  'an outage outlasts its forMs': { worker: { retry: { forMs: 1 } }, work: down, reason: 'Outage: 503' },
+  'its retry has waited past its forMs': {
+    worker: { retry: { forMs: 0 } },
+    async before(world) {
+      await world.jobs.enqueue('tea', { id: 'a' })
+      await claimElsewhere(world, failAtOnce)
+    },
+    reason: 'Error: jammed',
+  },
   'its worker dies in the last attempt': {
     options: { maxDeliveries: 1 },
     async before(world) {
@@ -133,9 +156,9 @@ describe.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s
     const work = (delivery: Delivery<string>) => calls.push(delivery.attempt) && way.work?.()
     await (way.before?.(world) ?? jobs.enqueue('tea', { id: 'a', ...way.entry }))
     const working = jobs.runWorker(work, {
+      retry: { baseMs: 0 },
       ...way.worker,
       ...(route && { deadLetter: { to: letters, all: true } }),
-      retry: { baseMs: 0 },
       onFailure: (failure) => failures.push(failure),
       handleSignals: false,
       signal: stop.signal,
@@ -193,6 +216,30 @@ describe.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s
     const { jobs } = open({ ttlMs: 1 })
     await expect(jobs.request('tea', { timeoutMs: 50 })).rejects.toThrow()
     expect((await jobs.stats()).dead).toBe(0)
+  })
+
+  it('a message keeps the instant at which it was first due through retries, postponements and an outage', async () => {
+    const { jobs, backend } = open()
+    await jobs.enqueue('tea', { id: 'a', delayMs: 20 })
+    const driver = backend.open('jobs', { async close() {} })
+    let seq = 0
+    const token = () => ({ session: 'test', seq: ++seq, floor: seq })
+    const wait = { countAttempt: false, isWait: true }
+    const outage = { ...wait, outage: { ms: 0, calls: 1 } }
+    const ages: number[] = []
+    for (const end of [{}, { countAttempt: false }, wait, outage, outage, {}, {}]) {
+      await until('it is due', async () => (await jobs.stats()).ready === 1)
+      const [claim] = (await driver.claim({ token: token(), max: 1, leaseMs: HOUR_MS, take: false, consumer: 'x' }))
+        .claims
+      ages.push(claim.readyAt - claim.enqueuedAt)
+      await driver.settle(
+        [{ ...failAtOnce, delayMs: 10, keepsAge: true, ...end, id: 'a', token: claim.token }],
+        token(),
+      )
+    }
+    await driver.close()
+    expect(ages[0]).toBeGreaterThanOrEqual(20)
+    expect(new Set(ages).size).toBe(1)
   })
 
   it('the store makes the dead letter if the worker that should make it dies too', async () => {

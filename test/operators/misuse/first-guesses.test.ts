@@ -44,7 +44,7 @@ it.each([
   ['runWorker', 'backoff', 'Did you mean retry?'],
   ['runWorker', 'maxDeliveries', "Set the queue's maxDeliveries"],
   ['mergeMap', 'timeout', 'Did you mean timeoutMs, in milliseconds?'],
-  ['retryLater', 'maxAttempts', "Set the queue's maxDeliveries"],
+  ['retryLater', 'maxAttempts', 'Did you mean attempts?'],
   ['retryInPlace', 'attempts', 'Did you mean times?'],
 ])('%s with the option %s says: %s', async (call, option, cure) => {
   await expect(async () => CALLS[call]({ [option]: 3 })).rejects.toThrow(`${option} (3). ${cure}`)

@@ -20,7 +20,8 @@ const takeMs = (ms: number) => (_row, _scene, signal) =>
 /** Each of `count` workers claims the next message, and never renews its lease. */
 async function crash(backend, queue: string, count: number): Promise<void> {
   const client = new DriverClient(backend, queue)
-  for (const _ of upTo(count)) await client.claim(1, { leaseMs: SECOND }).then(() => wait(2 * SECOND))
+  for (const _ of upTo(count))
+    await client.claim(1, { leaseMs: SECOND, makesDeadLetters: true }).then(() => wait(2 * SECOND))
 }
 
 function application(behaviour = {}) {
@@ -101,7 +102,8 @@ it('a video of three hours shows its progress, and a deploy repeats one scene', 
     expect(calls.encodeScene).toHaveLength(181)
   }))
 
-it.each(Object.entries({ mail: 12, report: 1, video: 3 }))('the hook hears of a %s after %i crashes', (kind, count) =>
+// Five crashes in a row end any message.
+it.each(Object.entries({ mail: 5, report: 1, video: 3 }))('the hook hears of a %s after %i crashes', (kind, count) =>
   inHours(async () => {
     const { backend, rows, calls, add, runFor } = application()
     await add(kind)
@@ -114,36 +116,17 @@ it.each(Object.entries({ mail: 12, report: 1, video: 3 }))('the hook hears of a 
 
 it('the worker of the page on BullMQ lets a silent job of three hours finish, also after a stop', () =>
   inHours(async () => {
-    const [calls, within] = [[], '$; return { jobs, worker }']
-    const start = programOf({ page: 'manual/from-bullmq', from: 'const ATTEMPTS', until: 'await jobs.enqueue', within })
+    const calls: number[] = []
+    const start = programOf({ page: 'manual/from-bullmq', from: 'const WEEK_MS', within: '$; return jobs.stats()' })
     const perform = () => calls.push(now()) && wait(3 * HOUR)
     class StoppedQueue extends Queue {
       override runWorker(handler, options) {
         return super.runWorker(handler, { ...options, signal: stopAt(2 * HOUR) })
       }
     }
-    const { jobs, worker } = await start({ Queue: StoppedQueue, backend: memoryBackend(), perform })
-    await jobs.enqueue({ kind: 'pdf' })
-    expect([await worker, calls]).toMatchObject([{ acked: 1, lost: 0 }, [0]])
+    const stats = await start({ Queue: StoppedQueue, backend: memoryBackend(), perform })
+    expect([stats, calls]).toMatchObject([{ ackedTotal: 2, dead: 0 }, [0, 0]])
   }))
-
-it.each([0, 2, 3])('with a spare attempt, onFailure hears of a message that fails after %i crashes', (crashes) =>
-  inHours(async () => {
-    const [backend, marked, calls] = [memoryBackend(), [], []]
-    await new Queue('videos', { backend, maxDeliveries: 4 }).enqueue({ row: 7 })
-    await crash(backend, 'videos', crashes)
-    const encode = ({ attempt }) => {
-      if (attempt <= 3) calls.push(now())
-      return fail()
-    }
-    await new Queue('videos', { backend }).runWorker(encode, {
-      signal: stopAt(MINUTE),
-      deadLetter: { when: (_error, { attempt }) => attempt >= 3 },
-      onFailure: ({ payload, next }) => next === 'dead-letter' && marked.push(payload.row),
-    })
-    expect([calls.length, marked]).toEqual([3 - crashes, [7]])
-  }),
-)
 
 it('with a backoff for each kind, timeoutMs still lets a silent job of three hours finish', () =>
   inHours(async () => {

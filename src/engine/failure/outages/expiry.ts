@@ -1,10 +1,11 @@
 /**
- * Ends a message whose time to live runs out in an outage. Its worker makes the dead letter, so that `onFailure` and `deadLetter({ to })`
+ * Ends a message whose `ttlMs` or `forMs` runs out in an outage. Its worker makes the dead letter, so that `onFailure` and `deadLetter({ to })`
  * hear of it. Only a message that is due in time, and then finds no worker, expires in its store.
  */
 
 import { reasonOfExpiry, type WhenExpired } from '../../../contract/expiry.js'
 import type { NewOutage } from '../../../contract/stored-outages.js'
+import { retryMsLeft } from '../../claim/attempts.js'
 import type { AnyDelivery } from '../../claim/delivery.js'
 import { withPlace } from '../../claim/place.js'
 import type { StoreClaim } from '../../claim/store-claim.js'
@@ -14,22 +15,26 @@ import { type Decision, isOutage } from '../policies.js'
 
 /** The fields of a mark that its store needs to expire the message. `error` is absent if the message has had no call. */
 export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewOutage, 'error' | 'awaitsWorker'> {
-  if (!keptExpiryOf(delivery.root)) return {}
+  const expires = keptExpiryOf(delivery.root) !== undefined
+  if (!expires && !Number.isFinite(retryMsLeft(delivery.root))) return {}
   return {
     ...(error && { error: withPlace(delivery.held, error) }),
-    ...(queueForAll(delivery) && { awaitsWorker: true }),
+    ...(expires && queueForAll(delivery) && { awaitsWorker: true }),
   }
 }
 
-/** Makes a dead letter of a wait that would outlast the time to live. Returns any other decision unchanged. */
+/** Makes a dead letter of a wait that would outlast the `ttlMs` or the `forMs`. Returns any other decision unchanged. */
 export function endIfExpiring(delivery: AnyDelivery, error: unknown, decision: Decision): Decision {
   const { root } = delivery
+  const delayMs = outageWaitMs(decision)
+  if (delayMs === undefined) return decision
+  const lastError = () => (isOutage(decision) ? withPlace(root, describeReason(error)) : root.claim.outage?.error)
+  const end = (expiry: string): Decision => ({ kind: 'dead-letter', to: queueForExhausted(delivery), expiry })
+  if (delayMs >= retryMsLeft(root)) return end(lastError() ?? 'its forMs ran out in an outage')
   const whenExpired = keptExpiryOf(root)
-  const delayMs = whenExpired && outageWaitMs(decision)
-  if (!whenExpired || delayMs === undefined) return decision
-  if (root.queue.clock.now() + delayMs < (root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)) return decision
-  const lastError = isOutage(decision) ? withPlace(root, describeReason(error)) : root.claim.outage?.error
-  return { kind: 'dead-letter', to: queueForExhausted(delivery), expiry: reasonOfExpiry(whenExpired, lastError) }
+  const outlivesTtl =
+    whenExpired && root.queue.clock.now() + delayMs >= (root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)
+  return outlivesTtl ? end(reasonOfExpiry(whenExpired, lastError())) : decision
 }
 
 /** A message that waits for a probe is sent back by a release with a command. */

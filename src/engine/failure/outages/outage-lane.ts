@@ -2,6 +2,7 @@
  * Rule 6, and the waits of one lane. Members that go back are settled at once. The others wait only when the lane has nothing else
  * to do, so the other members of a batch still get their calls.
  */
+import { retryMsLeft } from '../../claim/attempts.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { onceOver } from '../../claim/listener.js'
@@ -62,6 +63,7 @@ export class OutageLane {
     const delayMs = Math.min(delay.delayMs, isBlip || !service.mayBeUp ? Math.ceil(probeWaitMs(now - since)) : Infinity)
     const outlastsClaim =
       now + delayMs - this.#since >= member.held.options.maxLeaseMs ||
+      delayMs >= retryMsLeft(member.root) ||
       now + delayMs > (member.root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)
     if (isFresh(member) || outlastsClaim || !(isBlip || this.#blocksNoWork(member, delay, now))) {
       if (this.#staying.size === 0) this.#leave()

@@ -51,7 +51,7 @@ const handlers = new WeakMap<AnyFunction, AnyFunction>()
 export function handlerOperator<V, R, O>(
   name: string,
   handler: Handler<V, R>,
-  lanesOrOptions: Concurrency | (MergeMapOptions & StepOptions),
+  lanesOrOptions: Concurrency | (MergeMapOptions & Pick<StepOptions, 'concurrency'>),
   lastOptions: MergeMapOptions | undefined,
   emissions: Emissions<R, O>,
   defaultLanes?: number,
@@ -59,7 +59,7 @@ export function handlerOperator<V, R, O>(
   const call = `${name}(handler, n, options) or ${name}(handler, { concurrency })`
   checkArguments(call, { handler }, lastOptions)
   let lanes: Concurrency | undefined
-  let options: MergeMapOptions & StepOptions
+  let options: MergeMapOptions & Pick<StepOptions, 'concurrency'>
   if (lastOptions === undefined && isOptions(lanesOrOptions)) {
     options = lanesOrOptions
     checkOptions(options, name, { concurrency: concurrencyRule, ...RULES })
@@ -87,7 +87,7 @@ export function userFunctionOf(operator: AnyFunction): AnyFunction {
   return handlers.get(operator) ?? operator
 }
 
-function isOptions(value: unknown): value is MergeMapOptions & StepOptions {
+function isOptions(value: unknown): value is MergeMapOptions & Pick<StepOptions, 'concurrency'> {
   return typeof value === 'object' && value !== null && !isObservable(value)
 }
 

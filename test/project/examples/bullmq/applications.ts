@@ -9,13 +9,15 @@ import { redisBackend } from 'millrace/redis'
 import { onTestFinished } from 'vitest'
 import { BullQueue, BullWorker } from '../../../support/clients/bullmq.js'
 import { programOf } from '../../../support/examples/recipes/excerpt.js'
+import { quoted } from './comparing.js'
 
 export const PAGE = 'manual/from-bullmq'
 const excerpt = (from: string, until: string, result: string) =>
   programOf({ page: PAGE, from, until, within: `$; return ${result}` })
-const makeQueue = excerpt('const WEEK_MS', 'async function runJob', '{ jobs, WEEK_MS }')
-const makeRunJob = excerpt('async function runJob', 'function isFinal', 'runJob')
-const startWorker = excerpt('function isFinal', 'await jobs.enqueue', '{ worker }')
+const makeQueue = excerpt('const WEEK_MS', 'await jobs.enqueue', '{ jobs, WEEK_MS }')
+const makeAttempts = excerpt('const attempts', 'await jobs.runWorker', 'attempts')
+const startWorker = programOf({ page: PAGE, from: 'await jobs.runWorker' })
+const withoutStalls = new Function(`${quoted('const attempts = ({ payload }) => payload.attempts')}; return attempts`)()
 const performAndAck = programOf({ page: PAGE, from: 'const result = await perform' })
 
 const STATES = { waiting: 'ready', prioritized: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
@@ -31,7 +33,7 @@ export interface Settings {
   /** The `defaultJobOptions` of BullMQ, and the options of Millrace's queue. */
   readonly queue?: Translation
   readonly worker?: Translation
-  /** Leaves out the `+ 1` in `runJob`. */
+  /** Takes the `attempts` that the page prints for `maxStalledCount: 0`. */
   readonly countsCrashes?: boolean
 }
 
@@ -151,20 +153,20 @@ export class OnMillrace extends Application {
   #stop: AbortController
 
   async open(): Promise<void> {
-    const { name, backend, attempts: ATTEMPTS } = this
+    const { name, backend } = this
     const changes = { onWarning: ({ kind }) => this.warnings.push(kind), ...this.settings.queue?.millrace }
     class ChangedQueue extends Queue {
       constructor(_: string, options) {
         super(name, { ...options, ...changes })
       }
     }
-    this.#names = { ATTEMPTS, ...(await makeQueue({ Queue: ChangedQueue, backend, ATTEMPTS })) }
+    this.#names = await makeQueue({ Queue: ChangedQueue, backend })
     this.jobs = this.#names.jobs
     onTestFinished(() => backend.close())
   }
 
   async add(kind: string, id: string, options: Translation = {}, data = {}): Promise<void> {
-    await this.jobs.enqueue({ kind, row: id, ...data }, { id, ...options.millrace })
+    await this.jobs.enqueue({ kind, row: id, attempts: this.attempts[kind], ...data }, { id, ...options.millrace })
   }
 
   async start(perform, onCompleted?): Promise<void> {
@@ -173,27 +175,26 @@ export class OnMillrace extends Application {
       const { payload, attempt, signal } = delivery
       return perform({ id: payload.row, attempt, data: payload, signal, delivery })
     }
-    const less = this.settings.countsCrashes ? 1 : 0
-    const runJob = await makeRunJob({
-      ATTEMPTS: Object.fromEntries(Object.entries(this.attempts).map(([kind, count]) => [kind, count - less])),
-      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
-    })
-    this.#running = await startWorker({
+    const worker = startWorker({
       ...this.#names,
-      runJob,
-      jobs: { runWorker: (runJob, options) => this.#work(runJob, options) },
+      attempts: this.settings.countsCrashes ? withoutStalls : await makeAttempts({}),
+      perform: onCompleted ? (delivery) => performAndAck({ delivery, perform: process, onCompleted }) : process,
+      jobs: { runWorker: (handler, options) => this.#work(handler, options) },
       markFailed: (row) => this.marked.push(row),
     })
+    this.#running = { worker }
   }
 
-  #work(runJob, printed): Promise<unknown> {
+  #work(handler, printed): Promise<unknown> {
     const onFailure = (failure) => {
       if (failure.next === 'retry') this.delays.push(failure.delayMs)
       printed.onFailure(failure)
     }
     this.#stop = new AbortController()
     const own = { concurrency: 1, onFailure, signal: this.#stop.signal, handleSignals: false }
-    return this.jobs.runWorker(runJob, { ...printed, ...own, ...this.settings.worker?.millrace })
+    const given = this.settings.worker?.millrace
+    const retry = { ...printed.retry, ...given?.retry, attempts: printed.retry.attempts }
+    return this.jobs.runWorker(handler, { ...printed, ...own, ...given, retry })
   }
 
   stop(): Promise<unknown> {

@@ -20,10 +20,16 @@ export async function playOn(apps, program): Promise<void> {
   await Promise.all(plays)
 }
 
-/** Evaluates options as the page prints them. `names` gives the values of their placeholders. */
-export function printed(code: string, names: object = {}): object {
+/** Returns code that the page prints. */
+export function quoted(code: string): string {
   expect(PAGE_TEXT.includes(`\`${code}\``), `the page prints: ${code}`).toBe(true)
-  return new Function(...Object.keys(names), `return { ${code} }`)(...Object.values(names))
+  return code
+}
+
+/** Evaluates options as the page prints them. `given` has the values of their placeholders. The worker adds its own `attempts`. */
+export function printed(code: string, given: object = {}): object {
+  const names = { attempts: undefined, ...given }
+  return new Function(...Object.keys(names), `return { ${quoted(code)} }`)(...Object.values(names))
 }
 
 /** The only way in which a program may expect two results. The manual must name that difference. */

@@ -21,7 +21,7 @@ const BULLMQ_URL = new URL('../../../support/clients/bullmq.js', import.meta.url
 type App = OnBullMq | OnMillrace
 
 const MINUTE_MS = 60_000
-const NO_BACKOFF = { queue: { bullmq: { backoff: undefined } }, worker: { millrace: { retry: () => 1 } } }
+const NO_BACKOFF = { queue: { bullmq: { backoff: undefined } }, worker: { millrace: { retry: { delayMs: 1 } } } }
 const delayed = (ms: number) => ({ bullmq: { delay: ms }, millrace: { delayMs: ms } })
 const same = (options: object) => ({ bullmq: options, millrace: options })
 const failIfBad = ({ id }) => id === 'bad' && fail()
@@ -75,7 +75,9 @@ describe('attempts and backoff', () => {
     expect(app.delays.map((ms) => ms / MINUTE_MS)).toEqual([1, 2, 4, 8, 16, 32])
   })
 
-  const byJob = { worker: { millrace: printed('retry: (attempt, error, { payload }) => payload.backoffMs') } }
+  const byJob = {
+    worker: { millrace: printed('retry: { attempts, delayMs: (attempt, error, { payload }) => payload.backoffMs }') },
+  }
   onBoth('each job gets its own backoff', { attempts: { mail: 3, pdf: 3 }, ...byJob }, async (app) => {
     for (const [kind, backoffMs] of Object.entries({ mail: MINUTE_MS, pdf: 5 * MINUTE_MS })) {
       await app.add(kind, kind, { bullmq: { backoff: backoffMs } }, { backoffMs })

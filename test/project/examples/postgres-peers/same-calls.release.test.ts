@@ -52,7 +52,10 @@ async function passesDateAsText(app): Promise<void> {
 }
 
 describe('pg-boss', () => {
-  const worker = { ...printed('retry: () => ms', { ms: 0 }), ...printed('timeoutMs: 900_000, graceMs: 0') }
+  const worker = {
+    ...printed('retry: { attempts, delayMs: ms }', { ms: 0 }),
+    ...printed('timeoutMs: 900_000, graceMs: 0'),
+  }
   const onBoth = besides(OnPgBoss, { worker: { ...worker, ...printed('drainMs: 30_000') } })
   const twoLanes = { peer: { localConcurrency: 2 }, millrace: { concurrency: 2 } }
 
@@ -63,14 +66,15 @@ describe('pg-boss', () => {
     expect([app.calls.join(''), app.marked.sort()]).toEqual(['mmmp', ['m', 'p']])
   })
 
-  const hourly = { worker: { millrace: printed('retry: () => ms', { ms: HOUR_MS }) } }
+  const hourly = { worker: { millrace: printed('retry: { attempts, delayMs: ms }', { ms: HOUR_MS }) } }
   onBoth('a retryDelay stays the same', hourly, async (app) => {
     await app.add('mail', 'm', { peer: { retryDelay: 3_600 } })
     await Promise.all([workOff(app, fail), skipDelays(app, 'm', 2)])
     expect(app.delays.map((ms) => Math.round(ms / HOUR_MS))).toEqual([1, 1])
   })
 
-  const backoff = 'retry: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random()))'
+  const backoff =
+    'retry: { attempts, delayMs: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random())) }'
   const growing = { attempts: { mail: 5 }, worker: { millrace: printed(backoff, { ms: HOUR_MS, maxMs: 8 * HOUR_MS }) } }
   onBoth('a backoff doubles, with jitter, up to its cap', growing, async (app) => {
     const peer = { retryLimit: 4, retryDelay: 3_600, retryBackoff: true, retryDelayMax: 8 * 3_600 }
@@ -212,7 +216,9 @@ describe('graphile-worker', () => {
   const twoLanes = { peer: { concurrency: 2 }, millrace: { concurrency: 2 } }
   const withJobKey = { peer: { jobKey: 'key' }, millrace: AGAIN }
 
-  const backoff = { worker: { millrace: printed('retry: (attempt) => 1_000 * Math.exp(Math.min(attempt, 10))') } }
+  const backoff = {
+    worker: { millrace: printed('retry: { attempts, delayMs: (attempt) => 1_000 * Math.exp(Math.min(attempt, 10)) }') },
+  }
   onBoth('a job gets 25 calls with a growing delay, and then the hook', backoff, async (app) => {
     await app.add('mail', 'm')
     await app.start(fail)

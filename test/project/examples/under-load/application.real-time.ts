@@ -6,7 +6,11 @@ import { evaluate, replaced, Samples } from './samples.js'
 import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.real-time.js'
 
 export const fromBullMq = new Samples('from-bullmq')
-const PROGRAM = fromBullMq.block('const worker = jobs.runWorker(runJob')
+const PRINTED = fromBullMq.block('await jobs.runWorker(perform')
+/** The same program, in a form to which a test can add statements while the worker runs. */
+const PROGRAM = `${replaced(replaced(PRINTED, 'await using', 'const'), 'await jobs.runWorker', 'const worker = jobs.runWorker')}
+await worker
+await backend.close()`
 const PROCESSES = LANES / Number(/concurrency: (\d+)/.exec(PROGRAM)?.[1])
 /** Each process runs the whole program, which enqueues one mail with an id, and one PDF without. */
 export const PRINTED_JOBS = 1 + PROCESSES
@@ -45,7 +49,8 @@ export class Application {
         super(service.name, { ...options, leaseMs: LEASE_MS, ...queue })
       }
       override runWorker(handler, options) {
-        return super.runWorker(handler, { ...options, signal: stop.signal, ...worker })
+        const retry = { ...options.retry, ...worker?.retry, attempts: options.retry.attempts }
+        return super.runWorker(handler, { ...options, signal: stop.signal, ...worker, retry })
       }
     }
     const all = {

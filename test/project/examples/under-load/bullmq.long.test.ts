@@ -78,7 +78,8 @@ async function withDefaults(service: Service): Promise<void> {
 async function completedHook(service: Service): Promise<void> {
   const completed: number[] = []
   const app = await start(service, {
-    edit: (program) => replaced(program, 'return perform(delivery)', page.block('await onCompleted(')),
+    edit: (program) =>
+      replaced(program, 'runWorker(perform', `runWorker(async (delivery) => {\n${page.block('await onCompleted(')}}`),
     names: { onCompleted: async (job) => 'at' in job && completed.push(job.row) },
   })
   await app.run()
@@ -127,7 +128,9 @@ async function move(service: Service): Promise<void> {
 function withOptions(changes: Changes, send, then = async (_jobs: Queue) => {}) {
   return async (service: Service) => {
     const app = await start(service, changes)
-    await app.run((job) => send({ jobs: app.jobs, payload: { kind: 'mail', backoffMs: 5, ...job }, id: `${job.row}` }))
+    await app.run((job) =>
+      send({ jobs: app.jobs, payload: { kind: 'mail', attempts: 3, backoffMs: 5, ...job }, id: `${job.row}` }),
+    )
     await then(app.jobs)
     await app.stop({ attempts: 3 })
   }
@@ -153,12 +156,15 @@ runAsServices(server, {
     streamEvents(applicationOf(service), new Samples('topics').block("new Topic('job-news'")),
   'the move from BullMQ leaves no job behind, and stores none twice': move,
   'without a backoff, and with a global concurrency': withOptions(
-    { worker: page.options('retry: () => 1'), queue: page.options('limits: { maxClaimed: n }', { n: 20 }) },
+    {
+      worker: page.options('retry: { attempts, delayMs: 1 }'),
+      queue: page.options('limits: { maxClaimed: n }', { n: 20 }),
+    },
     page.call('jobs.enqueue(payload)'),
   ),
   'with a fixed backoff, a limiter and bulks, and without failed jobs': withOptions(
     {
-      worker: page.options('retry: () => delay', { delay: 5 }),
+      worker: page.options('retry: { attempts, delayMs: delay }', { delay: 5 }),
       queue: {
         ...page.options('rate: { limit, perMs }', { limit: 100, perMs: 100 }),
         history: undefined,
@@ -170,20 +176,25 @@ runAsServices(server, {
   ),
   'with a backoff for each job, and without completed jobs': withOptions(
     {
-      worker: page.options('retry: (attempt, error, { payload }) => payload.backoffMs'),
+      worker: page.options('retry: { attempts, delayMs: (attempt, error, { payload }) => payload.backoffMs }'),
       queue: { history: undefined, ...page.options('retention: { outcomesMs: 0 }') },
     },
     enqueueWith(page.options("ifExists: 'again'")),
     expectStates('unknown', 'dead'),
   ),
   'with a deduplication, an ended job keeps its outcome': withOptions(
-    { worker: { ...page.options('retry: (attempt, error) => ms', { ms: 5 }), ...page.options('graceMs: 0') } },
+    {
+      worker: {
+        ...page.options('retry: { attempts, delayMs: (attempt, error) => ms }', { ms: 5 }),
+        ...page.options('graceMs: 0'),
+      },
+    },
     enqueueWith(page.options("ifExists: 'keepOpen'")),
     expectStates('done', 'dead'),
   ),
   'a queue that keeps ended jobs for a minute tells their outcomes': withOptions(
     {
-      worker: page.options('retry: () => 1'),
+      worker: page.options('retry: { attempts, delayMs: 1 }'),
       queue: { history: undefined, ...page.options('retention: { outcomesMs: 60_000, deadMs: 60_000 }') },
     },
     enqueueWith({}),

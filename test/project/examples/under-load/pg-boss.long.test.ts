@@ -16,19 +16,21 @@ afterAll(() => server.stop())
 const page = new Samples('coming-from', 'pg-boss')
 const applicationOf = (service: Service) => new Application(service, () => postgresBackend(server.url))
 const DEFAULTS = {
-  ...page.options('retry: () => ms', { ms: 0 }),
+  ...page.options('retry: { attempts, delayMs: ms }', { ms: 0 }),
   ...page.options('timeoutMs: 900_000, graceMs: 0'),
   ...page.options('drainMs: 30_000'),
 }
-const BACKOFF = 'retry: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random()))'
-const edit = (program: string) => replaced(program, 'kind] + 1', 'kind]')
+const BACKOFF =
+  'retry: { attempts, delayMs: (attempt) => Math.min(maxMs, ms * 2 ** (attempt - 1) * (1 + Math.random())) }'
+const edit = (program: string) =>
+  replaced(program, /^const attempts = .*/m, page.take('const attempts = ({ payload }) => payload.attempts'))
 const enqueue = page.call('queue.enqueue(payload)')
 
 /** The program for BullMQ with the defaults of pg-boss, under which a job has three attempts. `optionsOf` gives the options of a row. */
 function withPgBossDefaults(queue?: Changes['queue'], optionsOf?: (row: number) => object) {
   return async (service: Service) => {
     const app = await applicationOf(service).start({ edit, queue, worker: DEFAULTS })
-    await app.run((job) => app.jobs.enqueue({ kind: 'mail', ...job }, optionsOf?.(job.row)))
+    await app.run((job) => app.jobs.enqueue({ kind: 'mail', attempts: 3, ...job }, optionsOf?.(job.row)))
     await app.stop({ attempts: 3 })
   }
 }
@@ -36,13 +38,15 @@ function withPgBossDefaults(queue?: Changes['queue'], optionsOf?: (row: number) 
 async function deadLetterQueue(service: Service): Promise<void> {
   const app = applicationOf(service)
   const failedJobs = new Queue(`${service.name}-failed`, { backend: app.backend() })
-  const routing = page.take('deadLetter: { when: isFinal, to: failedJobs }')
   await app.start({
-    edit: (program) => replaced(edit(program), 'deadLetter: { when: isFinal }', routing),
-    names: { failedJobs },
-    worker: { ...DEFAULTS, ...page.options(BACKOFF, { ms: 5, maxMs: 100 }) },
+    edit,
+    worker: {
+      ...DEFAULTS,
+      ...page.options(BACKOFF, { ms: 5, maxMs: 100 }),
+      ...page.options('deadLetter: { to: failedJobs }', { failedJobs }),
+    },
   })
-  await app.run((job) => enqueue({ queue: app.jobs, payload: { kind: 'mail', ...job } }))
+  await app.run((job) => enqueue({ queue: app.jobs, payload: { kind: 'mail', attempts: 3, ...job } }))
   const letters = await Readable.from(failedJobs.peek()).toArray()
   expect(sorted(letters.map(({ payload }) => payload.row))).toEqual(FAILING)
   await app.stop({ attempts: 3 })

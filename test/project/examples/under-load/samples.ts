@@ -47,9 +47,9 @@ export class Samples {
     return code
   }
 
-  /** Takes options. `names` gives the values of their placeholders. */
+  /** Takes options. `names` gives the values of their placeholders. The worker adds its own `attempts`. */
   options(code: string, names: object = {}): object {
-    return evaluateExpression(`{ ${this.take(code)} }`, names)
+    return evaluateExpression(`{ ${this.take(code)} }`, { attempts: undefined, ...names })
   }
 
   /** Takes a call. The result makes that call with the names that it gets. */

@@ -24,10 +24,10 @@ export function testMarks(written: Written, release: string): void {
   })
 
   describe.each(WITH_KEY_LIMITS.includes(release) ? [...WORKFLOW_KINDS, 'etcd'] : WORKFLOW_KINDS)('on %s', (kind) => {
-    it('a marked message expires at the end of its time to live', async () => {
+    it('a marked message becomes a dead letter at the end of its time to live', async () => {
       const { backend, queue } = await open(kind, 'marked')
       expect(await payloadsOf(backend, 'marked')).toEqual(['due'])
-      expect(await queue.stats()).toMatchObject({ expiredTotal: 1, delayed: 1 })
+      expect(await queue.stats()).toMatchObject({ expiredTotal: 0, dead: 1, delayed: 1 })
     })
 
     it('a closed key gives no message, and an open key gives one probe', async () => {

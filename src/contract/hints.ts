@@ -11,6 +11,9 @@
  */
 export type LeaseState = 'expired' | 'restored' | 'failed'
 
+/** No message has this id. A store in this process that is asked to watch it sends its hint at the next end of any message. */
+export const ANY_ID = ''
+
 /** Reports a change in the store, so that the engine reads it again. Hints may be lost, repeated or late. */
 export type Hint =
   /** A message became ready, the queue was resumed, or a limit has room again. */

@@ -51,6 +51,23 @@ describe('queue.idle', () => {
     }),
   )
 
+  it.each([0, 1, 2, 3, 5, 8, 13, 21])('resolves without a timer behind one handler of %d ticks', (ticks) =>
+    onFakeClock(async () => {
+      const queue = queueOn(memoryBackend())
+      await queue.enqueue('a')
+      const elapsed = stopwatch()
+      const stop = new AbortController()
+      const handler = async () => {
+        for (let tick = 0; tick < ticks; tick += 1) await Promise.resolve()
+      }
+      const working = queue.work(handler, { signal: stop.signal })
+      await queue.idle()
+      expect([elapsed(), (await queue.stats()).ackedTotal]).toEqual([0, 1])
+      stop.abort()
+      await working
+    }),
+  )
+
   it('sees an enqueue of its queue object that was not awaited', () =>
     onFakeClock(async () => {
       const queue = queueOn(memoryBackend())

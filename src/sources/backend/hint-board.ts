@@ -1,5 +1,6 @@
 import { Subject } from 'rxjs'
 import type { Hint } from '../../contract/driver.js'
+import { ANY_ID } from '../../contract/hints.js'
 import type { Changes } from '../lifecycle/changes.js'
 import { NEVER } from '../lifecycle/message.js'
 
@@ -13,7 +14,7 @@ export class HintBoard {
     if (isReady) this.hints.next({ kind: 'ready' })
     if (dueAt !== NEVER) this.hints.next({ kind: 'due', inMs: Math.max(0, dueAt - now) })
     for (const id of cancelled) this.hints.next({ kind: 'cancel', id })
-    if (this.watched.size === 0) return
-    for (const id of ended) if (this.watched.delete(id)) this.hints.next({ kind: 'outcome', id })
+    if (this.watched.size === 0 || ended.length === 0) return
+    for (const id of [...ended, ANY_ID]) if (this.watched.delete(id)) this.hints.next({ kind: 'outcome', id })
   }
 }

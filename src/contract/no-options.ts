@@ -1,7 +1,7 @@
 /**
  * Refuses options where a method takes none. Node runs TypeScript unchecked, so `get(id, { db })` would otherwise pass in silence.
  *
- * A method may also be a callback. So only a plain object counts as options, and never the index that `map` adds.
+ * A method may also be a callback. So only a plain object counts as options, and never what its caller adds: see `optionsIn`.
  */
 import { checkOptions } from './options.js'
 
@@ -10,9 +10,15 @@ const USUAL_NAMES: ReadonlySet<string> = new Set(
   'key state signal timeoutMs graceMs drainMs delayMs limit expect reason force db tx trx transaction'.split(' '),
 )
 
+/** Leaves out what a callback gets after its value: an index from `map`, or `{ signal }` from the helpers of Node's streams. */
+export function optionsIn<O>(given: O): O | undefined {
+  const isOfStream = isPlain(given) && 'signal' in given && Object.keys(given).length === 1
+  return isOfStream || typeof given === 'number' ? undefined : given
+}
+
 /** Checks the argument that follows the last parameter of the method `what`. */
 export function checkNoOptions(given: unknown, what: string): void {
-  if (isPlain(given)) checkOptions(given, what, {})
+  if (isPlain(given) && optionsIn(given)) checkOptions(given, what, {})
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Node runs TypeScript unchecked. The methods come from the snapshot of the surface, so a new one is tested without a change here. */
+import { Readable } from 'node:stream'
 import { type Backend, type Delivery, Queue, Topic } from 'millrace'
 import { dashboard, serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
@@ -122,6 +123,17 @@ describe('a method works as a callback', () => {
     const { queue } = await filled('a', 'b')
     expect(await Promise.all(['m0', 'm1'].map(queue.get, queue))).toMatchObject([{ payload: 'a' }, { payload: 'b' }])
     expect(await Promise.all(['m0', 'm1'].map(queue.cancel, queue))).toEqual(['cancelled', 'cancelled'])
+  })
+
+  it("of Node's stream helpers, which add a signal", async () => {
+    const { queue } = await filled('a', 'b')
+    const job = await queue.receive()
+    for (const method of [job.log, job.progress, job.ack]) await Readable.from(['line']).forEach(method)
+    expect(await Readable.from(['m1']).map(queue.get.bind(queue)).toArray()).toMatchObject([{ payload: 'b' }])
+    expect(await Readable.from(['m1']).map(queue.cancel.bind(queue)).toArray()).toEqual(['cancelled'])
+    const { signal } = new AbortController()
+    await expect(queue.get('m1', { signal, db: {} })).rejects.toThrow('there is no option')
+    await expect(queue.stats({ signal })).rejects.toThrow('there is no option')
   })
 
   it('of then', async () => {

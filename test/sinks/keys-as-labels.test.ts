@@ -1,5 +1,5 @@
 /** Under `runWorker`, a key is only a label until the queue or the program asks for more. */
-import { batch, bulkhead, filter, mapPayload, mergeMap, oneAtATime, pipe, runWorker } from 'millrace'
+import { batch, bulkhead, filter, mapPayload, mergeMap, oneAtATime, pipe, rateLimit, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { stopAt, upTo, wait } from '../support/pipelines.js'
 import { inHours, MINUTE, now, SECOND } from '../support/service-outages/kit.js'
@@ -70,6 +70,7 @@ describe('a tenant passes one that hangs', () => {
     ['with a named isolateKeys', {}, { isolateKeys: true }, []],
     ['on a broker', { broker: {} }, {}, []],
     ['behind oneAtATime', {}, {}, [oneAtATime(byKey)]],
+    ['behind a rateLimit for each key', {}, {}, [rateLimit({ limit: 1_000, perMs: SECOND, burst: 50, ...byKey })]],
     ['behind a bulkhead', {}, {}, [bulkhead({ concurrency: 2 })]],
   ])('%s', (_, settings, options, operators) =>
     inHours(async ({ testQueue }) => {

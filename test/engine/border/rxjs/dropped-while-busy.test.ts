@@ -69,6 +69,28 @@ it('a job that is acked by hand is spared while it reports progress', async () =
   expect(await play([dropsBad(work)])).toMatchObject({ acked: 26, warnings: [] })
 })
 
+it('a job that is acked by hand is spared for the time of an extend, and no longer', async () => {
+  const work = (job) => job.extend(2.8 * LEASE_MS).then(() => wait(2.5 * LEASE_MS).then(job.ack))
+  expect(await play([dropsBad(work)])).toMatchObject({ acked: 26, warnings: [] })
+  const { bad } = await play([dropsBad((job) => job.extend(1.5 * LEASE_MS))])
+  expect(bad).toMatchObject({ attempts: 1, reason: expect.stringContaining('has dropped') })
+})
+
+it('an extend also spares such a job in an idle flow', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('a', { a: 'bad' }, { leaseMs: 100, onWarning() {} })
+    const work = (job) => job.extend(400).then(() => wait(300).then(job.ack))
+    await run(
+      pipe(
+        queue.source(),
+        dropsBad(work),
+        mergeMap(() => {}, 1),
+      ),
+      { signal: stopAt(500) },
+    )
+    expect(await queue.get('a')).toMatchObject({ state: 'done' })
+  }))
+
 it('a job that is acked by hand is spared if the source has a credit', async () => {
   const work = (job) => wait(2.5 * LEASE_MS).then(() => job.ack())
   expect(await play([dropsBad(work)], { credit: 10 })).toMatchObject({ acked: 26, warnings: [] })

@@ -19,20 +19,31 @@ it('drain finishes its queue', async () => {
   expect(child.said).toContain('drain goes on: 0 ready, 0 claimed')
 })
 
-it.each(['collect', 'forEach', 'run', 'loop', 'stream', 'lastValue', 'lastResult', 'method', 'byHand'])(
-  'a %s that may have an end of its own does not reach its next statement',
+it.each([
+  'collect',
+  'forEach',
+  'run',
+  'loop',
+  'stream',
+  'lastValue',
+  'lastResult',
+  'method',
+  'byHand',
+  'mergedCollect',
+])('a %s that may have an end of its own does not reach its next statement', async (name) => {
+  const child = await terminated(name)
+  await expect(child.end()).rejects.toThrow(ABORTED)
+  expect(child.said).toEqual([`${name} waits`, 'worker has ended'])
+})
+
+it.each(['callback', 'piped'])(
+  "a subscriber gets its last results, and then the error in place of 'complete': %s",
   async (name) => {
     const child = await terminated(name)
     await expect(child.end()).rejects.toThrow(ABORTED)
-    expect(child.said).toEqual([`${name} waits`, 'worker has ended'])
+    expect(child.said.toSorted()).toEqual([`${name} waits`, 'flushed 6', 'worker has ended'].toSorted())
   },
 )
-
-it("a subscriber gets its last results, and then the error in place of 'complete'", async () => {
-  const child = await terminated('callback')
-  await expect(child.end()).rejects.toThrow(ABORTED)
-  expect(child.said.toSorted()).toEqual(['callback waits', 'flushed 6', 'worker has ended'])
-})
 
 it('a subscriber without a callback for errors gets its last results, and finalize runs', async () => {
   const child = await terminated('subscriber')

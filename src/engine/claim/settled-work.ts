@@ -172,8 +172,8 @@ export class SettledWork {
     this.onChange()
   }
 
-  /** A message that is still claimed must go back first, so the stop gives its work up. */
+  /** A message that is still claimed must go back first, and a cut stream earns a late grace. So the stop gives such work up. */
   #abort(claim: HeldClaim): void {
-    if (!claim.isHeld) this.giveUp(claim)
+    if (!claim.isHeld && !claim.hasCutStream) this.giveUp(claim)
   }
 }

@@ -95,6 +95,9 @@ export class Stopping {
     const { driver, clock, backend } = this.context.queue
     const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
     if (driver.leave) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
+    // The release has only now ended the stream that such a handler reads, so its grace begins late.
+    this.#bounds.graceMs = Math.min(this.graceMs, this.#settleBoundMs)
+    if (overdue.some(({ hasCutStream, handlers }) => hasCutStream && handlers.isAtWork)) await this.#wait('graceMs')
     for (const claim of overdue) workload.settled.giveUp(claim)
     onReleased()
   }

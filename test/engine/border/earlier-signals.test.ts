@@ -121,3 +121,85 @@ it("the handler's own signal aborts at the stop, and that of the stage when the 
     await run(pipe(testQueue('a').source(), stage, handler), { signal: stopAt(50) })
     expect(aborts).toEqual(['handler 50', 'stage 100'])
   }))
+
+describe('an abort of one message', () => {
+  /** Acts on the message after seven words. Only the first attempt saves. */
+  async function steer(act: (queue) => unknown, opener: string, reader: string) {
+    const result = { words: 0, state: '' }
+    await marbles(async ({ testQueue }) => {
+      const queue = testQueue('a', {}, { onWarning() {} })
+      const save = async ({ id, payload, deliveryCount }) => {
+        if (deliveryCount > 1) return
+        result.words = (await Array.fromAsync((payload.words ? payload : streams.get(id)).words)).length
+      }
+      void wait(65).then(() => act(queue))
+      await READERS[reader](pipe(queue.source(), ...OPENERS[opener]), save, { signal: stopAt(500) })
+      result.state = (await queue.get('a')).state
+    })
+    return result
+  }
+
+  describe.each(Object.keys(OPENERS))('ends a stream from %s at once', (opener) => {
+    it.each(['a handler', 'a handler with a time limit', 'a branch'])(
+      'at a cancel, and %s acks no half',
+      async (reader) => {
+        expect(await steer((queue) => queue.cancel('a'), opener, reader)).toEqual({ words: 7, state: 'cancelled' })
+      },
+    )
+
+    it('when a retry takes its lease', async () => {
+      expect(await steer((queue) => queue.retry('a'), opener, 'a handler')).toMatchObject({ words: 7 })
+    })
+  })
+
+  it.each([
+    ['has no earlier read of the signal', mapPayload(async (payload) => payload, { concurrency: 1 }), {}],
+    ["has afterAbort: 'keep'", opening(), { afterAbort: 'keep' }],
+  ])('leaves a cancelled payment done that %s', (_, stage, options) =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('a')
+      void wait(50).then(() => queue.cancel('a'))
+      await run(
+        pipe(
+          queue.source(),
+          stage,
+          mergeMap(() => wait(100), options),
+        ),
+        { signal: stopAt(500) },
+      )
+      expect(await queue.get('a')).toMatchObject({ state: 'done' })
+    }),
+  )
+})
+
+describe.each([0, 10])('a stop with a drainMs of %d that has ended a stream', (drainMs) => {
+  it.each([
+    ['waits for the clean-up of its handler', 5, 30, 'cleaned', 105],
+    ['waits no longer than another grace', 1_000, 30, 'busy', 125],
+    ['does not wait without a grace', 1_000, 0, 'busy', 65],
+  ])('%s', (_, cleanUpMs, graceMs, state, endsAt) =>
+    marbles(async ({ testQueue }) => {
+      let seen = 'busy'
+      const save = async ({ payload }) => {
+        await Array.fromAsync(payload.words)
+        await wait(cleanUpMs)
+        seen = 'cleaned'
+      }
+      const flow = pipe(testQueue('a', {}, { onWarning() {} }).source(), opening(), mergeMap(save, 1))
+      await run(flow, { signal: stopAt(65 - drainMs), drainMs, graceMs })
+      expect([seen, rx.asyncScheduler.now()]).toEqual([state, endsAt])
+    }),
+  )
+})
+
+it.each([
+  [20, 'done'],
+  [200, 'cancelled'],
+])('a handler that ignores a cancel for %d ms, with a grace of 100, ends %s', (ms, state) =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('a', {}, { onWarning() {} })
+    void wait(10).then(() => queue.cancel('a'))
+    await queue.work(() => wait(10 + ms), { signal: stopAt(500), graceMs: 100 })
+    expect(await queue.get('a')).toMatchObject({ state })
+  }),
+)

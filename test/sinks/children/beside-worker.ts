@@ -38,6 +38,8 @@ const PROGRAMS = {
     return new Workflow('orders', { backend }).work(() => {})
   },
   lastValue: (rows, save) => rx.lastValueFrom(pipe(rows.source(), mergeMap(save, 1), rx.take(30), rx.toArray())),
+  mergedCollect: (rows, save) =>
+    collect(rx.merge(rx.EMPTY, pipe(rows.source(), mergeMap(save, 1))).pipe(rx.take(30), rx.count())),
   lastResult: (rows, save) => rx.lastValueFrom(pipe(rows.source(), rx.take(30), mergeMap(save, 1))),
   method: (rows, save) => pipe(rows.source(), mergeMap(save, 1), rx.take(30)).forEach(() => {}),
   byHand: (rows, save) => rows.source().forEach((row) => void save(row).then(() => row.ack(), row.fail)),
@@ -52,6 +54,7 @@ const PROGRAMS = {
   merged: (rows, save) => flushing(rx.merge(rx.EMPTY, pipe(rows.source(), mergeMap(save, 1), rx.map(String)))),
   retried: (rows, save) =>
     flushing(rx.defer(() => pipe(rows.source(), mergeMap(save, 1), rx.map(String))).pipe(rx.retry())),
+  piped: (rows, save) => flushing(pipe(rows.source(), mergeMap(save, 1), rx.retry(), rx.mergeWith(rx.EMPTY))),
   shared: (rows, save) =>
     flushing(rx.defer(() => pipe(rows.source(), mergeMap(save, 1), rx.map(String))).pipe(rx.share())),
   relayed(rows, save) {

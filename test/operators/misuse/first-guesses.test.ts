@@ -63,6 +63,15 @@ it('enqueueMany names enqueueAll', () => {
   expect(() => queue.enqueueMany(['a'])).toThrow('Call enqueueAll(')
 })
 
+it('delivery.maxDeliveries names isLastAttempt', async () => {
+  const jobs = new Queue('last', { backend })
+  await jobs.enqueue('a')
+  const job = await jobs.receive()
+  expect(() => job.maxDeliveries).toThrow('delivery.isLastAttempt')
+  expect({ ...job }).not.toHaveProperty('maxDeliveries')
+  await job.ack()
+})
+
 it('a loop over a queue names its source', async () => {
   await expect(async () => {
     for await (const job of queue) await job.ack()

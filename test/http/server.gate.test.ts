@@ -5,6 +5,9 @@ import { describe, expect, it, vi } from 'vitest'
 import { decodeToken, encodeToken } from '../../src/http/wire.js'
 import { clientOf, refusal, served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.js'
 import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.js'
+import { ignoreStalls } from '../support/steady-clock.js'
+
+ignoreStalls()
 
 const GLOBALS = [Request, Response]
 
@@ -138,7 +141,8 @@ describe('actions', () => {
   it.each([
     ['delayed', 'no deadline', {}],
     ['delayed', 'a long ttlMs', { ttlMs: 3_600_000 }],
-    ['dead', 'a ttlMs that ends before its retry', { ttlMs: 12_000 }],
+    ['delayed', 'a ttlMs that a shorter wait fits', { ttlMs: 12_000 }],
+    ['dead', 'a ttlMs that is nearly over', { ttlMs: 1_500 }],
     ['delayed', 'a distant next slot', { headers: { 'millrace-slot': '0', 'millrace-next-slot': '9000000000000' } }],
     ['dead', 'a next slot that is due', { headers: { 'millrace-slot': '0', 'millrace-next-slot': '1' } }],
     ['dead', 'the slot of an earlier release', { headers: { 'millrace-slot': '0' } }],

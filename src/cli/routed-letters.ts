@@ -3,13 +3,14 @@
  */
 import { shellWord } from '../contract/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
-import { asDeadLetter, beginsWithLetters, followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
-import { type LettersOfHome, RoutedGroups } from '../diagnosis/dead/groups.js'
+import { asDeadLetter, beginsWithLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
+import type { LettersOfHome } from '../diagnosis/dead/groups.js'
 import type { LetterState } from '../diagnosis/dead/routed.js'
-import { type Choice, fitsChoice } from '../diagnosis/matching.js'
+import type { Choice } from '../diagnosis/matching.js'
 import { exists, readable } from '../diagnosis/open.js'
 import { ago } from '../diagnosis/words.js'
 import type { Queue } from '../index.js'
+import { groupByHolder } from '../steering/routed-letters.js'
 import { flagsOfChoice, IN_TERMINAL } from './choice.js'
 import { describeLetter } from './letter.js'
 import { commandLine, flagsOf, table } from './output.js'
@@ -47,28 +48,16 @@ export function purgeLine({ holder, id, state }: Pick<HeldLetter, 'holder' | 'id
 
 /** Has one section for each pair of a home and a holder. Fulfils with `''` if no routed letter fits. */
 export async function describeRouted({ backend, queue }: OpenedQueue, options: Options): Promise<string> {
-  const holders = new Map<string, RoutedGroups<Sample>>()
-  for await (const letter of followLetters(backend, queue.name)) {
-    if (!fits(letter, options)) continue
-    const { holder, origin, enqueuedAt } = letter
-    const groups = holders.get(holder) ?? new RoutedGroups(GROUPING)
-    const sample = {
-      id: origin.id,
-      details: options.id !== undefined && detailsOf(letter),
-      purge: purgeLine(letter, options.url),
-    }
-    groups.add(origin, enqueuedAt, sample)
-    holders.set(holder, groups)
-  }
+  const holders = await groupByHolder(backend, queue.name, options, GROUPING, (letter) => ({
+    id: letter.origin.id,
+    details: options.id !== undefined && detailsOf(letter),
+    purge: purgeLine(letter, options.url),
+  }))
   const texts: string[] = []
   for (const [holder, { homes }] of holders)
     for (const ofHome of homes)
       texts.push(textOf(holder, ofHome, await exists(backend, ofHome.home).catch(() => true), options))
   return texts.join('\n\n')
-}
-
-function fits({ id, key, origin }: HeldLetter, choice: Choice): boolean {
-  return [id, origin.id].some((each) => fitsChoice({ id: each, key, reason: origin.reason }, choice))
 }
 
 function detailsOf(letter: HeldLetter): string {

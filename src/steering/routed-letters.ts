@@ -2,10 +2,14 @@
  * Chooses and groups the letters that `deadLetter({ to })` has moved from their home to a holder, and purges them. `queue/send-back.ts`
  * takes them home.
  */
+
+import type { Backend } from '../contract/driver.js'
 import { withoutQuotes } from '../contract/hidden-quotes.js'
 import type { DeadLetter } from '../contract/queue.js'
-import type { RoutedGroups } from '../diagnosis/dead/groups.js'
+import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
+import { RoutedGroups } from '../diagnosis/dead/groups.js'
 import { beginsWithLetter, LETTER_STATES, originIn } from '../diagnosis/dead/routed.js'
+import type { Grouping } from '../diagnosis/error-groups.js'
 import { type Choice, type ErrorFilter, fitsChoice, fitsError, isLeftOut } from '../diagnosis/matching.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { changeLetters } from '../queue/dead-scan.js'
@@ -64,6 +68,23 @@ export async function groupLettersOf(
       if (originIn(scan.open.name, stored)?.queue === home) offerRouted(groups, scan, stored, filter)
       else scan.passOver(stored)
     }
+}
+
+/** Groups the chosen letters whose home or whose holder is the queue `name`, in all holders. Either id of a letter chooses it. */
+export async function groupByHolder<Sample>(
+  backend: Backend,
+  name: string,
+  choice: Choice,
+  grouping: Grouping,
+  show: (letter: HeldLetter) => Sample,
+): Promise<Map<string, RoutedGroups<Sample>>> {
+  const holders = new Map<string, RoutedGroups<Sample>>()
+  for await (const letter of followLetters(backend, name)) {
+    const { holder, key, origin, enqueuedAt } = letter
+    if ([letter.id, origin.id].some((id) => fitsChoice({ id, key, reason: origin.reason }, choice)))
+      holders.getOrInsertComputed(holder, () => new RoutedGroups(grouping)).add(origin, enqueuedAt, show(letter))
+  }
+  return holders
 }
 
 /** Counts the chosen letters, and returns a filter that leaves out later ones. */

@@ -87,6 +87,12 @@ it('publishes to a topic under both its names', async () => {
   expect(await Promise.all(groups.map((group) => group.size()))).toEqual([2, 2])
 })
 
+it.each(['', '@request/1', 'x'.repeat(5_000)])('names the line of an id that no message may have: %#', async (id) => {
+  const { url } = await openStore()
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(JSON.stringify({ id }))]))
+  expect((await millrace('enqueue', url, 'q', '--id-field', 'id')).err).toContain('line 1: its id ')
+})
+
 it('stores the lines of a pipe in their order, with ids and keys from their fields', async () => {
   const { url, queue } = await openStore()
   const lines = '{"id":2,"user":"a"}\n\n{"id":"x","user":7}\n{"id":2,"user":"a"}\n{"id":12345678901234567890}'

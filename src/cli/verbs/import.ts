@@ -164,8 +164,11 @@ class Import {
 
   #refuse(line: number, error: unknown): Error {
     this.#nextLine = line
-    const { message, field = '' } = error as Error & { field?: string }
-    return new Error(`${this.#unit} ${line}: ${message.replace(field, () => field.replace('entries[0].', 'its '))}`)
+    const { message } =
+      error instanceof InvalidOptionError && error.expected
+        ? new InvalidOptionError(error.field.replace('entries[0].', 'its '), error.value, error.expected)
+        : (error as Error)
+    return new Error(`${this.#unit} ${line}: ${message}`)
   }
 
   /** Rewrites one line at a terminal. Writes few lines into a log. */

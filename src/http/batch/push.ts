@@ -38,8 +38,9 @@ export async function checkPushBatch(open: OpenQueue<unknown>, { messages }: Bat
     if (check.status === 'fulfilled') continue
     const fault = payloadFaultOf(check.reason)
     if (!fault) throw check.reason
-    const { message, field = 'payload' } = check.reason as Error & { field?: string }
-    throw new Refusal(fault, `messages[${index}].${message.startsWith(field) ? '' : `${field}: `}${message}`)
+    const { message, problem } = check.reason as Error & Partial<Pick<PayloadError, 'problem'>>
+    const namesField = fault === 'SCHEMA' || problem !== undefined
+    throw new Refusal(fault, `messages[${index}].${namesField ? '' : 'payload: '}${message}`)
   }
 }
 

@@ -9,6 +9,7 @@ import { describeName } from '../contract/safe-text.js'
 import { looksLikeBug } from '../engine/failure/symptoms/stored-errors.js'
 import { readStepTroubles, type StepTrouble } from '../workflow/reading/step-troubles.js'
 import type { Records } from '../workflow/records.js'
+import { unlessForbidden } from './dead/routed.js'
 import { headlineOf } from './errors.js'
 import { onDriver } from './open.js'
 import { readPipelines } from './pipelines.js'
@@ -79,6 +80,11 @@ function describe(workflow: string, held: Held, others: (predicate: string) => s
       )
     case 'paused':
       return warning('stuck', waitsFor, `waits, because ${place} is paused.`, `Resume ${place}.`)
+    case 'quiet': {
+      const rest = `has been at work in ${place} for ${age(held.since)}, without progress.`
+      const text = 'If its handler hangs, set a timeoutMs. If the work is just slow, report its progress.'
+      return { ...warning('stuck', 'wait for a long call', rest, text), severity: 'note' }
+    }
     case 'untaken': {
       const ms = held.stats.oldestReadyAgeMs
       const rest = `waits, because no worker has taken the work of ${place} for ${duration(ms)}.`
@@ -92,7 +98,7 @@ function describe(workflow: string, held: Held, others: (predicate: string) => s
 
 /** A busy worker may have been between two claims, and one that reports may claim nothing on purpose. */
 async function hasWorker(backend: Backend, queue: string, before: QueueStats): Promise<boolean> {
-  if ((await readPipelines(backend, queue)).length > 0) return true
+  if ((await unlessForbidden(readPipelines(backend, queue)))?.length) return true
   const after = await onDriver(backend, queue, (driver) => driver.stats())
   return after.claimed > 0 || trafficBetween(before, after).finished > 0
 }

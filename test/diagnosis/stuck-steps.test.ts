@@ -1,8 +1,10 @@
 /** The record of a run shows only that a `run.step` is open. What holds the step up stands in another queue. */
-import { BackendUnavailableError, Outage, Queue } from 'millrace'
+import { BackendUnavailableError, Outage, Queue, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
+import { COPY_MARK } from '../../src/contract/copy-mark.js'
+import { REPORTS } from '../../src/contract/names.js'
 import { groupFailedRuns } from '../../src/diagnosis/failed-runs.js'
 import { onRuns } from '../../src/diagnosis/open.js'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
@@ -90,6 +92,71 @@ it('finds no trouble in steps that wait behind a slow worker, or after an outage
     expect(await findings()).toEqual([])
   }))
 
+it('notes handlers that hang, unless they report progress', () =>
+  on(memoryBackend(), async (world) => {
+    const hung = await stuck(world, () => wait(DAY))
+    const slow = await stuck(world, ({ progress }) =>
+      wait(1)
+        .then(() => progress(1))
+        .then(() => wait(DAY)),
+    )
+    await pass(50_000)
+    expect(await hung.findings()).toEqual([])
+    await pass(300_000)
+    expect(await hung.findings()).toMatchObject([
+      { code: 'stuck', severity: 'note', sentence: expect.stringMatching(/"ship" of run "r0" .* without progress/) },
+    ])
+    expect(await slow.findings()).toEqual([])
+  }))
+
+describe('closures', () => {
+  async function running(world, work, runs = 5) {
+    const flow = world.flow()
+    world.deploy(flow, work)
+    for (const n of range(runs)) await flow.start(null, { id: `r${n}` })
+    return () => diagnoseWorkflow(world.backend, flow.name)
+  }
+
+  it('that keep failing are a note at first, and then a warning for as long as they fail', () =>
+    on(memoryBackend(), async (world) => {
+      const fail = () => wait(3_000).then(() => Promise.reject(new Error('wrong password')))
+      const findings = await running(world, (run) => run.do('mail', fail, { maxDeliveries: 100, retry: () => 2_000 }))
+      const sentence = expect.stringMatching(/^5 runs wait for a retry\. Step "mail" .*wrong password/)
+      await pass(4_000)
+      expect(await findings()).toMatchObject([{ code: 'failing', severity: 'note', sentence }])
+      await pass(15_000)
+      for (const _ of range(12)) {
+        await pass(1_300)
+        expect(await findings()).toMatchObject([{ code: 'failing', severity: 'warning', sentence }])
+      }
+    }))
+
+  it('that hang are a note', () =>
+    on(memoryBackend(), async (world) => {
+      const findings = await running(world, (run) => run.do('mail', () => wait(DAY)))
+      await pass(240_000)
+      expect(await findings()).toEqual([])
+      await pass(70_000)
+      expect(await findings()).toMatchObject([{ code: 'stuck', severity: 'note' }])
+    }))
+
+  it('are healthy while they are slow, poll with a RetryAfter, or fail only once', () =>
+    on(memoryBackend(), async (world) => {
+      const once = ({ attempt }) => (attempt === 1 ? Promise.reject(new Error('busy')) : wait(20_000))
+      const workflows = [
+        await running(world, async (run) => {
+          for (const _ of range(30)) await run.do('page', () => wait(20_000))
+        }),
+        await running(world, (run) => run.do('poll', () => Promise.reject(new RetryAfter(5_000)))),
+        await running(world, (run) => run.do('mail', once), 2),
+      ]
+      for (const _ of range(30)) {
+        await pass(13_000)
+        for (const findings of workflows) expect(await findings()).toEqual([])
+      }
+    }))
+})
+
 it('finds a stuck step between many runs that sleep', () =>
   on(memoryBackend(), async (world) => {
     const { flow, findings } = await stuck(world, undefined, { runs: 0 })
@@ -123,8 +190,28 @@ describe('a diagnosis says what it has not read:', () => {
       expect(await new Workflow(flow.name, { backend }).status('r0')).toMatchObject({ state: 'running' })
     }))
 
-  it('the space of a store that does not answer', async () => {
-    const space = () => Promise.reject(new BackendUnavailableError('no answer'))
+  it.each([
+    ['the reports of workers', `${REPORTS}q`, 'list'],
+    ['the mark of a copy', COPY_MARK, 'exportQueue'],
+  ])('%s, beside the other findings', async (_, refused, verb) => {
+    const backend = memoryBackend()
+    const open = backend.open.bind(backend)
+    const refusal = { [verb]: () => Promise.reject(new Error('NOPERM')) }
+    backend.open = (name, owner) => Object.assign(open(name, owner), name === refused && refusal)
+    await using queue = new Queue('q', { backend })
+    await queue.enqueue(1, { delayMs: DAY })
+    await queue.pause()
+    expect(await queue.diagnose()).toMatchObject([
+      { code: 'unchecked', severity: 'warning', sentence: expect.stringContaining('NOPERM') },
+      { code: 'paused' },
+    ])
+  })
+
+  it.each([
+    ['does not answer', new BackendUnavailableError('no answer')],
+    ['refuses to show it', new Error('invalid size')],
+  ])('the space of a store that %s', async (_, error) => {
+    const space = () => Promise.reject(error)
     const queue = new Queue('q', { backend: Object.assign(memoryBackend(), { space }) })
     expect(await queue.diagnose()).toMatchObject([{ code: 'unchecked', isOfStore: true }])
   })

@@ -5,7 +5,6 @@ import { clockOf } from '../../contract/clock.js'
 import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
-import { unlessForbidden } from '../dead/routed.js'
 import { storeMayEvict, storeNotDurable } from '../rules/persistence.js'
 import { severityOf, storeNearlyFull } from '../rules/space.js'
 import { unreadable } from '../unchecked.js'
@@ -24,19 +23,23 @@ const UNFINISHED_COPY: Finding = {
 
 const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt: number }>()
 
-/** Never rejects. A store that refuses to tell its size has no finding, because a user needs no right to read that. */
-export function diagnoseStore(backend: Backend): Promise<Finding[]> {
-  return readFindings(backend).catch((error) => [{ ...unreadable('The limits of the store', error), isOfStore: true }])
+/** Never rejects. */
+export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
+  const unread =
+    (what: string) =>
+    (error: unknown): Finding => ({ ...unreadable(what, error), isOfStore: true })
+  const findings = await Promise.all([
+    hasUnfinishedCopy(backend).then((isHalf) => isHalf && UNFINISHED_COPY, unread('The mark of an unfinished copy')),
+    findInSpace(backend).catch(unread('The limits of the store')),
+  ])
+  return findings.flatMap((each) => each || [])
 }
 
-async function readFindings(backend: Backend): Promise<Finding[]> {
-  const [space, isHalf] = await Promise.all([
-    backend.space && unlessForbidden(backend.space()),
-    hasUnfinishedCopy(backend),
-  ])
-  const finding = space && severityOf(space) && storeNearlyFull(space, await estimateOf(backend))
-  const risks = space ? [storeNotDurable(space, backend.server), storeMayEvict(space)] : []
-  return [isHalf && UNFINISHED_COPY, finding, ...risks].flatMap((each) => each || [])
+async function findInSpace(backend: Backend): Promise<Finding[]> {
+  const space = await backend.space?.()
+  if (!space) return []
+  const finding = severityOf(space) && storeNearlyFull(space, await estimateOf(backend))
+  return [finding, storeNotDurable(space, backend.server), storeMayEvict(space)].flatMap((each) => each || [])
 }
 
 /** The findings of a queue that those of its store leave over. The advice to resume a queue would be wrong in half a store. */

@@ -14,6 +14,9 @@ import { hasMessages, outageOfClosures, type Step } from '../stored/step.js'
 
 /** A live worker takes a message much sooner. */
 export const UNTAKEN_MS = 5_000
+/** Work without progress may hang after this time. A message that holds up a backlog may do so after `BLOCKING_MS`. */
+export const QUIET_MS = 300_000
+const BLOCKING_MS = 60_000
 /** How many claimed and delayed messages of a queue show whether it is in an outage. */
 const HEAD = 25
 /** The most steps and child runs that are read for one run, at all depths together. */
@@ -27,6 +30,8 @@ type Cause =
   | { readonly kind: 'retry'; readonly error: string; readonly failures: number }
   | { readonly kind: 'blocked'; readonly error: string }
   | { readonly kind: 'paused' }
+  /** One read cannot tell a handler that hangs from a slow one. */
+  | { readonly kind: 'quiet'; readonly since: number }
   /** No message is claimed. One read cannot tell that from a worker that waits for its `rateLimit`. */
   | { readonly kind: 'untaken'; readonly stats: QueueStats }
   | { readonly kind: 'unreadable'; readonly cause: unknown }
@@ -85,7 +90,21 @@ class StepReader {
     if (outage) return [{ ...outage, kind: 'outage' }]
     const error = errors.at(-1)
     const ofRetry: Cause[] = error === undefined ? [] : [{ kind: 'retry', error, failures: attempt - 1 }]
-    return state === 'ready' ? [...(await this.#ofLine(queue)), ...ofRetry] : ofRetry
+    return [...(await (state === 'ready' ? this.#ofLine(queue) : this.#ofClaim(queue, message))), ...ofRetry]
+  }
+
+  async #ofClaim(
+    queue: string,
+    {
+      state,
+      claimedAt = Infinity,
+      progress,
+      cursor,
+    }: Pick<StoredMessage, 'state' | 'claimedAt' | 'progress' | 'cursor'>,
+  ): Promise<Cause[]> {
+    const ms = Date.now() - claimedAt
+    if (state !== 'claimed' || progress || cursor || ms < BLOCKING_MS) return []
+    return ms >= QUIET_MS || (await this.#statsOf(queue)).ready > 0 ? [{ kind: 'quiet', since: claimedAt }] : []
   }
 
   async #ofLine(queue: string): Promise<Cause[]> {

@@ -64,6 +64,13 @@ it('counts the letters of a queue behind any number of others', async () => {
   expect(await summaryOf('refused')).toMatchObject({ routedFrom: ['orders', 'mails'] })
 })
 
+it.each([3, 99])('finds the letters behind %i ordinary messages', async (ordinary) => {
+  const { refused, summaryOf } = await setUp(0)
+  await refused.add(ordinary)
+  await refused.add(5, letterOf('orders'))
+  expect(await summaryOf('orders')).toMatchObject({ findings: [{ code: 'failing' }], routed: [{ count: 5 }] })
+})
+
 it('answers while it counts, and calls no queue healthy until it has read all letters', async () => {
   const { make, refused, backend, monitor, awaiting, pass } = await setUp(100)
   await Promise.all([make('mails'), make('sound')])

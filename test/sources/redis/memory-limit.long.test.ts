@@ -227,6 +227,6 @@ describe('a server that may evict keys', () => {
     const queue = queueOn(backendOn(`redis://u:p@127.0.0.1:${server.port}`))
     await queue.enqueue('x')
     expect((await queue.receive())?.payload).toBe('x')
-    expect(said.mock.calls).toEqual([])
+    expect([await queue.diagnose(), said.mock.calls]).toEqual([[], []])
   })
 })

@@ -4,12 +4,13 @@
 import type { StoreSpace } from '../../../contract/space.js'
 import type { RedisClient } from '../client.js'
 import { evictionIn } from './eviction.js'
+import { infoOf } from './server-check.js'
 
 /** In a cluster, the space of the fullest master. */
 export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {
   const servers = client.nodes?.('master') ?? [client]
-  const infos = await Promise.all(servers.map((server) => server.callBuffer('INFO')))
-  const spaces = infos.flatMap((info) => spaceIn(String(info)) ?? [])
+  const infos = await Promise.all(servers.map(infoOf))
+  const spaces = infos.flatMap((info) => spaceIn(info) ?? [])
   return spaces.sort((one, other) => one.freeBytes / one.maxBytes - other.freeBytes / other.maxBytes)[0]
 }
 

@@ -5,6 +5,9 @@ import {
   type Failure,
   flatMapPayload,
   InvalidOptionError,
+  mapBatch,
+  mapParts,
+  mapPayload,
   mergeMap,
   pipe,
   Queue,
@@ -178,6 +181,24 @@ describe('forMs', () => {
     }),
   )
 
+  it('tells onFailure of a crash in the last attempt that the queue allows', () =>
+    play(async () => {
+      const queue = await crashed(0, { maxDeliveries: 1, leaseMs: SECOND, onWarning() {} })
+      const failures: Failure[] = []
+      // A worker that gives a hung call up is as silent as a dead one.
+      await queue.runWorker(() => new Promise(() => {}), {
+        maxLeaseMs: SECOND,
+        concurrency: 2,
+        graceMs: 0,
+        drainMs: 0,
+        retry: { forMs: () => MINUTE },
+        signal: stopAt(MINUTE),
+        onFailure: (each) => failures.push(each),
+      })
+      expect(failures).toMatchObject([{ next: 'dead-letter', attempt: 1, payload: 7 }])
+      expect((await queue.stats()).dead).toBe(1)
+    }))
+
   it.each([0, 1])('lets the attempt after %i crashes run, however late', (crashes) =>
     play(async () => {
       const queue = await crashed(crashes)
@@ -237,6 +258,13 @@ describe('timeoutMs as a function', () => {
       await consume(queue.source(), untilAborted, { concurrency: 3, timeoutMs, onFailure, signal: stopAt(MINUTE) })
       expect(failedAt).toEqual([SECOND, 5 * SECOND])
     }))
+
+  it.each([mapPayload, mapBatch, flatMapPayload, mapParts])('is refused by the stage %o, with the cure', (stage) => {
+    const given = stage === mapParts ? [() => [], mapPayload(String)] : [() => []]
+    const make = () => stage(...given, { concurrency: 1, timeoutMs })
+    expect(make).toThrow(InvalidOptionError)
+    expect(make).toThrow(/timeoutMs must be .*AbortSignal\.timeout/)
+  })
 
   it('gives a batch the longest time of its members', () =>
     play(async (helpers) => {

@@ -30,7 +30,8 @@ it.each(['Redis', 'PostgreSQL'] as const)('on %s, each of them shows its part of
   const states = new Set<string>()
   tab.page.on('response', async (response) => {
     if (!response.url().endsWith('/queues')) return
-    const { queues } = await response.json()
+    // The browser drops the body of a poll that a navigation overtakes.
+    const { queues } = await response.json().catch(() => ({ queues: [] }))
     for (const { findings } of queues) states.add(findings[0]?.code ?? 'healthy')
   })
   await tab.load('dead')

@@ -36,7 +36,7 @@ it.each(PLACES)('the report, the warning and the log say who waits in %s', (_, u
     expect(reports.at(-1).bottleneck.sentence).toContain('outage in "ship"')
     const state = upstream().length > 0 ? 'claimed' : 'delayed'
     const { items } = await onDriver(queue.backend, queue.name, (driver) => driver.list(state, { limit: 1 }))
-    expect([outageOf(items[0]), items[0].log.length]).toEqual([outage, 1])
+    expect([outageOf(items[0]), items[0].log.length]).toEqual([{ ...outage, loggedAt: expect.any(Number) }, 1])
     await working
     expect([reports.at(-1).details.at(-1).outage, [...new Set(seen.warnings)]]).toEqual([
       undefined,

@@ -119,6 +119,38 @@ it('a run of 30 bad messages costs no healthy one under dropOldest', () =>
     expect(call.doneAt.size).toBe(300)
   }))
 
+describe('under dropOldest', () => {
+  const limits = { maxLength: 100, whenFull: 'dropOldest' }
+
+  // A worker must slow down before its delayed messages fill the queue, so a run of more than half of the length costs a few.
+  it.each([
+    [30, 0],
+    [40, 0],
+    [60, 18],
+    [80, 18],
+  ])('%i bad messages amid healthy traffic cost at most %i healthy ones', (bad, atMost) =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 0, { limits })
+      const call = service(({ payload }) => payload >= 100 && payload < 100 + bad, FAILURES['answers 500'])
+      const working = work(MINUTE, queue.source(), call)
+      for (const n of upTo(600)) await send(n).then(() => wait(20))
+      await working
+      expect(600 - bad - call.doneAt.size).toBeLessThanOrEqual(atMost)
+    }),
+  )
+
+  it.each([2, 4])('%i workers that get only 500s leave room for each new message', (workers) =>
+    inHours(async (helpers) => {
+      const { queue, send } = await orders(helpers, 0, { limits })
+      const call = downUntil(2 * MINUTE, FAILURES['answers 500'])
+      const working = upTo(workers).map(() => work(4 * MINUTE, queue.source(), call))
+      for (const n of upTo(240)) await send(n).then(() => wait(500))
+      await Promise.all(working)
+      expect([...call.doneAt.keys()]).toEqual(expect.arrayContaining(upTo(240).slice(-10)))
+    }),
+  )
+})
+
 it('a few messages that get a 500 again and again do not spend a daily rate', () =>
   inHours(async (helpers) => {
     const { queue } = await orders(helpers, 35, { rate: DAILY })

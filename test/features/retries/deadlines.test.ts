@@ -5,7 +5,7 @@ import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
+import { downUntil, FAILURES, HOUR, inHours, MINUTE, SECOND } from '../../support/service-outages/kit.js'
 
 /** Long after each deadline of these tests. A worker's idle time is costly to simulate. */
 const LATE_MS = 30 * MINUTE
@@ -148,6 +148,13 @@ describe('a message with a ttlMs in an outage', () => {
       { maxFrames: HOUR },
     ),
   )
+
+  it('runs if its service is back two seconds before that time ends', () =>
+    inHours(async (helpers) => {
+      const [{ queue }, send] = [await numbers(helpers, 20, TTL), downUntil(TTL.ttlMs - 2 * SECOND)]
+      await queue.runWorker(send, worker(15 * MINUTE))
+      expect(queue.inspect().stats).toMatchObject({ dead: 0, ackedTotal: 20 })
+    }))
 
   it('stays a dead letter, and does not run late, if the queue for dead letters is full', () =>
     marbles(

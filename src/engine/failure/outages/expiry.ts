@@ -12,6 +12,7 @@ import type { StoreClaim } from '../../claim/store-claim.js'
 import { describeReason } from '../../observe/causes/describe.js'
 import { queueForAll, queueForExhausted } from '../decide.js'
 import { type Decision, isOutage } from '../policies.js'
+import { FIRST_WAIT_MS } from './waits.js'
 
 /** The fields of a mark that its store needs to expire the message. `error` is absent if the message has had no call. */
 export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewOutage, 'error' | 'awaitsWorker'> {
@@ -23,6 +24,12 @@ export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewO
   }
 }
 
+/** Shortens a wait that would outlast the `ttlMs`, for one last call. A second is left, so that a worker gets the message before it expires. */
+export function fitToTtl(root: StoreClaim, delayMs: number): number {
+  const leftMs = ttlMsLeft(root)
+  return delayMs >= leftMs && leftMs > FIRST_WAIT_MS ? Math.ceil(leftMs - FIRST_WAIT_MS) : delayMs
+}
+
 /** Makes a dead letter of a wait that would outlast the `ttlMs` or the `forMs`. Returns any other decision unchanged. */
 export function endIfExpiring(delivery: AnyDelivery, error: unknown, decision: Decision): Decision {
   const { root } = delivery
@@ -32,9 +39,13 @@ export function endIfExpiring(delivery: AnyDelivery, error: unknown, decision: D
   const end = (expiry: string): Decision => ({ kind: 'dead-letter', to: queueForExhausted(delivery), expiry })
   if (delayMs >= retryMsLeft(root)) return end(lastError() ?? 'its forMs ran out in an outage')
   const whenExpired = keptExpiryOf(root)
-  const outlivesTtl =
-    whenExpired && root.queue.clock.now() + delayMs >= (root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)
-  return outlivesTtl ? end(reasonOfExpiry(whenExpired, lastError())) : decision
+  return whenExpired && delayMs >= ttlMsLeft(root) ? end(reasonOfExpiry(whenExpired, lastError())) : decision
+}
+
+/** `Infinity` unless an expiry leaves a dead letter. */
+function ttlMsLeft(root: StoreClaim): number {
+  const endsAt = keptExpiryOf(root) && root.watchTimeToLive()?.endsAt
+  return (endsAt ?? Number.POSITIVE_INFINITY) - root.queue.clock.now()
 }
 
 /** A message that waits for a probe is sent back by a release with a command. */

@@ -1,5 +1,4 @@
 /** What a large service may expect of `runWorker`. Each rule returns its complaints. */
-import { MAX_PROBE_WAIT_MS } from '../../../../src/engine/failure/outages/waits.js'
 import { quantile } from '../../workload/quantile.js'
 import { workerName } from '../fleet/fleet.js'
 import { DAY, MINUTE, SECOND } from '../units.js'
@@ -74,10 +73,10 @@ export const RULES: Record<string, (plays: Plays, load: Load) => string[]> = {
     ),
 
   'no good message dies': ({ main }, { maxMs = DAY, ttlMs = Infinity }) => {
-    // The dead letter comes instead of a last wait that would outlast the `ttlMs`.
+    // The dead letter follows the last call, which is due a second before the `ttlMs` ends.
     const mayDie = ({ trouble, sentMs, deadMs = 0 }: Message) =>
       trouble?.of === 'messages' ||
-      deadMs + MAX_PROBE_WAIT_MS >= sentMs + ttlMs ||
+      deadMs + SECOND >= sentMs + ttlMs ||
       (trouble && deadMs >= (trouble.fromMs ?? 0) + maxMs)
     return listed(
       main.messages.filter((each) => each.deadMs && !mayDie(each)),

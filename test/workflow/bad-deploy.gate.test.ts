@@ -181,6 +181,21 @@ it.each(['in a closure', 'in the handler of a message'])(
     }),
 )
 
+it.each([
+  ['between steps', () => ({})],
+  ['in a closure', (n) => ({ key: `key ${n}` })],
+])('a bad URL %s waits for a fix if no other run can be compared', (place, optionsOf) =>
+  inVirtualTime(async (world) => {
+    const shop = openShop(world)
+    const orders = shop.orders(
+      PLACES[place](shop, (n) => new URL(n === 0 ? 'no address' : 'https://shop.example').host),
+    )
+    for (const n of range(60)) await orders.start(n, { id: `${n}`, ...optionsOf(n) }).then(() => wait(5_000))
+    expect([await stateAfter(orders, '0', MINUTE), await stateAfter(orders, '59', 0)]).toEqual(['pending', 'done'])
+    expect(shop.refunds).toEqual([])
+  }),
+)
+
 it('runs that throw a NonRetryableError for a bad URL do not keep the places of maxRunning', () =>
   inVirtualTime(async (world) => {
     const orders = world.flow(undefined, { ...quiet, limits: { maxRunning: 2 } })

@@ -2,6 +2,7 @@
 import { type Delivery, type Failure, NonRetryableError, Outage, Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
+import { Schedules } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
 import { NEXT_SLOT_HEADER } from '../../../src/contract/names.js'
 import { millrace } from '../../support/cli/in-process.js'
@@ -267,6 +268,37 @@ describe.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s
     const { call, receive } = await served(world.jobs)
     expect((await call('fail', { token: (await receive()).token })).body).toEqual({ state: 'delayed' })
     expect((await world.jobs.get('a'))?.dueAt).toBeLessThan(nextSlotAt)
+  })
+
+  it.each([
+    ['no deadline', {}, false],
+    ["a deadline under overlap: 'skip'", { overlap: 'skip' }, true],
+  ] as const)("a slot under missed: 'all' has %s", async (_, policy, hasDeadline) => {
+    const { backend, jobs } = open()
+    const [schedules, stop] = [new Schedules('shop', { backend }), new AbortController()]
+    await schedules.set('bill', jobs, 'tea', { everyMs: 1_000, missed: 'all', ...policy })
+    const sending = schedules.runWorker({ signal: stop.signal, handleSignals: false })
+    await until('a slot is sent', async () => (await jobs.stats()).ready > 0).finally(() => stop.abort())
+    await sending
+    const [{ headers }] = await Array.fromAsync(jobs.peek())
+    const leftMs = Number(headers[NEXT_SLOT_HEADER]) - Number(headers['millrace-slot'])
+    if (hasDeadline) expect(leftMs).toBe(1_000)
+    else expect(leftMs).toBeGreaterThan(48 * HOUR_MS)
+  })
+
+  it('a message that returns from an outage again and again takes its room under dropOldest once', async () => {
+    const world = open({ limits: { maxLength: 2, whenFull: 'dropOldest' } })
+    const { jobs } = world
+    const wait = { kind: 'requeue', countAttempt: false, isWait: true, outage: { ms: 0, calls: 1 } }
+    await jobs.enqueue('bad', { id: 'a' })
+    for (const delayMs of [1, 1, HOUR_MS]) {
+      await until('it is due', async () => (await jobs.stats()).ready === 1)
+      await claimElsewhere(world, { ...wait, delayMs })
+    }
+    await jobs.enqueue('good')
+    expect(await jobs.stats()).toMatchObject({ ready: 1, delayed: 1, droppedTotal: 0 })
+    await jobs.enqueue('newer')
+    expect(await jobs.stats()).toMatchObject({ ready: 1, delayed: 1, droppedTotal: 1 })
   })
 
   it('the dashboard shows the last error of a message that has expired in an outage', async () => {

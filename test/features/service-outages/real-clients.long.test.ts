@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { getCACertificates, setDefaultCACertificates } from 'node:tls'
 import { Redis, type RedisOptions } from 'ioredis'
-import { Outage } from 'millrace'
+import { Outage, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { type Symptom, symptomOf } from '../../../src/engine/failure/symptoms/symptoms.js'
@@ -153,6 +154,22 @@ describe('reads the errors of fetch over TLS', () => {
       await row(NONE, `the header ${Object.keys(headers)}`, post(server.url, headers))
     }
   })
+
+  it('if a body is longer than its content-length, which ends as a dead letter beside healthy traffic', async () => {
+    using server = await serveFailing('HTTP/2', (_, response) => response.end('{}'), trustedCertificate())
+    const tooShort = { 'content-length': '1' }
+    await row('unclear', 'the error of a server that has failed', post(server.url, tooShort))
+    const calls = new Queue<object>('calls', { backend: memoryBackend(), maxDeliveries: 2, onWarning() {} })
+    const stop = new AbortController()
+    const options = { signal: stop.signal, handleSignals: false, onFailure() {} }
+    const working = calls.runWorker(({ payload }) => post(server.url, payload), options)
+    onTestFinished(() => void stop.abort())
+    await calls.enqueue(tooShort, { id: 'malformed' })
+    while ((await calls.outcome('malformed', { timeoutMs: 50 })).state === 'pending') await calls.enqueue({})
+    stop.abort()
+    await working
+    expect(await Array.fromAsync(calls.deadLetters)).toMatchObject([{ id: 'malformed', attempts: 2 }])
+  }, 30_000)
 })
 
 it('reads the errors that only one HTTP client has', async () => {

@@ -14,6 +14,8 @@ import { until } from '../../support/wait.js'
 const stores = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000
 const TTL_MS = 1_000
+/** The last wait then leaves the worker a second. With less time, the store may expire the message first. */
+const TTL_WITH_LAST_CALL_MS = 2_000
 const throwing = (error: Error) => () => Promise.reject(error)
 const down = throwing(new Outage('503'))
 
@@ -76,14 +78,14 @@ const LETTERS = {
     reason: 'Outage: 503',
   },
   'an outage outlasts its ttlMs': {
-    entry: { ttlMs: TTL_MS },
+    entry: { ttlMs: TTL_WITH_LAST_CALL_MS },
     work: down,
     reason: 'it expired in an outage: Outage: 503',
     freesId: true,
   },
   "an outage outlasts its ttlMs under 'dead-letter'": {
     options: { whenExpired: 'dead-letter' },
-    entry: { ttlMs: TTL_MS },
+    entry: { ttlMs: TTL_WITH_LAST_CALL_MS },
     work: down,
     reason: 'its time to live ran out in an outage: Outage: 503',
   },

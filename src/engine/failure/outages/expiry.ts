@@ -26,8 +26,8 @@ export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewO
 
 /** Shortens a wait that would outlast the `ttlMs`, for one last call. A second is left, so that a worker gets the message before it expires. */
 export function fitToTtl(root: StoreClaim, delayMs: number): number {
-  const leftMs = ttlMsLeft(root)
-  return delayMs >= leftMs && leftMs > FIRST_WAIT_MS ? Math.ceil(leftMs - FIRST_WAIT_MS) : delayMs
+  const longestMs = Math.ceil(ttlMsLeft(root) - FIRST_WAIT_MS)
+  return longestMs > 0 ? Math.min(delayMs, longestMs) : delayMs
 }
 
 /** Makes a dead letter of a wait that would outlast the `ttlMs` or the `forMs`. Returns any other decision unchanged. */

@@ -32,7 +32,7 @@ it('the tables have each call of the public types', () => {
     method.test(path) || (/^(upgrade\/)?\w+\(\)$/.test(path) && direction === 'out' && types[0].startsWith('Promise'))
   const leftOut = [
     // These calls make no request of their own.
-    /\.(close|@asyncDispose|nack|canReach|advance|log|progress|input)$|^(refused|replied|Queue\.@asyncIterator)$/,
+    /\.(close|@asyncDispose|nack|enqueueMany|canReach|advance|log|progress|input)$|^(refused|replied|Queue\.@asyncIterator)$/,
     // These calls use the connection of their caller, with its own timeout.
     /(In|Within)$/,
   ]

@@ -11,7 +11,7 @@
  */
 export type LeaseState = 'expired' | 'restored' | 'failed'
 
-/** No message has this id. A store in this process that is asked to watch it sends its hint at the next end of any message. */
+/** No message has this id. If a caller watches it, a store in this process sends its hint at the next end of any message. */
 export const ANY_ID = ''
 
 /** Reports a change in the store, so that the engine reads it again. Hints may be lost, repeated or late. */

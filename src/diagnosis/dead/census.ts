@@ -26,7 +26,7 @@ export interface Census extends HeldLetters {
   readonly error?: unknown
 }
 
-/** What a diagnosis has seen of a queue, and the counts of that time. */
+/** A diagnosis's sample of a queue, and the counts of that time. */
 interface Sampled {
   readonly held: HeldLetters | undefined
   readonly stats: QueueStats

@@ -33,7 +33,7 @@ export function Empty({ icon, tone = 'idle', title, action, children }: EmptyPro
 }
 
 interface NoneFoundProps extends EmptyProps {
-  /** What the view has not read, as a sentence. */
+  /** A sentence that names the part which the view has not read. */
   gap: string | false | undefined
 }
 

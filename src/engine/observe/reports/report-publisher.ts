@@ -34,7 +34,7 @@ interface Pace {
   readonly mayRest: boolean
 }
 
-/** What the calls of all steps say of their worker. */
+/** The facts of a worker that come from the calls of all its steps. */
 interface Calls {
   readonly hasTimeouts: boolean
   readonly failures: number

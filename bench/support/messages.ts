@@ -23,6 +23,20 @@ export function documentOf(bytes: number): Payload {
   return { text: text.slice(0, bytes - '{"text":""}'.length) }
 }
 
+/** Makes a payload of about so many bytes of JSON, as applications send it: small objects with texts and numbers. */
+export function orderOf(bytes: number): Payload {
+  const words = documentOf(bytes).text.split(' ')
+  const lines = Array.from({ length: Math.floor(bytes / 100) }, (_, index) => ({
+    sku: `A-${100_000 + 7_919 * index}`.slice(0, 8),
+    name: words.slice(4 * index, 4 * index + 4).join(' '),
+    count: 1 + (index % 9),
+    price: ((7_919 * index) % 10_000) / 100,
+    tags: words.slice(index, index + 2),
+  }))
+  const order = { text: '', lines }
+  return order
+}
+
 export type Handler<T> = (work: T) => Promise<void>
 
 /**

@@ -62,7 +62,7 @@ export interface Bench {
 }
 
 /** Times `operations` operations by the clock, and by the processor time of this process, which a busy host changes less. */
-export async function timed(operations: number, work: () => Promise<unknown>): Promise<Sample> {
+export async function timed(operations: number, work: () => Promise<unknown>): Promise<Sample & { cpuUs: number }> {
   const before = process.cpuUsage()
   const began = performance.now()
   await work()

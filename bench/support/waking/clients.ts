@@ -1,5 +1,6 @@
 /** The contenders of the bench of waking. Each opens one queue at the URL of a server, or at the path of a file. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
@@ -27,7 +28,7 @@ interface Connection extends Pick<Client, 'close'> {
 /** The part of graphile-worker that the bench uses. */
 interface Graphile extends Record<'Logger', new (factory: () => () => void) => object> {
   makeWorkerUtils(options: object): Promise<Record<'addJob' | 'release', (...args: unknown[]) => Promise<void>>>
-  run(options: object): Promise<unknown>
+  run(options: object): Promise<{ stop(): Promise<void> }>
 }
 
 export const CLIENTS = {
@@ -56,7 +57,11 @@ async function graphileWorker(connectionString: string): Promise<Client> {
   const utils = await makeWorkerUtils(options)
   return {
     enqueue: (payload) => utils.addJob('job', payload),
-    consume: (concurrency, job) => run({ ...options, concurrency, taskList: { job } }),
+    async consume(concurrency, job, signal) {
+      const runner = await run({ ...options, concurrency, taskList: { job } })
+      if (!signal.aborted) await once(signal, 'abort')
+      await runner.stop()
+    },
     close: () => utils.release(),
   }
 }

@@ -34,7 +34,8 @@ it('a worker reads only the limits of the keys that it claims, and needs no furt
   const setAll = (limits) => Promise.all(range(300).map((n) => queue.setKeyLimits(`k${n}`, limits)))
   const without = await work()
   expect(without.limitsRead).toBe(0)
-  await setAll({ concurrency: 3 })
+  // The concurrency of the queue. With a higher one the keys would stay open, and a claim would read ahead for the next.
+  await setAll({ concurrency: 2 })
   expect(await all(queue.listKeyLimits())).toHaveLength(300)
   expect(await work()).toEqual({ ...without, limitsRead: 10 })
   await setAll(null)

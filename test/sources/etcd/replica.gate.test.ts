@@ -1,7 +1,10 @@
 /** A process plans from the values that it has read before. None of them may give a wrong answer. */
 import { QueueFullError } from 'millrace'
 import { describe, expect, it } from 'vitest'
+import { range } from '../../../conformance/wait.js'
 import type { DriverClient } from '../../support/driver-client.js'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { isTxn } from '../../support/sources/etcd/rig.js'
 import { message } from '../../support/sources/memory/harness.js'
 import { until } from '../../support/wait.js'
 import { startHandRig } from './hand-rig.js'
@@ -99,4 +102,34 @@ it('a forward finds room in its target when etcd has ended the lease of the mess
     if (lease !== '0') await server.gateway.revoke(lease)
   await rig.pass(1_501)
   expect(await forward()).toEqual([{ state: 'forwarded' }])
+})
+
+describe('the keys that a process has used or read ahead', () => {
+  async function withKeys() {
+    const [[queue], proxy] = [rig.pair(server.url, { perKey: {} }), await rig.use(startEtcdProxy(server.port))]
+    await queue.enqueueAll(range(300).map((n) => ({ payload: 'x', id: `m${n}`, key: `k${n % 100}` })))
+    const worker = rig.client(proxy.url, queue.name)
+    async function work(): Promise<string[]> {
+      const claims = await worker.claim(10, { leaseMs: 3_600_000 })
+      const acks = claims.map(({ id, token }) => ({ kind: 'ack' as const, id, token }))
+      await worker.driver.settle(acks, worker.token())
+      return claims.map(({ id }) => id)
+    }
+    for (const _ of range(2)) await work()
+    return { queue, proxy, work }
+  }
+
+  it('outlast its own commits, so a claim and an ack need no read', async () => {
+    const { proxy, work } = await withKeys()
+    proxy.forget()
+    for (const _ of range(5)) await work()
+    expect(proxy.count(isTxn)).toBe(10)
+  })
+
+  it('do not outlast the change of another process', async () => {
+    const { queue, work } = await withKeys()
+    await queue.cancel('m20')
+    await queue.pause({ key: 'k21' })
+    expect(await work()).toEqual(range(10).map((n) => `m${22 + n}`))
+  })
 })

@@ -33,9 +33,21 @@ function encodeNow(codec: Codec<unknown>, value: unknown): Uint8Array {
 
 /** Returns a copy, or the promise of an async codec. Throws if the value needs another codec. */
 export function loadValue({ result, isEncoded }: StoredValue, codec: AsyncCodec<unknown> | undefined): unknown {
-  if (!isEncoded)
-    return result === undefined || typeof result === 'string' ? result : JSON.parse(JSON.stringify(result))
-  return unwrapEncoded(result as EncodedValue, codec, 'codec')
+  return isEncoded ? unwrapEncoded(result as EncodedValue, codec, 'codec') : copyOf(result)
+}
+
+/** Copies parsed JSON, and shares its strings. A `-0` becomes 0, as it does in the history. So a replay gets the same value. */
+function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value === 0 ? 0 : value
+  if (Array.isArray(value)) {
+    const items = [...value]
+    for (let at = 0; at < items.length; at += 1) items[at] = copyOf(items[at])
+    return items
+  }
+  // The spread makes a field `__proto__` an own one, so the loop sets no prototype.
+  const fields: Record<string, unknown> = { ...value }
+  for (const name of Object.keys(fields)) fields[name] = copyOf(fields[name])
+  return fields
 }
 
 /** As `loadValue`, but a value of another codec stays in its stored form. So the CLI and the dashboard can show it. */

@@ -103,7 +103,8 @@ describe('the calls to the store', () => {
       void worker.work(({ payload }) => 2 * payload, { ...world.quiet, concurrency: 100 })
       const flow = world.flow((run) => work(run, twice), { backend })
       await flow.start(null, { id: 'r' })
-      await until(async () => (await world.statsOf(flow)).cancelledTotal)
+      // Only the ack of the open marker carries no message.
+      await until(async () => (await world.statsOf(flow)).ackedTotal)
       count = calls.length
       await world.forgetRuns(flow)
     })

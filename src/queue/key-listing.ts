@@ -22,7 +22,11 @@ export async function pageOfKey<T>(queue: OpenQueue<T>, key: string, state: Stat
     return queue.call((driver) => driver.list(state, part))
   }
   const found = await search(read, key, position)
-  return withTotal ? { ...found, total: await count(read, key) } : found
+  if (!withTotal) return found
+  if (page.after !== undefined) return { ...found, total: await count(read, key) }
+  // The search for a first page has counted up to its cursor.
+  const later = found.next === undefined ? 0 : await count(read, key, found.next)
+  return { ...found, total: found.items.length + later }
 }
 
 type Read = (page: Page) => Promise<Paged<StoredMessage>>
@@ -46,8 +50,9 @@ async function search(read: Read, key: string, { limit, after }: Page): Promise<
   }
 }
 
-async function count(read: Read, key: string): Promise<number> {
+async function count(read: Read, key: string, after?: string): Promise<number> {
+  const readRest: Read = (page) => read({ ...(after !== undefined && { after }), ...page })
   let total = 0
-  for await (const page of pages(read)) total += page.filter((message) => message.key === key).length
+  for await (const page of pages(readRest)) total += page.filter((message) => message.key === key).length
   return total
 }

@@ -84,6 +84,13 @@ it('answers while it counts, and calls no queue healthy until it has read all le
   expect(await codes()).toEqual([['failing'], ['failing'], ['failing'], []])
 })
 
+it('does not wait for the count of very many letters', async () => {
+  const { backend, summaryOf } = await setUp(5_001)
+  const slow = backend.inject({ verb: 'list', kind: 'hold-reply', nth: 4 })
+  expect(await summaryOf('orders')).toMatchObject({ routed: [{ isCut: true }] })
+  slow.release()
+})
+
 it('reads a large holder again only after a change', async () => {
   const { refused, summaryOf, countOf, pass } = await setUp(100)
   await summaryOf('orders')

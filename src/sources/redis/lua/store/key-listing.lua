@@ -32,19 +32,19 @@ end
 
 -- Adds a page of the delayed messages to the index. Returns whether that was the last. Lua reads a message only with its payload.
 local function build_page(queue, after)
-  local entries, bytes = Listings.entries_after(queue[DELAYED_KEY], after.score, after.member, MAX_SEARCHED), 0
+  local entries, added, bytes, last = Listings.entries_after(queue[DELAYED_KEY], after.score, after.member, MAX_SEARCHED), {}, 0, nil
   for i, entry in ipairs(entries) do
     local record = call('HGET', queue[MESSAGES_KEY], QueueStore.id_in(DELAYED_KEY, entry.member))
     local key = record and string.byte(record) == LIVE and KeyIndex.key_in(record) or NO_KEY
-    KeyListing.add_deferred(queue, key, entry.member)
+    added[2 * i - 1], added[2 * i] = '0', Gate.prefix_of(key) .. entry.member
     bytes = bytes + #(record or '')
-    if i < #entries and (i >= MAX_SEARCHED or bytes > MAX_PAGE_BYTES) then
-      call('HSET', queue[QUEUE_KEY], 'deferredFrom', cmsgpack.pack(entry))
-      return false
-    end
+    last = i < #entries and (i >= MAX_SEARCHED or bytes > MAX_PAGE_BYTES) and entry
+    if last then break end
   end
-  call('HDEL', queue[QUEUE_KEY], 'deferredFrom')
-  return true
+  if added[1] then call('ZADD', index_of(queue), unpack(added)) end
+  if last then call('HSET', queue[QUEUE_KEY], 'deferredFrom', cmsgpack.pack(last))
+  else call('HDEL', queue[QUEUE_KEY], 'deferredFrom') end
+  return not last
 end
 
 -- Returns whether the index can serve the page. Only a first page checks it, or a listing beside 0.17.0 would build it for each page.

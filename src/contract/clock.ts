@@ -17,6 +17,8 @@ const SHORT_TIMER_MS = 5_000
 export interface Timer {
   /** A second call is harmless. */
   stop(): void
+  /** Says whether the timer keeps the process alive. Only a timer of real time has this method. */
+  keepAlive?(keepsAlive: boolean): void
 }
 
 /**
@@ -93,6 +95,7 @@ function realTimer(delayMs: number, work: () => void, options?: TimerOptions): T
       if (delayMs <= SHORT_TIMER_MS) timeout.unref?.()
       clearTimeout(timeout)
     },
+    keepAlive: (keepsAlive) => void (keepsAlive ? timeout.ref?.() : timeout.unref?.()),
   }
 }
 
@@ -152,6 +155,9 @@ export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unkn
 export class Alarm {
   #timer: Timer | undefined
   #firesAt = Number.POSITIVE_INFINITY
+  #isResting = false
+  /** A test may install or remove fake timers while the alarm rests. */
+  #setBy: unknown
 
   constructor(
     readonly clock: Clock,
@@ -160,6 +166,7 @@ export class Alarm {
   ) {}
 
   setTo(at: number, minDelayMs = Number.NEGATIVE_INFINITY): void {
+    if (this.#isResting) this.#endRest()
     if (at >= this.#firesAt) return
     const now = this.clock.now()
     const firesAt = Math.max(at, now + minDelayMs)
@@ -168,14 +175,31 @@ export class Alarm {
     this.#firesAt = firesAt
     const fire = (): void => {
       this.#firesAt = Number.POSITIVE_INFINITY
-      this.onTime()
+      if (!this.#isResting) this.onTime()
     }
     this.#timer = this.clock.after(firesAt - now, fire, this.options)
+    this.#setBy = setTimeout
   }
 
   stop(): void {
     this.#timer?.stop()
     this.#timer = undefined
     this.#firesAt = Number.POSITIVE_INFINITY
+  }
+
+  /**
+   * As `stop`, for an alarm that each request sets. A real timer runs on, without effect and without keeping the process alive.
+   * The next `setTo` takes that timer over, so the alarm may then fire too early.
+   */
+  rest(): void {
+    if (!this.#timer?.keepAlive) return this.stop()
+    this.#timer.keepAlive(false)
+    this.#isResting = true
+  }
+
+  #endRest(): void {
+    this.#isResting = false
+    if (this.#setBy === setTimeout) this.#timer?.keepAlive?.(true)
+    else this.stop()
   }
 }

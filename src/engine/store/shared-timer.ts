@@ -31,12 +31,20 @@ export class SharedTimer {
     if (before === undefined) this.#clock.afterMicrotasks(this.#setAlarm)
   }
 
-  delete(call: Timed): void {
+  /** After an answer the next call is likely, so the timer only rests. */
+  delete(call: Timed, isAnswered = false): void {
     if (call.timerIndex === -1) return
     const last = this.#calls.pop() as Timed
     if (last !== call) this.#calls[call.timerIndex] = last
     last.timerIndex = call.timerIndex
     call.timerIndex = -1
+    if (this.#calls.length > 0) return
+    if (isAnswered) this.#alarm.rest()
+    else this.#alarm.stop()
+  }
+
+  /** Frees the timer that has rested since the last answer. */
+  close(): void {
     if (this.#calls.length === 0) this.#alarm.stop()
   }
 

@@ -6,7 +6,7 @@
  *
  * The timer of this watch keeps the process alive while a reply is pending. The sockets do not.
  */
-import type { Clock, Timer } from '../../../contract/clock.js'
+import { Alarm, type Clock } from '../../../contract/clock.js'
 import type { Argument, RedisClient } from '../client.js'
 
 /** How long a connection may be silent while replies are pending. Doubles with each cut in a row. */
@@ -32,21 +32,22 @@ export class SilenceWatch {
   #limitMs = SILENCE_LIMIT_MS
   #bytesPerMs = BYTES_PER_MS
   #cutAt = 0
-  /** Runs while any reply is pending. All replies share it. */
-  #timer: Timer | undefined
+  /** Is set while any reply is pending. All replies share it. */
+  readonly #alarm: Alarm
 
   /** `clients` returns one client for each socket. Calls `cut` with one that has been silent for too long. */
   constructor(
     readonly clock: Clock,
     readonly clients: () => readonly RedisClient[],
     readonly cut: (client: RedisClient, error: Error) => void,
-  ) {}
+  ) {
+    this.#alarm = new Alarm(clock, () => this.#check())
+  }
 
   /** Settles with the reply to a request with these arguments, or by `rejectAll`. */
   watch<T>(reply: Promise<T>, args: readonly Argument[]): Promise<T> {
     return new Promise((resolve, reject) => {
-      this.#pending.set(reject, args)
-      this.#timer ??= this.clock.after(CHECK_MS, this.#check)
+      if (this.#pending.set(reject, args).size === 1) this.#checkLater()
       reply.then(
         (value) => {
           this.#limitMs = SILENCE_LIMIT_MS
@@ -62,6 +63,7 @@ export class SilenceWatch {
   }
 
   rejectAll(error: Error): void {
+    this.#alarm.stop()
     this.#stopChecking()
     for (const reject of this.#pending.keys()) reject(error)
     this.#pending.clear()
@@ -72,16 +74,19 @@ export class SilenceWatch {
   }
 
   #stopChecking(): void {
-    this.#timer?.stop()
-    this.#timer = undefined
+    this.#alarm.rest()
     // `clear` allocates a new table, even for an empty map.
     if (this.#silences.size > 0) this.#silences.clear()
   }
 
-  readonly #check = (): void => {
+  #checkLater(): void {
+    this.#alarm.setTo(this.clock.now() + CHECK_MS)
+  }
+
+  #check(): void {
     const before = this.#silences
     this.#silences = new Map()
-    this.#timer = this.clock.after(CHECK_MS, this.#check)
+    this.#checkLater()
     for (const client of this.clients().filter(owesReply)) {
       const bytesRead = client.stream?.bytesRead ?? 0
       const last = before.get(client)

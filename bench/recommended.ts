@@ -3,12 +3,13 @@
  *
  * Each option takes a list: `recommended --stores redis,postgres --keys 1000 --lanes 10,64 --ms 0,10 --workers 1`.
  * `--beside COMMIT` adds an earlier build, and `--only PATTERN` keeps the contenders whose names match.
+ * `--distance 1` delays each reply of a server by 1 ms.
  */
 import { parseArgs } from 'node:util'
 import { installPeers, installServers } from './support/peers.js'
 import { entrantsOn } from './support/recommended/entrants.js'
 import { contender, type Load } from './support/recommended/fleet.js'
-import { STORES, type StoreName } from './support/recommended/stores.js'
+import { atDistance, STORES, type StoreName } from './support/recommended/stores.js'
 import { buildInTemp } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Scenario } from './support/scenario.js'
@@ -26,6 +27,7 @@ const { values: options } = parseArgs({
     lanes: listOption(10, 64),
     ms: listOption(0, 10),
     workers: listOption(1, 3),
+    distance: { type: 'string' },
     beside: { type: 'string' },
     only: { type: 'string', default: '' },
   },
@@ -54,7 +56,8 @@ const builds = (options.beside?.split(',') ?? []).map((commit) => ({ commit, roo
 const scenarios: Scenario[] = []
 for (const name of options.stores.split(',').map(storeNamed)) {
   const entrants = entrantsOn(name, builds).filter((entrant) => entrant.name.match(options.only))
-  const store = await STORES[name]()
+  const nextDoor = await STORES[name]()
+  const store = options.distance ? atDistance(nextDoor, Number(options.distance)) : nextDoor
   for (const load of loadsOn(name)) {
     // groupmq runs one job of a key at a time, so its lanes need as many keys.
     const fit = entrants.filter((entrant) => entrant.name !== 'groupmq' || load.keys >= load.lanes * load.workers)

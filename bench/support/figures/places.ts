@@ -133,6 +133,33 @@ function waking({ waking: results }: Run): string {
   return withCaption(table(['store', 'library', 'median', 'p99'], rows), 'Milliseconds', results)
 }
 
+/** A cell has our processor time, or that of a peer and its ratio to ours. */
+function cpuOf(results: Results, title: string, contender: string, quantity: string): string {
+  if (!results.contenders(title).includes(contender)) return ''
+  const us = figure(results.median(title, contender, quantity))
+  return contender === 'Millrace' ? us : `${us} (${factor(results.ratio(title, contender, 'Millrace', quantity))})`
+}
+
+function lone({ lone: results }: Run): string {
+  const loads = ['enqueue of 200 B', 'enqueue of 100 kB', 'wake-up']
+  const rows = rowsOf(
+    results,
+    ['redis', 'postgres'],
+    (store) => `${store}: ${loads[0]}`,
+    (store, contender) => loads.map((load) => cpuOf(results, `${store}: ${load}`, contender, 'CPU µs in all')),
+  )
+  return withCaption(table(['store', 'library', ...loads], rows), 'Microseconds of CPU time', results)
+}
+
+function steps({ steps: results }: Run): string {
+  const titles = ['results of 200 B', 'results of 100 kB']
+  const rows = ['Millrace', 'BullMQ'].map((contender) => [
+    labelOf(contender),
+    ...titles.map((title) => cpuOf(results, title, contender, 'CPU µs per operation')),
+  ])
+  return withCaption(table(['library', ...titles], rows), 'Microseconds of CPU time for one step', results)
+}
+
 function request(run: Run): string {
   const rows = (['redis', 'postgres'] as const).map((store) => [
     STORES[store],
@@ -150,4 +177,4 @@ function coldStart({ coldStart: results }: Run): string {
   return table(['library', 'files of code', 'ms of CPU time'], rows)
 }
 
-export const PLACES = { summary, setting, rates, ways, fleet, waking, request, coldStart }
+export const PLACES = { summary, setting, rates, ways, fleet, lone, steps, waking, request, coldStart }

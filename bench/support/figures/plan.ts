@@ -13,6 +13,8 @@ export const PLAN = {
   distant: { command: ['overview', '--distance', '1'], seconds: 35 },
   ways: { command: ['ways'], seconds: 30 },
   fleet: { command: ['fleet', 'plain', 'keys', '16'], seconds: 4 },
+  lone: { command: ['lone'], seconds: 12 },
+  steps: { command: ['steps'], seconds: 20 },
   request: { command: ['request'], seconds: 5 },
   waking: { command: ['waking', 'latency'], seconds: 15 },
   coldStart: { command: ['cold-start', 'on Redis'], seconds: 10 },

@@ -30,9 +30,10 @@ const RECIPES = {
   'knex.js': `${blocks['knex.js']}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
   'kysely.js': blocks['kysely.js'],
   'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(blocks['kysely.js'], 'dialect:', `${PLUGINS}, dialect:`)}`,
+  'prisma.js': blocks['prisma.js'],
   // A slow machine could miss Prisma's own limits of 2 s and 5 s.
-  'prisma.js': changed(
-    blocks['prisma.js'],
+  'prisma7.js': changed(
+    readFileSync(new URL('project/prisma7.js', import.meta.url), 'utf8'),
     'adapter:',
     `transactionOptions: { maxWait: ${HANG_MS}, timeout: ${HANG_MS} }, adapter:`,
   ),
@@ -44,7 +45,8 @@ const OUTSIDE = {
   drizzle: 'fromDrizzle(db, sql)',
   knex: 'fromKnex(db)',
   kysely: 'fromKysely(db)',
-  prisma: 'fromPrisma(prisma)',
+  prisma: 'fromPrisma(db)',
+  prisma7: 'fromPrisma(prisma)',
 }
 
 const node = process.execPath

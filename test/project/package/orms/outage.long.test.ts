@@ -15,7 +15,8 @@ beforeAll(async () => {
 })
 
 it.each([
-  ['Prisma', 'P1001'],
+  ['Prisma 8', 'SqlConnectionError'],
+  ['Prisma 7', 'P1001'],
   ['Sequelize', 'SequelizeConnectionRefusedError'],
 ])('under %s, a stopped PostgreSQL costs no attempt, and a bad row still dies', async (orm, refusal) => {
   const server = await startPostgres()

@@ -5,7 +5,15 @@ import { memoryBackend } from 'millrace/memory'
 const [orm, url, ...skus] = process.argv.slice(2)
 
 const ORMS = {
-  async Prisma() {
+  async 'Prisma 8'() {
+    process.env.DATABASE_URL = url
+    const { db } = await import('./prisma/db.js')
+    return {
+      save: (order) => db.orm.public.Order.upsert({ create: order, update: order }),
+      close: () => db.close(),
+    }
+  },
+  async 'Prisma 7'() {
     const [{ PrismaClient }, { PrismaPg }] = await Promise.all([import('@prisma/client'), import('@prisma/adapter-pg')])
     const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: url }) })
     return {

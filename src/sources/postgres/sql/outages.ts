@@ -2,7 +2,7 @@
  * Keeps the records of failing keys during quick calls, and lists those keys. `lifecycle/outages.ts` has the rules.
  */
 
-/** An earlier release leaves the record in a row that has lost its last message. */
+/** An earlier release may have left the record in a row that has lost its last message. */
 const IS_FAILING = 'outage IS NOT NULL AND unused_since IS NULL AND ready + claimed + waiting > 0'
 
 /** `outage` is a `KeyOutage`. `is_stalled` counts only while its message is delayed. */

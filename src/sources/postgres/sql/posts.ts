@@ -26,16 +26,21 @@ CREATE OR REPLACE FUNCTION exclude_posts(name text) RETURNS void LANGUAGE plpgsq
 END $$;
 
 -- Returns null if the call must wait for the lock of the queue. It must not have the lock of the posts then, or it could deadlock.
-CREATE OR REPLACE FUNCTION post(sent jsonb) RETURNS text LANGUAGE plpgsql AS $$
-DECLARE c jsonb := sent->'changes'->0; name text := c->>'queue'; s queue_states; now_ms bigint; receipt_version bigint;
+CREATE OR REPLACE FUNCTION post(sent jsonb, attached bytea) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE c jsonb := sent->'changes'->0; name text := c->>'queue'; posted text := sent->>'entry';
+  s queue_states; now_ms bigint; receipt_version bigint;
 BEGIN
   IF cardinality(first_entries(state_of(name), ${MAX_POSTS})) = ${MAX_POSTS} THEN RETURN NULL; END IF;
   PERFORM pg_advisory_xact_lock_shared(${POST_LOCK});
   s := state_of(name);
   IF s.terms <> (c->>'terms')::bigint THEN RETURN '{"conflict":"stale"}'; END IF;
+  IF attached IS NOT NULL THEN
+    posted := with_base64(posted, attached);
+    c := with_base64(c::text, attached);
+  END IF;
   now_ms := ${NOW};
   INSERT INTO inbox (queue, written_by, written_at, entry, change)
-  VALUES (name, pg_current_xact_id(), now_ms, sent->>'entry', c || '{"is_post":true}')
+  VALUES (name, pg_current_xact_id(), now_ms, posted, c || '{"is_post":true}')
   RETURNING -(now_ms * 1000 + number % 1000) INTO receipt_version;
   -- With a negative version, the receipt never counts as the state of the queue.
   INSERT INTO queue_states (queue, version, written_at, receipt) VALUES (name, receipt_version, now_ms, sent->>'receipt');

@@ -1,6 +1,6 @@
 /**
  * Lets a key with an urgent message join the present round, as `lifecycle/urgent-keys.ts` does. Exact calls leave that
- * rule to the server too, so it also holds for the messages of earlier releases.
+ * rule to the server too.
  */
 import { AGEING_RANK } from '../../lifecycle/order.js'
 

@@ -1,6 +1,6 @@
 import type { StoredFinished } from '../../../contract/driver.js'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
-import { type Fields, fromBase64, fromText, toBase64, toText } from './rows.js'
+import { type Encode, type Fields, fromBase64, fromText, toText } from './rows.js'
 import type { ListName, LoadedList, Wants } from './snapshot.js'
 import type { QueueState } from './state.js'
 import { GROWTH } from './window.js'
@@ -76,7 +76,7 @@ export class LoadedHistory implements HistoryStore {
   }
 
   /** The server gives these rows their numbers and the time of their end. */
-  newRows(): Fields[] | undefined {
+  newRows(encode: Encode): Fields[] | undefined {
     if (this.#added.length === 0) return undefined
     return this.#added.map(({ number, id, key, state, endedAt: _, bytes, result, ...details }) => ({
       nth: number - this.state.finished,
@@ -84,8 +84,8 @@ export class LoadedHistory implements HistoryStore {
       key: key && toText(key),
       state,
       details: JSON.stringify(details),
-      payload: toBase64(bytes),
-      result: toBase64(result),
+      payload: encode(bytes),
+      result: encode(result),
     }))
   }
 }

@@ -6,9 +6,10 @@
  */
 
 import type { Client, Pool, PoolClient } from 'pg'
+import type { Timer } from '../../../contract/clock.js'
 import { ClosedError } from '../../../contract/errors.js'
 import type { Warn } from '../../../contract/warning-codes.js'
-import { asConnectError, ignore } from './errors.js'
+import { asConnectError } from './errors.js'
 import { endStalledSessions, isInTransaction } from './leftovers.js'
 import { Session, type SessionContext } from './session.js'
 import { CONNECT_MS, type OpenPool } from './target.js'
@@ -78,66 +79,69 @@ export class SessionPool {
   }
 
   async #take(): Promise<PooledSession> {
-    if (this.#attempt !== undefined) await this.#attempt
-    const attempt = this.#connect()
-    if (this.#isDown) this.#attempt = attempt
-    const session = await attempt.finally(() => {
-      if (this.#attempt === attempt) this.#attempt = undefined
-    })
-    if ((this.#generations.get(session.client) ?? this.#generation) === this.#generation) return session
-    discard(session)
-    return this.#take()
-  }
-
-  async #connect(): Promise<PooledSession> {
-    const { target } = this.context
-    try {
-      const session = await this.#waitForPool()
-      this.#isDown = false
-      return session
-    } catch (error) {
-      this.#isDown = true
-      throw asConnectError(error, target)
+    for (;;) {
+      if (this.#attempt !== undefined) await this.#attempt
+      const attempt = this.#borrow()
+      if (this.#isDown) this.#attempt = attempt
+      try {
+        const session = await attempt
+        this.#isDown = false
+        if ((this.#generations.get(session.client) ?? this.#generation) === this.#generation) return session
+        discard(session)
+      } catch (error) {
+        this.#isDown = true
+        throw error
+      } finally {
+        if (this.#attempt === attempt) this.#attempt = undefined
+      }
     }
   }
 
   /** By default, a pool waits for ever. */
-  async #waitForPool(): Promise<PooledSession> {
-    if (this.isClosed) throw new Error(CLOSED)
+  #borrow(): Promise<PooledSession> {
     const { target } = this.context
-    this.#open ??= target.openPool()
+    return new Promise((resolve, reject) => {
+      let timer: Timer | undefined
+      /** Returns whether the wait has lasted until now. */
+      const endWait = (): boolean => {
+        timer?.stop()
+        return this.#onClose.delete(fail)
+      }
+      const fail = (error: unknown = new Error(CLOSED)): void => {
+        endWait()
+        reject(asConnectError(error, target))
+      }
+      try {
+        const pool = this.#openPool()
+        this.#onClose.add(fail)
+        // With the pool's promise, the session would listen too late for an error that arrives together with the login.
+        pool.connect((error, client) => {
+          if (error) return fail(error)
+          const session = new Session(client as PooledSession['client'], this.context)
+          if (endWait()) resolve(session)
+          else giveBack(session)
+        })
+        // An idle connection comes in the next tick, and needs no timer.
+        target.clock.afterMicrotasks(() => {
+          if (this.#onClose.has(fail)) timer = target.clock.after(CONNECT_MS, () => fail(noConnectionIn(pool)))
+        })
+      } catch (error) {
+        fail(error)
+      }
+    })
+  }
+
+  #openPool(): Pool {
+    if (this.isClosed) throw new Error(CLOSED)
+    this.#open ??= this.context.target.openPool()
     const { pool } = this.#open
     if (pool.ending) throw new ClosedError('the pool of the postgres backend', 'close the queues before pool.end()')
-    const connecting = borrow(pool, this.context)
-    let giveUp: (why?: string) => void = ignore
-    const givenUp = new Promise<never>((_, reject) => {
-      giveUp = (why = CLOSED) => reject(new Error(why))
-    })
-    const timer = target.clock.after(CONNECT_MS, () =>
-      giveUp(
-        `the pool gave no connection within ${CONNECT_MS} ms (${pool.totalCount} of ${pool.options.max} are in use)`,
-      ),
-    )
-    this.#onClose.add(giveUp)
-    try {
-      return await Promise.race([connecting, givenUp])
-    } catch (error) {
-      connecting.then(giveBack, ignore)
-      throw error
-    } finally {
-      timer.stop()
-      this.#onClose.delete(giveUp)
-    }
+    return pool
   }
 }
 
-/** With the pool's promise, the session would listen too late for an error that arrives together with the login. */
-function borrow(pool: Pool, context: SessionContext): Promise<PooledSession> {
-  return new Promise((resolve, reject) => {
-    pool.connect((error, client) =>
-      error ? reject(error) : resolve(new Session(client as PooledSession['client'], context)),
-    )
-  })
+function noConnectionIn({ totalCount, options }: Pool): Error {
+  return new Error(`the pool gave no connection within ${CONNECT_MS} ms (${totalCount} of ${options.max} are in use)`)
 }
 
 function giveBack(session: PooledSession): void {

@@ -25,15 +25,15 @@ CREATE OR REPLACE FUNCTION exclude_posts(name text) RETURNS void LANGUAGE plpgsq
   PERFORM pg_advisory_xact_lock(${POST_LOCK});
 END $$;
 
--- Returns null if the call must wait for the lock of the queue. It must not have the lock of the posts then, or it could deadlock.
-CREATE OR REPLACE FUNCTION post(sent jsonb, attached bytea) RETURNS text LANGUAGE plpgsql AS $$
+-- Has no answer if the call must wait for the lock of the queue. It must not have the lock of the posts then, or it could deadlock.
+CREATE OR REPLACE FUNCTION post(sent jsonb, attached bytea, OUT answer text, OUT notices text[]) LANGUAGE plpgsql AS $$
 DECLARE c jsonb := sent->'changes'->0; name text := c->>'queue'; posted text := sent->>'entry';
   s queue_states; now_ms bigint; receipt_version bigint;
 BEGIN
-  IF cardinality(first_entries(state_of(name), ${MAX_POSTS})) = ${MAX_POSTS} THEN RETURN NULL; END IF;
+  IF cardinality(first_entries(state_of(name), ${MAX_POSTS})) = ${MAX_POSTS} THEN RETURN; END IF;
   PERFORM pg_advisory_xact_lock_shared(${POST_LOCK});
   s := state_of(name);
-  IF s.terms <> (c->>'terms')::bigint THEN RETURN '{"conflict":"stale"}'; END IF;
+  IF s.terms <> (c->>'terms')::bigint THEN answer := '{"conflict":"stale"}'; RETURN; END IF;
   IF attached IS NOT NULL THEN
     posted := with_base64(posted, attached);
     c := with_base64(c::text, attached);
@@ -45,8 +45,8 @@ BEGIN
   -- With a negative version, the receipt never counts as the state of the queue.
   INSERT INTO queue_states (queue, version, written_at, receipt) VALUES (name, receipt_version, now_ms, sent->>'receipt');
   DELETE FROM queue_states WHERE (queue, version) = (name, (sent->>'answered_post')::bigint);
-  IF NOT (${IS_BACKLOG}) THEN PERFORM set_config('millrace.notices', ARRAY[${NOTICE_OF_ENTRY}]::text, true); END IF;
-  RETURN json_build_object('now', now_ms, 'hasNotified', true, 'queues', ARRAY[json_build_object('version', receipt_version)]);
+  IF NOT (${IS_BACKLOG}) THEN notices := ARRAY[${NOTICE_OF_ENTRY}]; END IF;
+  answer := json_build_object('now', now_ms, 'hasNotified', true, 'queues', ARRAY[json_build_object('version', receipt_version)]);
 END $$;
 
 -- For a call that ends a backlog: sends the notice that the posts since its takeover have left out.

@@ -27,7 +27,8 @@ const ANSWER_WITHOUT_LOCK = `
       IF answer IS NOT NULL AND NOT (idle.has_chores AND try_lock(changes->0->>'queue')) THEN RETURN; END IF;
     END;
   ELSIF jsonb_exists_any(sent, '{entry,never_waits}') AND NOT try_lock(changes->0->>'queue') THEN
-    answer := CASE WHEN jsonb_exists(sent, 'entry') THEN post(sent, attached) ELSE '{"conflict":"busy"}' END;
+    answer := '{"conflict":"busy"}';
+    IF jsonb_exists(sent, 'entry') THEN SELECT * INTO answer, notices FROM post(sent, attached); END IF;
     must_flush := pg_current_xact_id_if_assigned() IS NOT NULL;
     IF answer IS NOT NULL THEN RETURN; END IF;
   END IF;`
@@ -175,10 +176,10 @@ const NOTIFY_OF_DELAY = `
  * After an exact claim a process waits outside the line.
  */
 const NOTIFY_OF_KEY = `
-    IF s.held_back > 0 AND s.keys_due_from IS NOT NULL AND NOT (${IS_BACKLOG})
-      AND (at_start[i].held_back > 0 AND at_start[i].keys_due_from <= s.keys_due_from) IS NOT TRUE
-    THEN
-      notices := notices || notice_of(s.queue, NULL, greatest(s.keys_due_from - now_ms, 0), NULL, NULL);
+    IF s.held_back > 0 AND s.keys_due_from IS NOT NULL THEN
+      IF NOT (${IS_BACKLOG}) AND (at_start[i].held_back > 0 AND at_start[i].keys_due_from <= s.keys_due_from) IS NOT TRUE THEN
+        notices := notices || notice_of(s.queue, NULL, greatest(s.keys_due_from - now_ms, 0), NULL, NULL);
+      END IF;
     END IF;`
 
 const SAVE_STATE = `
@@ -217,9 +218,10 @@ const STORE_CHANGE = `
   END;`
 
 /** A `Stored` of `operations/calls.ts`. */
-const REPLY = replyWith(
+const REPLY_FIELDS = `'now', now_ms, 'queues', results, 'taken', taken, 'hasNotified', true`
+const REPLY_TO_CLAIM = replyWith(
   { claims: 'claims', records: 'records' },
-  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'hasNotified', true, 'missed', s.missed_reported,
+  `${REPLY_FIELDS}, 'moved', moved, 'missed', s.missed_reported,
     'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0 OR rate_opens_at IS NOT NULL, 'hasSkipped', has_skipped,
     'nextDueAt', CASE WHEN is_cut_short THEN now_ms ELSE least(rate_opens_at, ${DUE_AT_OF_WAITER}) END`,
 )
@@ -238,7 +240,7 @@ BEGIN
     'nextDueAt', ${DUE_AT_OF_WAITER});
 END $$;
 
-CREATE OR REPLACE FUNCTION store_quick(sent jsonb, attached bytea, OUT answer text, OUT must_flush boolean)
+CREATE OR REPLACE FUNCTION store_quick(sent jsonb, attached bytea, OUT answer text, OUT must_flush boolean, OUT notices text[])
 LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE
   -- The call.
@@ -266,10 +268,10 @@ DECLARE
   taken jsonb := '{}';
   moved int;
   results json[];
-  notices text[];
 BEGIN
   ${ANSWER_WITHOUT_LOCK}
-  PERFORM lock_queues(changes);
+  -- A free lock costs less this way.
+  IF changes->1 IS NOT NULL OR NOT try_lock(changes->0->>'queue') THEN PERFORM lock_queues(changes); END IF;
   now_ms := ${NOW};
   FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
     c := changes->i;
@@ -282,7 +284,9 @@ BEGIN
     c := changes->i;
     ${STORE_CHANGE}
   END LOOP;
-  -- A migration cannot add a result to this function, so a setting carries the notices to the procedure.
-  IF notices <> '{}' THEN PERFORM set_config('millrace.notices', notices::text, true); END IF;
-  answer := ${REPLY};
+  IF request IS NULL THEN
+    answer := json_build_object(${REPLY_FIELDS});
+  ELSE
+    answer := ${REPLY_TO_CLAIM};
+  END IF;
 END $$;`

@@ -7,11 +7,13 @@
 import { WORKFLOW } from '../../../contract/names.js'
 import { CRASH_REASONS } from '../../../contract/waiting-retries.js'
 
-/** The counters of the lifecycle that a quick call adds to, the most frequent first. */
-export const ADDED_COUNTERS = [
-  ...['claimed', 'bytes', 'ends', 'acked', 'ready', 'ready_bytes', 'arrivals', 'enqueued', 'delayed', 'forwarded'],
-  ...['dead', 'deaths', 'missed', 'purged', 'expired', 'cancelled', 'dropped'],
+/** The counters of the lifecycle that a quick call adds to, in groups that usually change together. */
+export const COUNTER_GROUPS = [
+  ['claimed', 'bytes', 'ends', 'acked'],
+  ['ready', 'ready_bytes', 'arrivals', 'enqueued'],
+  ['delayed', 'forwarded', 'dead', 'deaths', 'missed', 'purged', 'expired', 'cancelled', 'dropped'],
 ]
+export const ADDED_COUNTERS = COUNTER_GROUPS.flat()
 
 /** Autovacuum's default waits until a fifth of a table is dead, which takes long beside a large backlog. */
 const VACUUM_EARLY = `WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false)`

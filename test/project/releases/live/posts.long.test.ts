@@ -42,6 +42,14 @@ describe('the last release', () => {
     expect([await old.ask('call', 'jobs', 'take'), await today.take()]).toEqual([large, large])
   })
 
+  it('takes over a post with a large payload', async () => {
+    const { old, today, stage } = await share()
+    const large = 'é'.repeat(10_000)
+    await today.purge({ state: 'ready' })
+    await stage.whileLocked(() => today.enqueue(large))
+    expect(await old.ask('call', 'jobs', 'take')).toBe(large)
+  })
+
   it('makes no dead letter of a post that runs while it sets a bound', async () => {
     const { old, today, stage } = await share()
     const endPost = await stage.beginPost(today)

@@ -19,8 +19,8 @@
  *   consumer-cooldowns.ts   applies the cooldown of a released message to the other claims of its consumer
  */
 
+import { isBroker } from '../../../contract/features.js'
 import type { Command } from '../../claim/commands.js'
-import { releaseCostsDelivery } from '../../claim/context.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { cursorKeepsParts, isUntouched, wouldRepeatParts } from '../../claim/lost-work.js'
@@ -235,10 +235,9 @@ export interface WayBack {
 
 /** No way back counts an attempt. If the message has passed an ordered stage, `followers.ts` releases the later messages too. */
 export function wayBack(held: HeldClaim, { isForLimitOnly, queueMs }: RefusedCall): WayBack {
-  const isBroker = releaseCostsDelivery(held.queue)
   // A store slows down a message that keeps returning, but a broker does not.
-  const ms = queueMs || (isBroker ? zeroWaitMs(refusalsOf(held.claim)) : 0)
-  if (isForLimitOnly && !isBroker) return { place: 'limit', command: { kind: 'release', delivered: true } }
+  const ms = queueMs || (isBroker(held.queue) ? zeroWaitMs(refusalsOf(held.claim)) : 0)
+  if (isForLimitOnly && !isBroker(held.queue)) return { place: 'limit', command: { kind: 'release', delivered: true } }
   if (!isForLimitOnly && canCoolDown(held))
     return { place: 'queue', command: { kind: 'release', delivered: true, restMs: ms } }
   return { place: 'alone', command: { kind: 'requeue', delayMs: ms, countAttempt: false, isWait: true } }

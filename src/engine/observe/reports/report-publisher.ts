@@ -10,6 +10,7 @@ import { inDriverContext } from '../../../contract/background.js'
 import { waitAtMost } from '../../../contract/clock.js'
 import { type Backend, EPHEMERAL_SETTINGS, type QueueDriver, type RequestToken } from '../../../contract/driver.js'
 import { BackendUnavailableError, InvalidOptionError } from '../../../contract/errors.js'
+import { isBroker } from '../../../contract/features.js'
 import { holdsRecords, REPORTS } from '../../../contract/names.js'
 import type { FlowReport } from '../../../contract/report.js'
 import { describeName } from '../../../contract/safe-text.js'
@@ -100,9 +101,9 @@ function recordsIn(backend: Backend): number {
   return recordCounts.get(backend) ?? 0
 }
 
-function obstacleOf({ name, backend }: SourceQueue): string | undefined {
-  if (holdsRecords(name)) return 'the dashboard draws no pipeline for a workflow or for schedules'
-  return backend.name === 'broker' ? `the broker of ${describeName(name)} cannot store reports` : undefined
+function obstacleOf(queue: SourceQueue): string | undefined {
+  if (holdsRecords(queue.name)) return 'the dashboard draws no pipeline for a workflow or for schedules'
+  return isBroker(queue) ? `the broker of ${describeName(queue.name)} cannot store reports` : undefined
 }
 
 function refusal(reason: string): InvalidOptionError {

@@ -15,8 +15,8 @@
  * costs anyway. Otherwise two messages for a branch of one lane would stop all other branches.
  */
 import type { Clock } from '../../../contract/clock.js'
+import { isBroker } from '../../../contract/features.js'
 import { describeName } from '../../../contract/safe-text.js'
-import { releaseCostsDelivery } from '../../claim/context.js'
 import type { DeliveryHandle } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import type { Reporter } from '../../observe/reporter.js'
@@ -100,7 +100,7 @@ export class Backlog implements ClaimThrottle {
 
   /** A drain would end without the postponed message. */
   #mayPostpone(branch: Handover, { options, queue }: HeldClaim): boolean {
-    return this.#congested.has(branch) && options.until !== 'empty' && !releaseCostsDelivery(queue)
+    return this.#congested.has(branch) && options.until !== 'empty' && !isBroker(queue)
   }
 
   #dropBound(branch: Handover, held: HeldClaim): void {

@@ -6,9 +6,9 @@
 
 import type { Timer } from '../../contract/clock.js'
 import { gathering } from '../../contract/gathering.js'
+import type { AnyQueue } from '../store/open-queue.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { AckWatch } from './ack-watch.js'
-import type { AnyQueue } from './context.js'
 
 const FIRST_POLL_MS = 20
 const MAX_POLL_MS = 500

@@ -4,7 +4,7 @@
 import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { gathering } from '../../contract/gathering.js'
-import type { AnyQueue } from '../claim/context.js'
+import type { AnyQueue } from '../store/open-queue.js'
 import { rethrowRefusal } from '../store/room.js'
 
 export type StoreCopy = (target: AnyQueue, message: NewMessage) => Promise<EnqueueStatus>

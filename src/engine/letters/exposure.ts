@@ -3,9 +3,8 @@
  */
 import { ownCodec } from '../../contract/codec.js'
 import { describeValue, InvalidOptionError } from '../../contract/errors.js'
-import type { AnyQueue } from '../claim/context.js'
 import type { Policies } from '../failure/policies.js'
-import { openQueueOf } from '../store/open-queue.js'
+import { type AnyQueue, openQueueOf } from '../store/open-queue.js'
 
 type Home = Pick<AnyQueue, 'name' | 'options'>
 

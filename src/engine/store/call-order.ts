@@ -10,7 +10,7 @@
 
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { Fifo } from '../async/fifo.js'
-import type { AnyQueue } from '../claim/context.js'
+import type { AnyQueue } from './open-queue.js'
 import { OrderedCalls } from './ordered-calls.js'
 import { ANY_KEY, Overtaking, type Subject } from './overtaking.js'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'

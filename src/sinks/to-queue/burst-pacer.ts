@@ -8,7 +8,7 @@
 import { sizeOf } from '../../contract/ceilings.js'
 import { sleep } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'
-import type { AnyQueue } from '../../engine/claim/context.js'
+import type { AnyQueue } from '../../engine/store/open-queue.js'
 import { BurstRoom } from './burst-room.js'
 
 /** A queue without workers delays its overflow by this time at most. */

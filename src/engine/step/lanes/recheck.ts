@@ -1,5 +1,5 @@
-import type { AnyQueue } from '../../claim/context.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
+import type { AnyQueue } from '../../store/open-queue.js'
 
 /** A message that has waited longer than this needs the store's confirmation before it starts. */
 export const RECHECK_MS = 1_000

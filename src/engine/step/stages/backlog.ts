@@ -23,6 +23,7 @@ import type { Reporter } from '../../observe/reporter.js'
 import { type Demand, lanesOf, type StepLanes } from '../../source/demand.js'
 import { hasFewAttempts } from '../../source/prefetch-obstacle.js'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+import { hoarderOf } from '../lanes/hoarder.js'
 import { canAffordCrash } from '../lanes/prefetch.js'
 import type { Handover } from './handover.js'
 
@@ -49,7 +50,7 @@ export class Backlog implements ClaimThrottle {
   addBranch(branch: Handover, { step, lanes = 1 }: Demand): void {
     if (step) this.#steps.push(step)
     const waitsFor = `the step ${describeName(step?.meter?.subject.name ?? '')} in a branch`
-    step?.meter?.hoarders.add({ room: branch, waitsFor, remedyFor: () => OWN_QUEUE })
+    step?.meter?.hoarders.add(hoarderOf(branch, waitsFor, () => OWN_QUEUE))
     if (lanes > 1) this.#unordered.add(branch)
   }
 

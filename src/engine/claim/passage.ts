@@ -2,8 +2,32 @@
 
 import { neverPrint } from '../../contract/printing.js'
 import type { Policies } from '../failure/policies.js'
-import type { RateCharge } from '../step/rates/rate-charges.js'
+import type { Quota } from '../step/rates/rate-charges.js'
+import type { Step } from '../step/step.js'
 import type { Run } from '../step/time-limit.js'
+import type { Deliveries } from './delivery.js'
+
+/** A `rateLimit` that a delivery or a batch has passed, for its key, and the cost that it owes there. */
+export interface RateCharge {
+  readonly key: string | undefined
+  readonly isShared: boolean
+  /** How much of the limit the call takes, in the same unit as `burst`. */
+  readonly cost: number
+  readonly burst: number
+  /** How long the limit takes to save up its `burst`. */
+  readonly burstMs: number
+  /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
+  payer: Step | undefined
+  /** The end of its cooldown. It may have passed. */
+  coolsUntil(): number
+  coolDown(ms: number): void
+  endCooldown(): void
+  readonly quota: () => Quota
+  /** The operator has paid for the first call. */
+  readonly isPrepaid: boolean
+  /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
+  costOf: ((members: Deliveries) => number | undefined) | undefined
+}
 
 export type Additions = Partial<Omit<Passage, 'with'>>
 

@@ -14,7 +14,7 @@
 import { Subscription } from 'rxjs'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Reporter } from '../observe/reporter.js'
-import type { AckedBuffer } from './acked-counts.js'
+import type { AckedBuffer } from './acked-buffer.js'
 import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.js'
 import { warnOfDropped } from './dropped.js'
 import type { HeldClaim } from './held-claim.js'

@@ -7,7 +7,6 @@ import { without } from '../async/without.js'
 import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
 import { wouldRepeatParts } from '../claim/lost-work.js'
 import { noteRetry } from '../claim/repeats.js'
-import type { Repeat } from '../step/payloads/inputs.js'
 import type { Calls } from '../step/work.js'
 import { meetRefusal, releaseOf } from './cooldowns/refusal.js'
 import type { RefusedCall } from './cooldowns/rules.js'
@@ -15,6 +14,15 @@ import { fail, release, type Settle } from './settle.js'
 
 /** The calls of a step for one value. `callNumber` counts those under one claim for `retryInPlace`, from 1. */
 export type Caller = Calls<unknown>
+
+/**
+ * Why a call runs again.
+ *
+ * - `'asked'`: the user knows of the repeat, so the payload may record how far the call has come. It keeps its changes.
+ * - `'outage'`: the message could wait in its store instead.
+ * - `'needed'`: a batch is searched for its bad member, or a release after a `RetryAfter` would waste work.
+ */
+export type Repeat = 'asked' | 'outage' | 'needed'
 
 export class FailedCall {
   /** What the function has thrown, or the cause of its `BatchError`. */

@@ -24,8 +24,7 @@ import {
 } from './decide.js'
 import { beginReport, report } from './failed-event.js'
 import { endIfExpiring } from './outages/expiry.js'
-import type { Outages } from './outages/outages.js'
-import { type Decision, isOutage, type OutageDelay } from './policies.js'
+import { type Decision, isOutage, type OutageDelay, type Policies } from './policies.js'
 
 export type Settle = (delivery: AnyDelivery) => Promise<unknown>
 
@@ -39,7 +38,7 @@ export function fail(delivery: AnyDelivery, error: unknown, given?: Decision): P
   if (held instanceof PartClaim)
     return held.settleParent(async () => {
       const decided = decision ?? (await decide(delivery, error))
-      return endOfPart(held, error, decided, verdictOf(delivery, error, decided), policies.outages)
+      return endOfPart(held, error, decided, verdictOf(delivery, error, decided), policies)
     })
 
   // The other queue may refuse a move, so its failure is reported when the outcome is known.
@@ -119,13 +118,13 @@ function endOfPart(
   error: unknown,
   decision: Decision,
   verdict: Verdict,
-  outages?: Outages,
+  policies?: Policies,
 ): PartEnd | Promise<PartEnd> {
   if (!part.aside || !part.isHeld || decision.kind === 'release' || isOutage(decision)) return verdict
 
   const isDead = decision.kind === 'dead-letter'
   const failed = failedPartOf(part) as PartClaim
-  const [{ call }, isSingledOut] = [failed, outages?.hasSingledOut(failed) ?? false]
+  const [{ call }, isSingledOut] = [failed, policies?.outages?.hasSingledOut(failed) ?? false]
   // Use the attempt of the claim, because the progress of a resumable split resets the attempt of the delivery.
   const isLastAttempt = isDead || hasNoAttemptLeft({ attempt: part.claim.attempt, held: part })
 

@@ -3,7 +3,6 @@
  */
 import { ownCodec } from '../../contract/codec.js'
 import { describeValue, InvalidOptionError } from '../../contract/errors.js'
-import type { Policies } from '../failure/policies.js'
 import { type AnyQueue, openQueueOf } from '../store/open-queue.js'
 
 type Home = Pick<AnyQueue, 'name' | 'options'>
@@ -20,10 +19,13 @@ export function exposureOf(home: Home, to: object | undefined, field: string): E
 }
 
 /** Throws at the start of a consumer, for each queue that its pipeline is known to move messages to. */
-export function refuseExposure(home: Home, policies: Policies, asideTo: readonly object[]): void {
-  const { exhaustedTo, allTo, deadLetters = [] } = policies
+export function refuseExposure(
+  home: Home,
+  lettersTo: readonly (object | undefined)[],
+  asideTo: readonly object[],
+): void {
   const [exposure] = [
-    ...[exhaustedTo, allTo, ...deadLetters.map(({ to }) => to)].map((to) => exposureOf(home, to, 'deadLetter.to')),
+    ...lettersTo.map((to) => exposureOf(home, to, 'deadLetter.to')),
     ...asideTo.map((to) => exposureOf(home, to, 'setAside.to')),
   ].filter(Boolean)
   if (exposure) throw exposure

@@ -8,6 +8,7 @@ import { FailedBatches } from '../failure/batches/failed-batches.js'
 import { StepCooldowns } from '../failure/cooldowns/step-cooldowns.js'
 import type { Streaks } from '../failure/cooldowns/streaks.js'
 import { InterruptedRetries } from '../failure/interrupted-retries.js'
+import type { StepSite } from '../failure/outages/outages.js'
 import type { Outcomes } from '../observe/outcomes.js'
 import type { CallEnd } from './call-end.js'
 
@@ -16,14 +17,6 @@ export interface CallObserver {
   onCall(deliveries: Deliveries): (end: CallEnd) => void
   /** The next call waits for its service. Returns a promise if the lane is lent meanwhile, and the call must await that instead. */
   onWait?(deliveries: Deliveries, waiting: Promise<unknown>): Promise<void> | undefined
-}
-
-interface StepSite {
-  /** The name of the operator that has the lanes. */
-  readonly operator?: string
-  readonly lanes: () => number
-  /** Only some messages of its queue may reach the step. */
-  readonly isInBranch: boolean
 }
 
 /** A stage, a handler, or a function without lanes. `Stage` is the name of the operator. A handler has none. */

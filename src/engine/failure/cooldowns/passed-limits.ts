@@ -3,7 +3,7 @@
  */
 
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
-import type { RateCharge } from '../../step/rates/rate-charges.js'
+import type { RateCharge } from '../../claim/passage.js'
 
 /** The limits of the call that works on these deliveries now, each with its members. */
 export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliveries> {

@@ -1,11 +1,6 @@
-/** When the latest call for a claim began. A success is evidence only against a failure that came before its start. */
+/** Notes when each call begins. A success is evidence only against a failure that came before its start. */
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'
-
-export interface CallStart {
-  readonly at: number
-  /** A call that began later has a higher number, also within one millisecond. */
-  readonly order: number
-}
+import type { CallStart } from '../../claim/held-claim.js'
 
 let lastOrder = 0
 

@@ -12,7 +12,6 @@ import type { StoreClaim } from '../../claim/store-claim.js'
 import { describeReason } from '../../observe/causes/describe.js'
 import { queueForAll, queueForExhausted } from '../decide.js'
 import { type Decision, isOutage } from '../policies.js'
-import { FIRST_WAIT_MS } from './waits.js'
 
 /** The fields of a mark that its store needs to expire the message. `error` is absent if the message has had no call. */
 export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewOutage, 'error' | 'awaitsWorker'> {
@@ -22,12 +21,6 @@ export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewO
     ...(error && { error: withPlace(delivery.held, error) }),
     ...(expires && queueForAll(delivery) && { awaitsWorker: true }),
   }
-}
-
-/** Shortens a wait that would outlast the `ttlMs`, for one last call. A second is left, so that a worker gets the message before it expires. */
-export function fitToTtl(root: StoreClaim, delayMs: number): number {
-  const longestMs = Math.ceil(ttlMsLeft(root) - FIRST_WAIT_MS)
-  return longestMs > 0 ? Math.min(delayMs, longestMs) : delayMs
 }
 
 /** Makes a dead letter of a wait that would outlast the `ttlMs` or the `forMs`. Returns any other decision unchanged. */
@@ -43,7 +36,7 @@ export function endIfExpiring(delivery: AnyDelivery, error: unknown, decision: D
 }
 
 /** `Infinity` unless an expiry leaves a dead letter. */
-function ttlMsLeft(root: StoreClaim): number {
+export function ttlMsLeft(root: StoreClaim): number {
   const endsAt = keptExpiryOf(root) && root.watchTimeToLive()?.endsAt
   return (endsAt ?? Number.POSITIVE_INFINITY) - root.queue.clock.now()
 }

@@ -43,6 +43,12 @@ export function searchWaitMs(failingMs: number, failures: number): number {
   return Math.min(probeWaitMs(failingMs), SEARCH_STEP_MS * failures)
 }
 
+/** Shortens a wait that would outlast the `ttlMs`, for one last call. A second is left, so that a worker gets the message before it expires. */
+export function fitToTtl(delayMs: number, ttlMsLeft: number): number {
+  const longestMs = Math.ceil(ttlMsLeft - FIRST_WAIT_MS)
+  return longestMs > 0 ? Math.min(delayMs, longestMs) : delayMs
+}
+
 /** Shortens a wait by up to a sixth, so that messages which have failed together do not return together. */
 export function spread(ms: number, random: number): number {
   return Math.ceil(ms / GROWTH ** random)

@@ -14,7 +14,7 @@ import { isBroker } from '../../../contract/features.js'
 import { holdsRecords, REPORTS } from '../../../contract/names.js'
 import type { FlowReport } from '../../../contract/report.js'
 import { describeName } from '../../../contract/safe-text.js'
-import type { SourceFacts, SourceQueue } from '../../source/scope.js'
+import type { OpenQueue } from '../../store/open-queue.js'
 import { Session } from '../../store/session.js'
 import type { Meter } from '../meter.js'
 import type { Figures } from './judgement.js'
@@ -29,6 +29,14 @@ const CLOSE_BOUND_MS = 1_000
 
 /** How many records the flows of this process keep in each backend. */
 const recordCounts = new WeakMap<Backend, number>()
+
+export interface SourceFacts {
+  readonly consumer: string
+  readonly isolateKeys: boolean
+  readonly outlastOutages: boolean
+}
+
+export type SourceQueue = Pick<OpenQueue<unknown>, 'name' | 'backend' | 'clock' | 'warnings' | 'isClosed'>
 
 interface Pace {
   readonly everyMs: number

@@ -12,18 +12,10 @@ import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../claim/de
 import type { HeldClaim } from '../../claim/held-claim.js'
 import { cursorKeepsParts, wouldRepeatParts } from '../../claim/lost-work.js'
 import { PartClaim } from '../../claim/part-claim.js'
+import type { Repeat } from '../../failure/failed-call.js'
 import type { Step } from '../step.js'
 import { hasFields } from './fields.js'
 import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'
-
-/**
- * Why a call runs again.
- *
- * - `'asked'`: the user knows of the repeat, so the payload may record how far the call has come. It keeps its changes.
- * - `'outage'`: the message could wait in its store instead.
- * - `'needed'`: a batch is searched for its bad member, or a release after a `RetryAfter` would waste work.
- */
-export type Repeat = 'asked' | 'outage' | 'needed'
 
 /** The input of the next call: changed objects of the last call, a copy without the changes, or nothing, because its message goes back. */
 type NextInput = 'same' | 'copy' | 'none'

@@ -6,6 +6,7 @@
  */
 
 import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
+import type { RateCharge } from '../../claim/passage.js'
 import { waitInLane } from '../../failure/cooldowns/wait.js'
 import type { Step } from '../step.js'
 import { type RateGate, RatePayment } from './rate-window.js'
@@ -25,28 +26,6 @@ export interface Quota {
   coolDown(ms: number, now: number): void
   /** Whether a new quota could take the place of this one. */
   isIdle(now: number): boolean
-}
-
-/** A `rateLimit` that a delivery or a batch has passed, for its key, and the cost that it owes there. */
-export interface RateCharge {
-  readonly key: string | undefined
-  readonly isShared: boolean
-  /** How much of the limit the call takes, in the same unit as `burst`. */
-  readonly cost: number
-  readonly burst: number
-  /** How long the limit takes to save up its `burst`. */
-  readonly burstMs: number
-  /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
-  payer: Step | undefined
-  /** The end of its cooldown. It may have passed. */
-  coolsUntil(): number
-  coolDown(ms: number): void
-  endCooldown(): void
-  readonly quota: () => Quota
-  /** The operator has paid for the first call. */
-  readonly isPrepaid: boolean
-  /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
-  costOf: ((members: Deliveries) => number | undefined) | undefined
 }
 
 /** The charges of the work on one value. */

@@ -2,7 +2,7 @@
  * Finds the queues, topics and groups that clients name. Clients choose the names, so each collection here has a bound.
  */
 import { unescape as percentDecode } from 'node:querystring'
-import { fromOtherCopy } from '../contract/checks.js'
+import { fromOtherCopy } from '../contract/error-base.js'
 import { describeValue, InvalidOptionError } from '../contract/errors.js'
 import { isReserved } from '../contract/names.js'
 import { name as nameRule, type Rule } from '../contract/options.js'

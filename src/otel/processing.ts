@@ -15,8 +15,8 @@ import {
   SpanKind,
   trace,
 } from '@opentelemetry/api'
-import { cooldownMsOf } from '../contract/checks.js'
 import { claimedAtOf } from '../contract/clock.js'
+import { cooldownMsOf } from '../contract/cooldown.js'
 import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claim/delivery.js'

@@ -28,9 +28,9 @@ import {
   type TeardownLogic,
 } from 'rxjs'
 import { captureContext } from '../../contract/background.js'
-import { fromOtherCopy } from '../../contract/checks.js'
 import { type Clock, clockOf } from '../../contract/clock.js'
 import { defaultScheduler } from '../../contract/default-scheduler.js'
+import { fromOtherCopy } from '../../contract/error-base.js'
 import { CancelledError, ClosedError, PipelineError } from '../../contract/errors.js'
 import type { Flow, Operator } from '../../contract/flow.js'
 import { callable, subscribable } from '../../contract/options.js'

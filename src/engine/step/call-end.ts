@@ -4,7 +4,7 @@
  */
 
 import { isBatchError } from '../../contract/batch-error.js'
-import { cooldownMsOf } from '../../contract/checks.js'
+import { cooldownMsOf } from '../../contract/cooldown.js'
 import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
 import { isMemberErrors, MemberErrors } from '../failure/batches/member-errors.js'
 

@@ -2,7 +2,7 @@
  * Tells the meter of a step how one call has ended. A step has a meter while its sink makes reports.
  */
 
-import { cooldownMsOf } from '../../contract/checks.js'
+import { cooldownMsOf } from '../../contract/cooldown.js'
 import type { Deliveries } from '../claim/delivery.js'
 import { indexesOf } from '../claim/place.js'
 import type { LaneTimer } from '../observe/meter.js'

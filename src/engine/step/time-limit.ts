@@ -1,6 +1,6 @@
 import { isolate } from '../../contract/background.js'
-import { cooldownMsOf } from '../../contract/checks.js'
 import type { Timer } from '../../contract/clock.js'
+import { cooldownMsOf } from '../../contract/cooldown.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
 import { LazySignal } from '../async/lazy-signal.js'
 import type { RecentMap } from '../async/recent-map.js'

@@ -13,7 +13,7 @@
  *   failed-batches.ts   divides a batch before its first call, if members come back from a search
  */
 import { isBatchError } from '../../../contract/batch-error.js'
-import { cooldownMsOf } from '../../../contract/checks.js'
+import { cooldownMsOf } from '../../../contract/cooldown.js'
 import { CancelledError } from '../../../contract/errors.js'
 import { without } from '../../async/without.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'

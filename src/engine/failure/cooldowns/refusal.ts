@@ -2,7 +2,7 @@
  * The way of each `RetryAfter`, whether a step has thrown it, a function without lanes, or user code has passed it to `delivery.fail`.
  */
 
-import { cooldownMsOf } from '../../../contract/checks.js'
+import { cooldownMsOf } from '../../../contract/cooldown.js'
 import { RetryAfter } from '../../../contract/errors.js'
 import { withGuessedWait } from '../../../contract/retry-after.js'
 import type { AnyDelivery, Deliveries } from '../../claim/delivery.js'

@@ -9,8 +9,7 @@ import type { Side } from './side.js'
 /** The target may have limits of an earlier start, or of its own. Those make way, as its settings and pauses do. */
 export async function copyKeyLimits(from: Side, to: Side): Promise<void> {
   if (await haveSameKeyLimits(from, to)) return
-  const set = (key: string, limits: KeyLimits | null): Promise<void> =>
-    to.call(async (driver) => driver.setKeyLimits?.(key, limits))
+  const set = (key: string, limits: KeyLimits | null) => to.call((driver) => driver.setKeyLimits(key, limits))
   for await (const page of pagesOf(to)) await Promise.all(page.map(({ key }) => set(key, null)))
   for await (const page of pagesOf(from)) await Promise.all(page.map(({ key, limits }) => set(key, limits)))
 }
@@ -26,5 +25,5 @@ async function* entriesOf(side: Side): AsyncGenerator<KeyLimitsEntry> {
 }
 
 function pagesOf(side: Side): AsyncIterable<readonly KeyLimitsEntry[]> {
-  return pages((page) => side.call(async (driver) => driver.listKeyLimits?.(page) ?? { items: [] }))
+  return pages((page) => side.call((driver) => driver.listKeyLimits(page)))
 }

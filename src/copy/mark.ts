@@ -22,7 +22,7 @@ export function setMark(target: Backend): Promise<void> {
 }
 
 export async function clearMark(target: Backend): Promise<void> {
-  await onSide(target, COPY_MARK, (to) => to.call(async (driver) => driver.remove?.()))
+  await onSide(target, COPY_MARK, (to) => to.call((driver) => driver.remove()))
 }
 
 /** Writes to the target, and looks for that in the source. No address tells, because a host has many names and may have a proxy. */

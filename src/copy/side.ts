@@ -8,11 +8,9 @@ import {
   type ExportedMessage,
   type ExportedQueue,
   type ExportedState,
-  type QueueDriver,
 } from '../contract/driver.js'
-import { BackendUnavailableError, UnsupportedError } from '../contract/errors.js'
-
-type CopyingDriver = QueueDriver & Required<Pick<QueueDriver, 'exportQueue' | 'exportMessages' | 'importMessages'>>
+import { BackendUnavailableError } from '../contract/errors.js'
+import { openDriver, requireVerb, type WholeDriver } from '../contract/whole-driver.js'
 
 /** The queues of a store as they were at one moment, by their names. A topic stands before its groups. */
 export type Queues = ReadonlyMap<string, ExportedQueue>
@@ -32,25 +30,21 @@ export async function onSide<T>(backend: Backend, name: string, work: (side: Sid
 }
 
 export class Side {
-  readonly #driver: CopyingDriver
+  readonly #driver: WholeDriver
 
   /** Throws `UnsupportedError` if the driver cannot copy. The backend closes the driver, unless `close` comes first. */
   constructor(
     backend: Backend,
     readonly name: string,
   ) {
-    const driver: QueueDriver = backend.open(name, { close: () => driver.close() })
-    if (!(driver.exportQueue && driver.exportMessages && driver.importMessages))
-      throw new UnsupportedError(
-        backend.name,
-        'copy',
-        `a copy works between SQLite, PostgreSQL and Redis, and not with ${backend.name}`,
-      )
-    this.#driver = driver as CopyingDriver
+    this.#driver = openDriver(backend, name)
+    const message = `a copy works between SQLite, PostgreSQL and Redis, and not with ${backend.name}`
+    for (const verb of ['exportQueue', 'exportMessages', 'importMessages'] as const)
+      requireVerb(this.#driver, verb, 'copy', message)
   }
 
   /** Each call of a copy can be repeated, because a repeat changes nothing. */
-  async call<T>(verb: (driver: CopyingDriver) => Promise<T>): Promise<T> {
+  async call<T>(verb: (driver: WholeDriver) => Promise<T>): Promise<T> {
     for (const pauseMs of RETRY_MS) {
       try {
         return await verb(this.#driver)

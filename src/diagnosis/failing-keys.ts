@@ -30,13 +30,12 @@ export interface ListedKey {
 
 /** How many ready messages belong to failing keys. Costs a request only if keys have a backlog. */
 export async function readFailingBacklog(driver: WholeDriver, stats: QueueStats): Promise<number | undefined> {
-  return stats.largestKeys && (await driver.failingKeys?.(1))?.ready
+  return stats.largestKeys && (await driver.failingKeys(1)).ready
 }
 
 export async function readStoredKeys(driver: WholeDriver): Promise<FailingKeyList | undefined> {
-  const stored = await driver.failingKeys?.(MAX_FAILING_KEYS)
-  if (!stored?.keys) return undefined
-  const { keys, ready, waiting, items, isSample = false } = stored
+  const { keys, ready, waiting, items, isSample = false } = await driver.failingKeys(MAX_FAILING_KEYS)
+  if (!keys) return undefined
   const listed = items.map(({ key, since, error, ready, waiting }) => {
     return { key, since, error: headlineOf(error), messages: ready + waiting }
   })

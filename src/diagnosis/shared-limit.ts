@@ -3,13 +3,9 @@
  */
 import { type BookReply, type BookRequest, bookKeyOf } from '../contract/bookings.js'
 import type { Backend } from '../contract/driver.js'
-import { UnsupportedError } from '../contract/errors.js'
 import { LIMIT } from '../contract/names.js'
 import { onDriver } from './store/reader.js'
 
 export function askLimit(backend: Backend, name: string, key?: string, request: BookRequest = {}): Promise<BookReply> {
-  return onDriver(backend, LIMIT + name, (driver) => {
-    if (!driver.book) throw new UnsupportedError(backend.name, 'shared limits')
-    return driver.book(bookKeyOf(key), request)
-  })
+  return onDriver(backend, LIMIT + name, (driver) => driver.book(bookKeyOf(key), request))
 }

@@ -2,9 +2,9 @@
  * Cancels one message: at once, or with the caller's transaction.
  */
 import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver.js'
-import { UnsupportedError } from '../contract/errors.js'
 import { checkOptions } from '../contract/options.js'
 import * as rules from '../contract/rules.js'
+import { requireVerb } from '../contract/whole-driver.js'
 import { changesIn, changesWithin } from '../engine/claim/own-transaction.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { inOrder } from './enqueue-within.js'
@@ -28,10 +28,9 @@ export function cancelOf(what: string, id: string, options: CancelOptions | unde
 }
 
 export function cancel<T>(queue: OpenQueue<T>, { id, expect }: Cancel): Promise<CancelReply | 'changed'> {
-  const { cancelIfUnchanged } = queue.driver
-  if (expect && !cancelIfUnchanged) throw new UnsupportedError(queue.backend.name, 'cancel({ expect })')
+  if (expect) requireVerb(queue.driver, 'cancelIfUnchanged', 'cancel({ expect })')
   return queue.calls.change(
-    (driver, token) => (expect && driver.cancelIfUnchanged?.(id, token, expect)) ?? driver.cancel(id, token),
+    (driver, token) => (expect ? driver.cancelIfUnchanged(id, token, expect) : driver.cancel(id, token)),
     { subjects: [{ id }] },
   )
 }

@@ -12,7 +12,7 @@ export async function pageOfKey<T>(queue: OpenQueue<T>, key: string, state: Stat
   const { withTotal, ...position } = page
   // No store has an index of claims, but there are only as many as the workers have lanes.
   while (state !== 'claimed') {
-    const found = await queue.call(async (driver) => driver.listOfKey?.(key, state, page))
+    const found = await queue.call((driver) => driver.listOfKey(key, state, page))
     if (typeof found === 'object') return found
     if (found !== 'indexing') break
   }

@@ -3,7 +3,7 @@
  */
 import { requireFeature } from '../contract/checks.js'
 import type { Page, Paged } from '../contract/driver.js'
-import { InvalidOptionError, UnsupportedError } from '../contract/errors.js'
+import { InvalidOptionError } from '../contract/errors.js'
 import type { MessagePage, PageOptions, PageState } from '../contract/message-page.js'
 import { checkOptions, integer, name, oneOf, type Rules } from '../contract/options.js'
 import type { DeadLetter, QueuedMessage } from '../contract/queue.js'
@@ -54,8 +54,7 @@ async function readOfKey<T>(queue: OpenQueue<T>, key: string, state: PageState, 
 }
 
 async function readDead<T>(queue: OpenQueue<T>, page: Page): Promise<Paged<DeadLetter<T>>> {
-  const found = await queue.call(async (driver) => driver.newestDeadLetters?.(page))
-  if (!found) throw new UnsupportedError(queue.backend.name, 'newestDeadLetters')
+  const found = await queue.call((driver) => driver.newestDeadLetters(page))
   return { ...found, items: await Promise.all(found.items.map((stored) => toDeadLetter(queue, stored))) }
 }
 

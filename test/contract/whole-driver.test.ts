@@ -3,8 +3,9 @@ import { type Backend, Queue, UnsupportedError } from 'millrace'
 import type { QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { lacksVerb, openDriver } from '../../src/contract/whole-driver.js'
+import { lacking } from '../support/lacking.js'
 
 const OWNER = { close: async () => {} }
 
@@ -13,18 +14,28 @@ function backendWith(change: (driver: QueueDriver) => QueueDriver): Backend {
   return { ...faultyBackend(backend), open: (queue, owner) => change(backend.open(queue, owner)) }
 }
 
-it('a driver with all verbs is used as it is', () => {
+it('a spy sees the calls of an open driver, on the driver itself', async () => {
   const own = memoryBackend().open('q', OWNER)
   const driver = openDriver(
     backendWith(() => own),
     'q',
-    OWNER,
   )
-  expect(driver).toBe(own)
-  expect(lacksVerb(driver, 'retry')).toBe(false)
+  const stats = vi.spyOn(own, 'stats')
+  await driver.stats()
+  expect(stats.mock.contexts[0]).toBe(own)
 })
 
-it('a driver with private fields gets stand-ins for the verbs that it lacks, and stays as it is', async () => {
+it('the fallback of findHeads finds what the store finds', async () => {
+  const backend = memoryBackend()
+  await using queue = new Queue('q', { backend })
+  const keys = { a: 'a', b: 'b', 'entry/b': 'b', c: 'other', d: 'd', e: 'e' }
+  await queue.enqueueAll(Object.entries(keys).map(([id, key]) => ({ id, key, payload: 0 })))
+  const find = (store: Backend) => openDriver(store, 'q').findHeads('ready', { limit: 5, without: 'entry/' })
+  expect(await find(backend)).toMatchObject({ items: ['a', 'd'], lastId: 'd' })
+  expect(await find(lacking(backend, ['findHeads']))).toEqual(await find(backend))
+})
+
+it('a driver with private fields gets fallbacks for the verbs that it lacks, and stays as it is', async () => {
   const opened: QueueDriver[] = []
   const backend = backendWith((driver) => {
     opened.push(Object.assign(driver, { retry: undefined, finished: undefined }))

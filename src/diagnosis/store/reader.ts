@@ -107,7 +107,7 @@ export async function onDriver<T>(
   name: string,
   read: (driver: WholeDriver) => Promise<T>,
 ): Promise<T> {
-  const driver: WholeDriver = openDriver(backend, name, { close: () => driver.close() })
+  const driver = openDriver(backend, name)
   try {
     return await read(driver)
   } finally {

@@ -34,7 +34,7 @@ function emitFailure(
     next === 'retry' &&
     decision.kind === 'requeue' &&
     !decision.outage &&
-    held.queue.driver.foreseeRetry?.(held.claim.token, delayMs)
+    held.queue.driver.foreseeRetry(held.claim.token, delayMs)
   const isMoved = decision.kind === 'dead-letter' && decision.to !== undefined
   const since = outageStartOf(delivery, error, decision)
   const failure = { ...placeOf(held), id, attempt, error, next, delayMs, ...call, ...foreseen }

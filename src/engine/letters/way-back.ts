@@ -8,6 +8,7 @@ import { BackendUnavailableError, describeValue } from '../../contract/errors.js
 import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/origin.js'
 import type { Entry } from '../../contract/queue.js'
 import { NonRetryableError } from '../../contract/retries.js'
+import { lacksVerb } from '../../contract/whole-driver.js'
 import { endSignalOf } from '../claim/end-signal.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { Unchecked } from '../store/messages.js'
@@ -40,8 +41,8 @@ export async function isSuperseded<U>(
   // Only an atomic move ends its message at the very instant at which its letter arrives.
   if (end.state === 'dead-elsewhere') return canReach(home, from) && end.endedAt > movedAt
   if (end.state !== 'unknown' || !home.settings?.history) return false
-  const page = await home.request(async (driver) => driver.finished?.({ id, limit: 1 }), { signal })
-  const last = page?.items[0]
+  const page = await home.request((driver) => driver.finished({ id, limit: 1 }), { signal })
+  const last = page.items[0]
   return last?.state === 'done' && last.enqueuedAt > movedAt
 }
 
@@ -72,7 +73,7 @@ export async function asReturn<U>(
   const problem = wrapped ? undefined : await checkRepair(home, { id, from, bytes, headers }, message.bytes)
   if (problem) held.reporter.warn(...problem)
   if (wrapped && !wrapped.isUntouched) held.reporter.warn('unchecked-repair', { id })
-  if (!target.driver.takeBack) return message
+  if (lacksVerb(target.driver, 'takeBack')) return message
   if (await isSuperseded(target, held.queue, id, held.claim.enqueuedAt, endSignalOf(held)))
     throw new NonRetryableError(
       `queue ${describeValue(target.name)} has had a newer message with the id ${describeValue(id)}`,

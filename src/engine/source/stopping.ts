@@ -14,6 +14,7 @@
 
 import { type Clock, type Timer, waitAtMost } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
+import { lacksVerb } from '../../contract/whole-driver.js'
 import type { ClaimContext } from '../claim/context.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'
@@ -94,7 +95,7 @@ export class Stopping {
 
     const { driver, clock, backend } = this.context.queue
     const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
-    if (driver.leave) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
+    if (!lacksVerb(driver, 'leave')) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
     // The release has only now ended the stream that such a handler reads, so its grace begins late.
     this.#bounds.graceMs = Math.min(this.graceMs, this.#settleBoundMs)
     if (overdue.some(({ hasCutStream, handlers }) => hasCutStream && handlers.isAtWork)) await this.#wait('graceMs')

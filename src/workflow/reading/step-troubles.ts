@@ -3,7 +3,8 @@
  * oldest open message or child run of each step, and the head of its queue if that message waits in line.
  */
 import { json } from '../../contract/codec.js'
-import type { Backend, QueueDriver, QueueStats, StoredMessage } from '../../contract/driver.js'
+import type { Backend, QueueStats, StoredMessage } from '../../contract/driver.js'
+import type { WholeDriver } from '../../contract/whole-driver.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
 import { outageOf } from '../../engine/store/stored-wait.js'
 import type { ListedRun } from '../listing/list-reader.js'
@@ -83,7 +84,7 @@ class StepReader {
   }
 
   async #ofMessage(queue: string, id: string): Promise<Cause[]> {
-    const message = await this.#request(queue, async (driver) => driver.inspect?.(id, { withoutPayload: true }))
+    const message = await this.#request(queue, (driver) => driver.inspect(id, { withoutPayload: true }))
     if (!message || message.state === 'dead') return []
     const { state, key, attempt, errors } = message
     const outage = outageOf(message) ?? (state === 'ready' ? await this.#outageAhead(queue, key) : undefined)
@@ -137,13 +138,13 @@ class StepReader {
 
   #readOf(workflow: string): Read {
     return async <T>(ids: readonly string[]) => {
-      const payloads = await this.#request(workflow, (driver) => (driver as Required<QueueDriver>).read(ids))
+      const payloads = await this.#request(workflow, (driver) => driver.read(ids))
       return payloads.map((bytes) => bytes && json<T>().decode(bytes))
     }
   }
 
   /** The queue is never made ready, so it needs no codec and stores no settings. */
-  #request<R>(name: string, read: (driver: QueueDriver) => Promise<R>): Promise<R> {
+  #request<R>(name: string, read: (driver: WholeDriver) => Promise<R>): Promise<R> {
     return this.#queues
       .getOrInsertComputed(name, () => new OpenQueue(name, { backend: this.backend }, this))
       .request(read)

@@ -5,7 +5,7 @@
  * all workflows.
  */
 import { json } from '../../contract/codec.js'
-import type { QueueDriver } from '../../contract/driver.js'
+import type { WholeDriver } from '../../contract/whole-driver.js'
 import type { Activation } from '../activation/activation.js'
 import { oldestOpen } from '../steps/checks.js'
 import { Ids, type Read, type RunRecord } from '../stored/record.js'
@@ -79,8 +79,7 @@ export function findHeldRun(activation: Activation): Promise<FoundRun | undefine
 async function holdersOf(activation: Activation, queue: string, queued: RunRecord): Promise<string[]> {
   const limit = await limitOf(activation, queue, queued)
   if (!limit) return []
-  const onTickets = <R>(verb: (driver: Required<QueueDriver>) => Promise<R>) =>
-    call(activation, turnsQueueOf(queue), verb)
+  const onTickets = <R>(verb: (driver: WholeDriver) => Promise<R>) => call(activation, turnsQueueOf(queue), verb)
   const { items } = await onTickets((driver) => driver.list('claimed', { limit: PLACES_SEARCHED }))
   const tickets = items.filter(({ key }) => limit === 'maxClaimed' || key === queued.key).map(({ bytes }) => bytes)
   // A listing cannot choose a key, but the store names one holder of the key.
@@ -90,10 +89,6 @@ async function holdersOf(activation: Activation, queue: string, queued: RunRecor
   return [...tickets, ...named].flatMap((bytes) => (bytes ? json<string>().decode(bytes) : []))
 }
 
-function call<R>(
-  { host, context }: Activation,
-  queue: string,
-  verb: (driver: Required<QueueDriver>) => Promise<R>,
-): Promise<R> {
-  return host.queueNamed(queue).request((driver) => verb(driver as Required<QueueDriver>), { signal: context.signal })
+function call<R>({ host, context }: Activation, queue: string, verb: (driver: WholeDriver) => Promise<R>): Promise<R> {
+  return host.queueNamed(queue).request(verb, { signal: context.signal })
 }

@@ -6,6 +6,7 @@ import { updateEntry } from '../../../src/workflow/listing/run-index.js'
 import { FOR_EVER_MS } from '../../../src/workflow/records.js'
 import { firstRecord, type RunRecord } from '../../../src/workflow/stored/record.js'
 import { STORES } from '../../support/differential/stores.js'
+import { lacking } from '../../support/lacking.js'
 import { all, DAY, inVirtualTime, range, viewOf, wait } from '../../support/workflow/world.js'
 
 async function byKind(run: Run, kind: string): Promise<void> {
@@ -87,7 +88,7 @@ it('lists the runs of an earlier release behind the others, also behind many tim
     expect((await listed(backend, runs, { state: 'failed' })).ids).toEqual(['f2', 'f1'])
     expect((await listed(backend, runs, { state: 'running', idPrefix: 'open' })).ids).toEqual(['open'])
     // A driver may lack the verb `findHeads`.
-    const plain = viewOf(backend, (verb, call) => (verb === 'findHeads' ? undefined : call()))
+    const plain = lacking(backend, ['findHeads'])
     const failedRuns = await all(new Workflow(runs.name, { backend: plain }).list({ state: 'failed' }))
     expect(failedRuns.map(({ id }) => id)).toEqual(['f2', 'f1'])
   }))

@@ -40,7 +40,7 @@ export class Overdue {
     if (known !== undefined) return known
     this.#loggedSince.set(name, Number.POSITIVE_INFINITY)
     queue
-      .request(async (driver) => driver.inspect?.(id))
+      .request((driver) => driver.inspect(id))
       .then(
         (message) => this.#loggedSince.set(name, waitStartOf(message?.log)),
         () => this.#loggedSince.delete(name),

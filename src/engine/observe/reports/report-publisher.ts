@@ -8,12 +8,13 @@
 import { randomUUID } from 'node:crypto'
 import { inDriverContext } from '../../../contract/background.js'
 import { waitAtMost } from '../../../contract/clock.js'
-import { type Backend, EPHEMERAL_SETTINGS, type QueueDriver, type RequestToken } from '../../../contract/driver.js'
+import { type Backend, EPHEMERAL_SETTINGS, type RequestToken } from '../../../contract/driver.js'
 import { BackendUnavailableError, InvalidOptionError } from '../../../contract/errors.js'
 import { isBroker } from '../../../contract/features.js'
 import { holdsRecords, REPORTS } from '../../../contract/names.js'
 import type { FlowReport } from '../../../contract/report.js'
 import { describeName } from '../../../contract/safe-text.js'
+import { openDriver, type WholeDriver } from '../../../contract/whole-driver.js'
 import type { OpenQueue } from '../../store/open-queue.js'
 import { Session } from '../../store/session.js'
 import type { Meter } from '../meter.js'
@@ -124,7 +125,7 @@ class StoredReport {
   readonly #session = new Session()
   readonly #startedAt: number
   /** Opens at the first report, so a short flow costs the store nothing. */
-  #driver: QueueDriver | undefined
+  #driver: WholeDriver | undefined
   #writing: Promise<void> | undefined
   #health: WorkerHealth | undefined
   /** When the stored report was made, and for how long it may stay. Absent unless the last write has succeeded. */
@@ -179,14 +180,14 @@ class StoredReport {
     await this.#writing
     await this.#send((token) => driver.cancel(this.id, token)).catch(() => {})
     // Only the last worker finds the queue empty.
-    if (!this.queue.backend.features.ephemeral) await driver.remove?.().catch(() => {})
+    if (!this.queue.backend.features.ephemeral) await driver.remove().catch(() => {})
     timer.stop()
     await this.#close()
   }
 
   async #write(figures: object, keepMs: number, isNew: boolean): Promise<void> {
     const { queue, id } = this
-    this.#driver ??= queue.backend.open(REPORTS + queue.name, {
+    this.#driver ??= openDriver(queue.backend, REPORTS + queue.name, {
       close: () => waitAtMost(queue.clock, CLOSE_BOUND_MS, this.#close()),
     })
     const driver = this.#driver

@@ -1,3 +1,4 @@
+import { lacksVerb } from '../../../contract/whole-driver.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import type { AnyQueue } from '../../store/open-queue.js'
 
@@ -26,17 +27,17 @@ export class Recheck {
   }
 
   async #findRefusedBy(queue: AnyQueue, claims: HeldClaim[], signal: AbortSignal): Promise<HeldClaim[]> {
-    if (!queue.driver.findPauses) return []
+    if (lacksVerb(queue.driver, 'findPauses')) return []
     const keys = [...new Set(claims.flatMap(({ claim }) => claim.key ?? []))]
     const [pauses] = await Promise.all([
-      queue.request(async (driver) => driver.findPauses?.(keys), { signal }),
+      queue.request((driver) => driver.findPauses(keys), { signal }),
       queue.refreshSettings(signal, 0),
     ])
     const limits = limitsOf(queue)
     const haveChanged = limits !== this.#limits.get(queue)
     this.#limits.set(queue, limits)
-    if (haveChanged || pauses?.isQueuePaused) return claims
-    const pausedKeys = new Set<string | undefined>(keys.filter((_, index) => pauses?.areKeysPaused[index]))
+    if (haveChanged || pauses.isQueuePaused) return claims
+    const pausedKeys = new Set<string | undefined>(keys.filter((_, index) => pauses.areKeysPaused[index]))
     return claims.filter(({ claim }) => pausedKeys.has(claim.key))
   }
 }

@@ -27,8 +27,8 @@ function readPage(
   { key, after, limit = MAX_ROWS }: Query,
 ): Promise<KeyLimitsPage> {
   return onDriver(backend, queue, async (driver) => {
-    if (key === undefined) return driver.listKeyLimits?.({ limit, ...(after && { after }) }) ?? { items: [] }
-    const limits = await driver.keyLimits?.(key)
+    if (key === undefined) return driver.listKeyLimits({ limit, ...(after && { after }) })
+    const limits = await driver.keyLimits(key)
     return { items: limits ? [{ key, limits }] : [] }
   })
 }

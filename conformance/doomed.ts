@@ -1,9 +1,9 @@
 /**
  * A consumer that dies: from some call on, none of its requests reaches the store.
  */
-import type { Delivery } from '../src/contract/delivery.js'
-import type { QueueStats } from '../src/contract/driver.js'
-import type { QueueOptions } from '../src/contract/queue.js'
+import type { Delivery } from '../src/contract/api/delivery.js'
+import type { QueueOptions } from '../src/contract/api/queue.js'
+import type { QueueStats } from '../src/contract/driver/driver.js'
 import type { Queue } from '../src/queue.js'
 import type { Fault, FaultyBackend } from '../src/testing/faulty-backend.js'
 import type { Bench, WaitingBench } from './kit.js'

@@ -1,7 +1,7 @@
 /**
  * A backend whose requests and answers take a random time, as over a network, so that a cancel can come in between.
  */
-import type { Backend, QueueDriver } from '../src/contract/driver.js'
+import type { Backend, QueueDriver } from '../src/contract/driver/driver.js'
 import { tick } from './wait.js'
 
 /** A few ticks of the microtask queue, now and then one of the event loop. */

@@ -4,11 +4,11 @@
 
 import assert from 'node:assert/strict'
 
-import type { Delivery } from '../src/contract/delivery.js'
-import type { DriverFeatures, QueueStats } from '../src/contract/driver.js'
-import type { SourceEvent } from '../src/contract/events.js'
-import type { Entry, QueueOptions } from '../src/contract/queue.js'
-import type { QueueSource } from '../src/contract/source.js'
+import type { Delivery } from '../src/contract/api/delivery.js'
+import type { Entry, QueueOptions } from '../src/contract/api/queue.js'
+import type { QueueSource } from '../src/contract/api/source.js'
+import type { DriverFeatures, QueueStats } from '../src/contract/driver/driver.js'
+import type { SourceEvent } from '../src/contract/monitoring/events.js'
 import type { Queue } from '../src/queue.js'
 import type { Bench } from './kit.js'
 import { assertConserved, range, soon } from './wait.js'

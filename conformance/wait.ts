@@ -2,9 +2,8 @@
  * Waits for events, and checks that many scenarios share.
  */
 import assert from 'node:assert/strict'
-
-import type { QueueStats } from '../src/contract/driver.js'
-import type { QueuedMessage } from '../src/contract/queue.js'
+import type { QueuedMessage } from '../src/contract/api/queue.js'
+import type { QueueStats } from '../src/contract/driver/driver.js'
 import type { Queue } from '../src/queue.js'
 import { conserved } from '../src/testing/conserved.js'
 import type { FaultyBackend, Verb } from '../src/testing/faulty-backend.js'

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Subscription } from 'rxjs'
-import type { QueueSource } from '../src/contract/source.js'
+import type { QueueSource } from '../src/contract/api/source.js'
 import { mergeMap } from '../src/operators/merge-map.js'
 import { pipe } from '../src/pipe.js'
 import type { Queue } from '../src/queue.js'

@@ -1,7 +1,7 @@
 /**
  * Connects `queue.diagnose()` to `diagnosis/`. It stands beside `queue.ts`, because `queue/` must not import the diagnosis.
  */
-import type { Finding } from './contract/finding.js'
+import type { Finding } from './contract/monitoring/finding.js'
 import { cancelled, onAbort } from './engine/async/signals.js'
 import type { OpenQueue } from './engine/store/open-queue.js'
 

@@ -1,17 +1,24 @@
 /**
  * A topic: each of its groups gets every message.
  *
- * The topic and each group are queues with names of their own (`contract/names.ts`). The store does the fan-out.
+ * The topic and each group are queues with names of their own (`contract/reserved/names.ts`). The store does the fan-out.
  */
 
-import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors.js'
-import { NOTHING_RELEASED, type Released } from './contract/events.js'
-import { topicQueue } from './contract/names.js'
-import { refuseOptions } from './contract/no-options.js'
-import { checkOptions } from './contract/options.js'
-import type { Enqueued, EnqueueOptions, GroupOptions, Input, QueueOptions, SourceOptions } from './contract/queue.js'
-import * as rules from './contract/rules.js'
-import type { QueueSource } from './contract/source.js'
+import type {
+  Enqueued,
+  EnqueueOptions,
+  GroupOptions,
+  Input,
+  QueueOptions,
+  SourceOptions,
+} from './contract/api/queue.js'
+import type { QueueSource } from './contract/api/source.js'
+import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors/errors.js'
+import { NOTHING_RELEASED, type Released } from './contract/monitoring/events.js'
+import { topicQueue } from './contract/reserved/names.js'
+import { checkOptions } from './contract/validation/check-options.js'
+import * as rules from './contract/validation/known-options.js'
+import { refuseOptions } from './contract/validation/refuse-options.js'
 import { addUp } from './engine/observe/reporter.js'
 import { stopTogether } from './engine/store/closing.js'
 import { OpenQueue, openQueueOf } from './engine/store/open-queue.js'

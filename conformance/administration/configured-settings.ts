@@ -4,10 +4,10 @@
  */
 
 import assert from 'node:assert/strict'
-import type { DriverFeatures } from '../../src/contract/driver.js'
-import { LimitError, QueueFullError } from '../../src/contract/errors.js'
-import type { QueueOptions, SettingChanges } from '../../src/contract/queue.js'
-import type { SETTINGS, SettingName } from '../../src/contract/settings.js'
+import type { QueueOptions, SettingChanges } from '../../src/contract/api/queue.js'
+import type { DriverFeatures } from '../../src/contract/driver/driver.js'
+import { LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
+import type { SETTINGS, SettingName } from '../../src/contract/settings/settings.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
 import { drainPayloads, makeDeadLetters, nextNow } from '../steps.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Delivery, Settlement } from '../../src/contract/delivery.js'
+import type { Delivery, Settlement } from '../../src/contract/api/delivery.js'
 import type { Queue } from '../../src/queue.js'
 import { alone, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'

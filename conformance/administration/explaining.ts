@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Explanation } from '../../src/contract/driver.js'
-import { ClosedError } from '../../src/contract/errors.js'
+import type { Explanation } from '../../src/contract/driver/driver.js'
+import { ClosedError } from '../../src/contract/errors/errors.js'
 import { deadLetter } from '../../src/operators/dead-letter.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import { onStage, type Stage } from '../driver/lifecycle-stage.js'
 import { type Concern, having, havingVerb, type Need, scenario } from '../kit.js'
 import { nextNow } from '../steps.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { nextNow } from '../steps.js'

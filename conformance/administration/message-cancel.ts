@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { MessageCancelledError } from '../../src/contract/errors.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import { MessageCancelledError } from '../../src/contract/errors/errors.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'
 import { run } from '../../src/sinks/run.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { LeaseLostError } from '../../src/contract/errors.js'
+import { LeaseLostError } from '../../src/contract/errors/errors.js'
 import { type OpenQueue, openQueueOf } from '../../src/engine/store/open-queue.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { ClosedError, NotEmptyError } from '../../src/contract/errors.js'
+import { ClosedError, NotEmptyError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { consume } from '../../src/sinks/consume.js'
 import { withoutPolls } from '../hinted.js'

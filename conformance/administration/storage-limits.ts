@@ -2,7 +2,7 @@
  * The bounds on what a queue keeps of ended messages: `retention.maxDead`, `retention.deadMs` and `history.maxBytes`.
  */
 import assert from 'node:assert/strict'
-import { InvalidOptionError } from '../../src/contract/errors.js'
+import { InvalidOptionError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { consume } from '../../src/sinks/consume.js'
 import { type Concern, having, type Need, scenario, waitingScenario } from '../kit.js'

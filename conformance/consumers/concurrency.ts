@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'
 import type { Queue } from '../../src/queue.js'

@@ -2,7 +2,7 @@
  * `delivery.advance()`: a cursor travels with renewals and settlements, and the next claim of its message gets it.
  */
 import assert from 'node:assert/strict'
-import type { NewCursor } from '../../src/contract/driver.js'
+import type { NewCursor } from '../../src/contract/driver/driver.js'
 import { onStage } from '../driver/lifecycle-stage.js'
 import { type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { nextNow } from '../steps.js'

@@ -2,8 +2,8 @@
  * A consumer that skips keys waits although messages are ready. It must still get its hints, and must not use up those of others.
  */
 import assert from 'node:assert/strict'
-import type { Operator } from '../../src/contract/flow.js'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { Operator } from '../../src/contract/api/flow.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
 import { asFlow, DerivedFlow } from '../../src/engine/border/flow.js'
 import { FullKeys } from '../../src/engine/source/full-keys.js'
 import { mergeMap } from '../../src/operators/merge-map.js'

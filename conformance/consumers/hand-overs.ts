@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import type { SettleCommand } from '../../src/contract/driver.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import type { SettleCommand } from '../../src/contract/driver/driver.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow, receive } from '../steps.js'

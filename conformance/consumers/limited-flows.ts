@@ -3,9 +3,9 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { RetryAfter } from '../../src/contract/errors.js'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
+import { RetryAfter } from '../../src/contract/errors/errors.js'
 import { deadLetter } from '../../src/operators/dead-letter.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { retryInPlace } from '../../src/operators/retry-in-place.js'

@@ -2,7 +2,7 @@
  * `delivery.log()`: lines travel with renewals and settlements, and stay with their message.
  */
 import assert from 'node:assert/strict'
-import type { LogLine, NewLines } from '../../src/contract/driver.js'
+import type { LogLine, NewLines } from '../../src/contract/driver/driver.js'
 import { onStage } from '../driver/lifecycle-stage.js'
 import { type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { nextNow } from '../steps.js'

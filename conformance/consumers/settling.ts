@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery, Settlement } from '../../src/contract/delivery.js'
+import type { Delivery, Settlement } from '../../src/contract/api/delivery.js'
 import type { Queue } from '../../src/queue.js'
 import { doomed, stopRenewing, whileLeased } from '../doomed.js'
 import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { BookReply, BookRequest } from '../../src/contract/driver.js'
-import { LIMIT } from '../../src/contract/names.js'
+import type { BookReply, BookRequest } from '../../src/contract/driver/driver.js'
+import { LIMIT } from '../../src/contract/reserved/names.js'
 import { type Bench, type Concern, havingVerb, type Scenario, scenario } from '../kit.js'
 import { range } from '../wait.js'
 import { Stage } from './lifecycle-stage.js'

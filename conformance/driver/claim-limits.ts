@@ -3,9 +3,9 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, NewMessage, Rate, SharedSettings } from '../../src/contract/driver.js'
-import { InvalidOptionError } from '../../src/contract/errors.js'
-import { DEFAULT_SETTINGS } from '../../src/contract/settings.js'
+import type { Claim, NewMessage, Rate, SharedSettings } from '../../src/contract/driver/driver.js'
+import { InvalidOptionError } from '../../src/contract/errors/errors.js'
+import { DEFAULT_SETTINGS } from '../../src/contract/settings/settings.js'
 import { type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
 import type { Time } from '../time.js'
 import { range } from '../wait.js'

@@ -8,7 +8,7 @@ import {
   type ExportedMessage,
   type ExportedState,
   type QueueDriver,
-} from '../../src/contract/driver.js'
+} from '../../src/contract/driver/driver.js'
 import { type Bench, type Concern, havingVerb, scenario } from '../kit.js'
 import { onStage, type Stage } from './lifecycle-stage.js'
 

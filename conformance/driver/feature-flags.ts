@@ -3,8 +3,8 @@
  */
 
 import assert from 'node:assert/strict'
-import type { DriverFeatures } from '../../src/contract/driver.js'
-import { RetryAfter, UnsupportedError } from '../../src/contract/errors.js'
+import type { DriverFeatures } from '../../src/contract/driver/driver.js'
+import { RetryAfter, UnsupportedError } from '../../src/contract/errors/errors.js'
 import { type Bench, type Concern, lacking, scenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
 import { all } from '../wait.js'

@@ -2,7 +2,7 @@
  * `ageing` in a queue whose keys take turns: a priority up to the cap orders the messages of its key, and each round.
  */
 import assert from 'node:assert/strict'
-import { type Claim, DEFAULT_SETTINGS } from '../../src/contract/driver.js'
+import { type Claim, DEFAULT_SETTINGS } from '../../src/contract/driver/driver.js'
 import { type Concern, having, type Scenario, waitingScenario } from '../kit.js'
 import { range } from '../wait.js'
 import { claimIds, IN_ORDER, limited, put, TURNS, whyOf } from './claim-limits.js'

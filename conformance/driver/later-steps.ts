@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../src/contract/driver.js'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../src/contract/driver/driver.js'
 import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { drainWithGaps } from '../steps.js'
 import { range } from '../wait.js'

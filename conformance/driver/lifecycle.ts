@@ -6,7 +6,7 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, SettleState } from '../../src/contract/driver.js'
+import type { Claim, SettleState } from '../../src/contract/driver/driver.js'
 import { type Bench, type Concern, havingVerb, type Scenario, scenario, waitingScenario } from '../kit.js'
 import type { Time } from '../time.js'
 import { until } from '../wait.js'

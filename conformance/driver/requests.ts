@@ -3,9 +3,9 @@
  */
 
 import assert from 'node:assert/strict'
-import type { QueueDriver, RequestToken } from '../../src/contract/driver.js'
-import { QueueFullError, TokenExpiredError } from '../../src/contract/errors.js'
-import { WORKFLOW } from '../../src/contract/names.js'
+import type { QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
+import { QueueFullError, TokenExpiredError } from '../../src/contract/errors/errors.js'
+import { WORKFLOW } from '../../src/contract/reserved/names.js'
 import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { range } from '../wait.js'
 import { MESSAGE, onStage, refusesAt, type Stage } from './lifecycle-stage.js'

@@ -2,7 +2,7 @@
  * `ClaimRequest.skipKeys`: a claim steps over the keys for which its consumer has no room.
  */
 import assert from 'node:assert/strict'
-import { MAX_SKIP_KEYS } from '../../src/contract/ceilings.js'
+import { MAX_SKIP_KEYS } from '../../src/contract/settings/ceilings.js'
 import { type Concern, having, type Scenario } from '../kit.js'
 import { range } from '../wait.js'
 import { IN_ORDER, limited, put, TURNS } from './claim-limits.js'

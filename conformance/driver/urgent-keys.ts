@@ -3,7 +3,7 @@
  * The first less urgent key goes before it, so that the round ends.
  */
 import assert from 'node:assert/strict'
-import type { Claim } from '../../src/contract/driver.js'
+import type { Claim } from '../../src/contract/driver/driver.js'
 import { type Concern, having, type Scenario, waitingScenario } from '../kit.js'
 import { range } from '../wait.js'
 import { claimIds, limited, TURNS } from './claim-limits.js'

@@ -3,8 +3,8 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import type { EnqueueOptions } from '../../src/contract/queue.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import type { EnqueueOptions } from '../../src/contract/api/queue.js'
 import type { Queue } from '../../src/queue.js'
 import type { FaultKind } from '../../src/testing/faulty-backend.js'
 import { type Doomed, doomed, whileLeased } from '../doomed.js'

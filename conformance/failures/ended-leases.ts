@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../src/contract/driver.js'
+import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../src/contract/driver/driver.js'
 import type { Queue } from '../../src/queue.js'
 import { sweptUntil } from '../doomed.js'
 import { alone, type Bench, type Concern, type WaitingBench, waitingScenario } from '../kit.js'

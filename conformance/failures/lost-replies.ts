@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import type { Queue } from '../../src/queue.js'
 import type { Verb } from '../../src/testing/faulty-backend.js'
 import { type Bench, type Concern, scenario } from '../kit.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { BackendError, BackendUnavailableError } from '../../src/contract/errors.js'
+import { BackendError, BackendUnavailableError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import type { FaultyBackend } from '../../src/testing/faulty-backend.js'
 import { hinted, withoutPolls } from '../hinted.js'

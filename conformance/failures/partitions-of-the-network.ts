@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { LeaseLostError } from '../../src/contract/errors.js'
+import { LeaseLostError } from '../../src/contract/errors/errors.js'
 import type { FaultyBackend } from '../../src/testing/faulty-backend.js'
 import { whileLeased } from '../doomed.js'
 import { type Concern, waitingScenario } from '../kit.js'

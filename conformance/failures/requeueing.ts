@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { retryLater } from '../../src/operators/retry-later.js'
 import { pipe } from '../../src/pipe.js'

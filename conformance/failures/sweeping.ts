@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, QueueDriver, RequestToken } from '../../src/contract/driver.js'
+import type { Claim, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
 import type { Queue } from '../../src/queue.js'
 import { alone, type Bench, type Concern, steadyScenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'

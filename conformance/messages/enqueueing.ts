@@ -3,8 +3,8 @@
  */
 
 import assert from 'node:assert/strict'
-import { InvalidOptionError, LimitError, QueueFullError } from '../../src/contract/errors.js'
-import type { Enqueued, Entry } from '../../src/contract/queue.js'
+import type { Enqueued, Entry } from '../../src/contract/api/queue.js'
+import { InvalidOptionError, LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import type { FaultKind } from '../../src/testing/faulty-backend.js'
 import { alone, type Bench, type Concern, scenario, waitingScenario } from '../kit.js'

@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import { QueueFullError, SettingsConflictError } from '../../src/contract/errors.js'
+import { QueueFullError, SettingsConflictError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, having, scenario, steadyScenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive } from '../steps.js'

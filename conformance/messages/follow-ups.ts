@@ -3,9 +3,9 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { InvalidOptionError, QueueFullError } from '../../src/contract/errors.js'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
+import { InvalidOptionError, QueueFullError } from '../../src/contract/errors/errors.js'
 import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
 

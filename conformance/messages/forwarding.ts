@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { LimitError, QueueFullError } from '../../src/contract/errors.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import { LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
 import { deadLetter } from '../../src/operators/dead-letter.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { retryLater } from '../../src/operators/retry-later.js'

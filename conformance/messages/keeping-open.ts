@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { QueueFullError } from '../../src/contract/errors.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import { QueueFullError } from '../../src/contract/errors/errors.js'
 import { type Concern, having, scenario } from '../kit.js'
 import { assertDepths, drainPayloads, nextNow } from '../steps.js'
 

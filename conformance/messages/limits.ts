@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { LimitError, QueueFullError } from '../../src/contract/errors.js'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
+import { LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.js'

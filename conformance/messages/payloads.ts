@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { bytes, type Codec, json } from '../../src/contract/codec.js'
+import { bytes, type Codec, json } from '../../src/contract/codecs/codec.js'
 import type { Queue } from '../../src/queue.js'
 import { withoutPolls } from '../hinted.js'
 import { type Bench, type Concern, scenario, steadyScenario } from '../kit.js'

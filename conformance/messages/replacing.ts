@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict'
-import { QueueFullError } from '../../src/contract/errors.js'
+import { QueueFullError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'

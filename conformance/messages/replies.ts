@@ -3,14 +3,14 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import {
   BackendUnavailableError,
   ClosedError,
   QueueFullError,
   RequestFailedError,
   RequestTimeoutError,
-} from '../../src/contract/errors.js'
+} from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { consume } from '../../src/sinks/consume.js'
 import { hinted } from '../hinted.js'

@@ -2,8 +2,8 @@
  * `perKey.maxLength`: one key neither fills a queue nor pushes out the messages of another, whichever way its messages come in.
  */
 import assert from 'node:assert/strict'
-import { QueueFullError } from '../../src/contract/errors.js'
-import type { QueueOptions } from '../../src/contract/queue.js'
+import type { QueueOptions } from '../../src/contract/api/queue.js'
+import { QueueFullError } from '../../src/contract/errors/errors.js'
 import type { Queue } from '../../src/queue.js'
 import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, assertDepths, drainPayloads, nextNow } from '../steps.js'

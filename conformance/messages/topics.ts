@@ -3,8 +3,8 @@
  */
 
 import assert from 'node:assert/strict'
-import { bytes } from '../../src/contract/codec.js'
-import { ClosedError, LimitError } from '../../src/contract/errors.js'
+import { bytes } from '../../src/contract/codecs/codec.js'
+import { ClosedError, LimitError } from '../../src/contract/errors/errors.js'
 import { consume } from '../../src/sinks/consume.js'
 import { Topic } from '../../src/topic.js'
 import { type Bench, type Concern, having, scenario } from '../kit.js'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/delivery.js'
-import { BackendUnavailableError, ClosedError } from '../../src/contract/errors.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
+import { BackendUnavailableError, ClosedError } from '../../src/contract/errors/errors.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'
 import type { Queue } from '../../src/queue.js'

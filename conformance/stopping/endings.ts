@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { QueueSource } from '../../src/contract/source.js'
+import type { QueueSource } from '../../src/contract/api/source.js'
 import { mergeMap } from '../../src/operators/merge-map.js'
 import { pipe } from '../../src/pipe.js'
 import { drain } from '../../src/sinks/drain.js'

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict'
 import type { Subscription } from 'rxjs'
-import type { Delivery } from '../../src/contract/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.js'
 import type { Queue } from '../../src/queue.js'
 import { gap, jitteryBackend } from '../jitter.js'
 import { type Bench, type Concern, scenario } from '../kit.js'

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sqliteBackend } from 'millrace/sqlite'
 import { serveStore } from '../../src/cli/serve.js'
-import { shellWord } from '../../src/contract/safe-text.js'
+import { shellWord } from '../../src/contract/text/safe-text.js'
 import { playBadDays } from './bad-days.js'
 import { Shop } from './shop.js'
 

@@ -7,7 +7,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { type Run, Workflow } from 'millrace/workflow'
 import { firstValueFrom, interval, timer } from 'rxjs'
-import type { WorkflowFinding } from '../../src/contract/finding.js'
+import type { WorkflowFinding } from '../../src/contract/monitoring/finding.js'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
 import { blocks, code, heading, type ReferencePage } from '../page.js'
 import { commentIn, parse } from './comments.js'
@@ -62,7 +62,7 @@ const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
 }
 
 export async function findingsPage(): Promise<ReferencePage> {
-  const { statements } = parse('src/contract/finding.ts')
+  const { statements } = parse('src/contract/monitoring/finding.ts')
   const declarationOf = (name: string) => statements.find((each) => each.getText().includes(name))?.getText() ?? ''
   const text = blocks(
     '# Findings',

@@ -40,7 +40,7 @@ export function readCauses(): { readonly kind: string; readonly comment: string 
 
 /** The table of warnings, in its own order. */
 function readWarnings(): { readonly name: string; readonly comment: string }[] {
-  const file = parse('src/contract/warning-codes.ts')
+  const file = parse('src/contract/monitoring/warning-codes.ts')
   const table = file.statements.filter(ts.isTypeAliasDeclaration).find(({ name }) => name.text === 'WarningCode')
   if (!table || !ts.isUnionTypeNode(table.type)) throw new Error('WarningCode must be a union of strings')
   return table.type.types.map((member, index, all) => ({

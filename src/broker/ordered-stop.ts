@@ -4,7 +4,7 @@
  * A stop releases the waiting messages first, and the older ones in flight last. So all wait on the shelf until the flow is empty,
  * and then go to the broker, oldest first. The messages that the adapter still holds are the newest, and follow.
  */
-import type { Clock, Timer } from '../contract/clock.js'
+import type { Clock, Timer } from '../contract/runtime/clock.js'
 import { type Arrival, releaseInOrder } from './arrival.js'
 import type { Shelf } from './shelf.js'
 

@@ -7,9 +7,9 @@
  * sources meanwhile. If a message on the shelf becomes due first, the receive goes on, and puts its own message there.
  */
 
-import { type Clock, sleep, waitAtMost } from '../contract/clock.js'
-import type { ClaimRequest } from '../contract/driver.js'
-import type { Warn } from '../contract/warning-codes.js'
+import type { ClaimRequest } from '../contract/driver/driver.js'
+import type { Warn } from '../contract/monitoring/warning-codes.js'
+import { type Clock, sleep, waitAtMost } from '../contract/runtime/clock.js'
 import { checkMessages } from './answers.js'
 import { Arrival } from './arrival.js'
 import type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'

@@ -7,7 +7,7 @@
  *
  * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
  */
-import type { Clock, Timer } from '../contract/clock.js'
+import type { Clock, Timer } from '../contract/runtime/clock.js'
 import { type Arrival, releaseInOrder } from './arrival.js'
 import { KeyCooldowns } from './keys.js'
 import { Load } from './load.js'

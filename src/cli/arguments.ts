@@ -4,7 +4,7 @@
  */
 
 import type { Command } from 'commander'
-import { escaped, shellWord, withoutSecrets } from '../contract/safe-text.js'
+import { escaped, shellWord, withoutSecrets } from '../contract/text/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { MEMORY, URLS } from './store.js'
 import { readVariable } from './variables.js'

@@ -2,7 +2,7 @@
  * The flags by which `dead`, `retries` and `retry --all` choose messages.
  */
 import type { Command } from 'commander'
-import { printable } from '../contract/safe-text.js'
+import { printable } from '../contract/text/safe-text.js'
 import type { Grouping } from '../diagnosis/error-groups.js'
 import { type Choice, lineOf } from '../diagnosis/matching.js'
 import { flagsOf } from './output.js'

@@ -1,7 +1,7 @@
 /**
  * The table of a queue's failing keys in `status`.
  */
-import { printable, shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/text/safe-text.js'
 import type { Details } from '../diagnosis/evidence.js'
 import { ago, describeKeyList } from '../diagnosis/words.js'
 import { commandLine, table } from './output.js'

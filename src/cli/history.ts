@@ -2,7 +2,7 @@
  * Prints finished messages and logs, for `peek` and `why`, and has the subcommand `rerun`.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../contract/safe-text.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { ago } from '../diagnosis/words.js'
 import type { FinishedFilter, FinishedMessage, LogLine, Queue } from '../index.js'
 import { queueVerb } from './arguments.js'

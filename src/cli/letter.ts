@@ -1,7 +1,7 @@
 /**
  * Shows one dead letter in the same lines, whether its queue keeps it or has routed it.
  */
-import { printable, shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/text/safe-text.js'
 import type { DeadLetter } from '../index.js'
 import { linesOfLog } from './history.js'
 import { jsonOf } from './output.js'

@@ -1,7 +1,7 @@
 /**
  * Warns that a pause holds back the messages which a subcommand has just made ready.
  */
-import { printable, shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/text/safe-text.js'
 import { onDriver } from '../diagnosis/open.js'
 import { readPausedKeys } from '../diagnosis/paused-keys.js'
 import { commandLine } from './output.js'

@@ -1,7 +1,7 @@
 /**
  * Describes routed letters: those that have left a queue, and those that the queue holds.
  */
-import { shellWord } from '../contract/safe-text.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { payloadWarnings } from '../diagnosis/dead/advice.js'
 import { asDeadLetter, beginsWithLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import type { LettersOfHome } from '../diagnosis/dead/groups.js'

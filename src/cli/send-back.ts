@@ -2,7 +2,7 @@
  * Carries out `retry --from`, which takes routed dead letters back.
  */
 import { abortable } from 'abort-controller-x'
-import { printable, shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/text/safe-text.js'
 import type { Choice } from '../diagnosis/matching.js'
 import { count } from '../diagnosis/words.js'
 import type { Queue, RequeueReport } from '../index.js'

@@ -4,7 +4,7 @@
 
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
-import { printable, shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/text/safe-text.js'
 import { OutageProbe } from '../http/dashboard/monitor/outage-probe.js'
 import { type DashboardAccess, dashboard } from '../http/index.js'
 import { listen } from '../http/transport/listen.js'

@@ -1,4 +1,4 @@
-import { shellWord } from '../contract/safe-text.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import type { Backend } from '../index.js'
 import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
 import { isConfirmed } from './confirm.js'

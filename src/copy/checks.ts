@@ -1,9 +1,9 @@
 /**
  * The checks that come before a copy marks its target. Each throws an error that says what to do.
  */
-import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/names.js'
-import { shellWord } from '../contract/safe-text.js'
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.js'
+import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/reserved/names.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { Comparison, describe, type OnPage } from './comparing.js'
 import { isMarked, isSameStore } from './mark.js'
 import type { Queues, Side } from './side.js'

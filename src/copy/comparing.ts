@@ -6,10 +6,10 @@
  */
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { ExportedMessage } from '../contract/driver.js'
-import { freesId, TTL_RAN_OUT } from '../contract/expiry.js'
-import { followedId, isRequest } from '../contract/names.js'
-import { shellWord } from '../contract/safe-text.js'
+import type { ExportedMessage } from '../contract/driver/driver.js'
+import { followedId, isRequest } from '../contract/reserved/names.js'
+import { freesId, TTL_RAN_OUT } from '../contract/settings/expiry.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.js'
 import type { Side } from './side.js'
 

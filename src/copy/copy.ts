@@ -13,10 +13,11 @@
  *   key-limits.ts copies the limits of single keys
  *   comparing.ts  compares the messages of both sides
  */
-import { COPY_MARK } from '../contract/copy-mark.js'
-import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { REPORTS, topicOf } from '../contract/names.js'
-import { shellWord } from '../contract/safe-text.js'
+
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.js'
+import { COPY_MARK } from '../contract/reserved/copy-mark.js'
+import { REPORTS, topicOf } from '../contract/reserved/names.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.js'
 import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.js'
 import { copyKeyLimits, haveSameKeyLimits } from './key-limits.js'

@@ -2,7 +2,7 @@
  * Copies and compares the limits of single keys, a page at a time.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { KeyLimits, KeyLimitsEntry } from '../contract/driver.js'
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.js'
 import { pages } from '../queue/paging.js'
 import type { Side } from './side.js'
 

@@ -5,9 +5,10 @@
  *
  * The probe is the mark's queue without its pause. It means nothing to a reader, because a kill can leave it in the source.
  */
-import { COPY_MARK } from '../contract/copy-mark.js'
-import type { Backend } from '../contract/driver.js'
-import { newSecret } from '../contract/secret.js'
+
+import type { Backend } from '../contract/driver/driver.js'
+import { COPY_MARK } from '../contract/reserved/copy-mark.js'
+import { newSecret } from '../contract/runtime/secret.js'
 import { onSide } from './side.js'
 
 export async function isMarked(backend: Backend): Promise<boolean> {

@@ -2,8 +2,8 @@
  * Gives a queue of the target the settings and the pauses of the source.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { ExportedQueue, SharedSettings } from '../contract/driver.js'
-import { withDefaults } from '../contract/retries.js'
+import type { ExportedQueue, SharedSettings } from '../contract/driver/driver.js'
+import { withDefaults } from '../contract/settings/retries.js'
 import type { Side } from './side.js'
 
 type Settings = Partial<SharedSettings>

@@ -1,8 +1,8 @@
 /**
  * Finds the closures of `run.do` that keep failing, or that seem to hang. Each finding reads the end of one run's history.
  */
-import type { WorkflowFinding } from '../contract/finding.js'
-import { describeName } from '../contract/safe-text.js'
+import type { WorkflowFinding } from '../contract/monitoring/finding.js'
+import { describeName } from '../contract/text/safe-text.js'
 import type { ListedRun } from '../workflow/listing/list-reader.js'
 import { QUIET_MS } from '../workflow/reading/step-troubles.js'
 import type { Records } from '../workflow/records.js'

@@ -2,8 +2,8 @@
  * Lists the keys whose messages wait out an outage. Under `perKey`, the store has a record of each. Elsewhere, the logs of the few messages
  * that a diagnosis reads must do.
  */
-import type { QueueStats } from '../contract/driver.js'
-import type { WholeDriver } from '../contract/whole-driver.js'
+import type { QueueStats } from '../contract/driver/driver.js'
+import type { WholeDriver } from '../contract/driver/whole-driver.js'
 import { headlineOf } from './errors.js'
 import type { OutageWait } from './outage.js'
 

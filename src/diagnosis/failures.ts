@@ -1,8 +1,8 @@
 /**
  * Sums up a sample of failed messages: their number, their most frequent error and their most frequent key.
  */
-import type { StoredMessage } from '../contract/driver.js'
-import { looksLikeOutage } from '../engine/failure/symptoms/stored-errors.js'
+import type { StoredMessage } from '../contract/driver/driver.js'
+import { looksLikeOutage } from '../engine/recovery/symptoms/stored-errors.js'
 import { outageOf } from '../engine/store/stored-wait.js'
 import { groupOf, headlineOf } from './errors.js'
 import { MINUTE_MS } from './words.js'

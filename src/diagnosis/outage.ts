@@ -3,11 +3,12 @@
  *
  * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
  */
-import { FIX_THE_BUG } from '../contract/bugs.js'
-import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver.js'
-import type { Remedy } from '../contract/finding.js'
-import { describeName, stepTitle } from '../contract/safe-text.js'
-import { looksLikeBug } from '../engine/failure/symptoms/stored-errors.js'
+
+import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver/driver.js'
+import { FIX_THE_BUG } from '../contract/errors/bugs.js'
+import type { Remedy } from '../contract/monitoring/finding.js'
+import { describeName, stepTitle } from '../contract/text/safe-text.js'
+import { looksLikeBug } from '../engine/recovery/symptoms/stored-errors.js'
 import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
 import { groupOf, headlineOf } from './errors.js'
 import { seenOf } from './seen.js'

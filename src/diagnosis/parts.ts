@@ -1,7 +1,7 @@
 /**
  * Says how far the parts of a message are. The command, the dashboard and the findings show the same words.
  */
-import type { StoredMessage } from '../contract/driver.js'
+import type { StoredMessage } from '../contract/driver/driver.js'
 import { partsIn } from '../engine/store/stored-cursor.js'
 import { partsProgressIn } from '../engine/store/stored-wait.js'
 import { amount, count } from './words.js'

@@ -1,12 +1,13 @@
 /**
  * Words what holds up the open steps of a workflow's runs: in the queues of their messages, or in their child runs.
  */
-import { FIX_THE_BUG } from '../contract/bugs.js'
-import type { Backend, QueueStats } from '../contract/driver.js'
-import type { WorkflowFinding } from '../contract/finding.js'
-import { WORKFLOW } from '../contract/names.js'
-import { describeName } from '../contract/safe-text.js'
-import { looksLikeBug } from '../engine/failure/symptoms/stored-errors.js'
+
+import type { Backend, QueueStats } from '../contract/driver/driver.js'
+import { FIX_THE_BUG } from '../contract/errors/bugs.js'
+import type { WorkflowFinding } from '../contract/monitoring/finding.js'
+import { WORKFLOW } from '../contract/reserved/names.js'
+import { describeName } from '../contract/text/safe-text.js'
+import { looksLikeBug } from '../engine/recovery/symptoms/stored-errors.js'
 import { readStepTroubles, type StepTrouble } from '../workflow/reading/step-troubles.js'
 import type { Records } from '../workflow/records.js'
 import { unlessForbidden } from './dead/routed.js'

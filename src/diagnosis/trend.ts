@@ -1,7 +1,7 @@
 /**
  * Makes rates of samples.
  */
-import type { QueueStats } from '../contract/driver.js'
+import type { QueueStats } from '../contract/driver/driver.js'
 import type { Sample } from './evidence.js'
 
 /** A diagnosis looks back so far. A longer time would show a trouble long after its end. */

@@ -1,8 +1,8 @@
 /**
  * The actions of clients. Each names its method, its arguments and its work.
  */
-import { boolean, integer, name, oneOf } from '../contract/options.js'
-import { enqueueOptions } from '../contract/rules.js'
+import { boolean, integer, name, oneOf } from '../contract/validation/check-options.js'
+import { enqueueOptions } from '../contract/validation/known-options.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { checkPushBatch, pushBatch } from './batch/push.js'
 import { receiveBatch } from './batch/receive.js'

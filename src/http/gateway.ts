@@ -6,8 +6,8 @@
  */
 import { EventEmitter } from 'node:events'
 import { abortable } from 'abort-controller-x'
-import { describeValue, InvalidOptionError } from '../contract/errors.js'
-import { callable, integer, type Rule, type Rules } from '../contract/options.js'
+import { describeValue, InvalidOptionError } from '../contract/errors/errors.js'
+import { callable, integer, type Rule, type Rules } from '../contract/validation/check-options.js'
 import { onAbort } from '../engine/async/signals.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'

@@ -2,10 +2,10 @@
  * Finds the queues, topics and groups that clients name. Clients choose the names, so each collection here has a bound.
  */
 import { unescape as percentDecode } from 'node:querystring'
-import { fromOtherCopy } from '../contract/error-base.js'
-import { describeValue, InvalidOptionError } from '../contract/errors.js'
-import { isReserved } from '../contract/names.js'
-import { name as nameRule, type Rule } from '../contract/options.js'
+import { fromOtherCopy } from '../contract/errors/error-base.js'
+import { describeValue, InvalidOptionError } from '../contract/errors/errors.js'
+import { isReserved } from '../contract/reserved/names.js'
+import { name as nameRule, type Rule } from '../contract/validation/check-options.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { Queue } from '../queue.js'
 import { Topic } from '../topic.js'

@@ -3,9 +3,9 @@
  *
  * A listing of large payloads does not fit into memory. So it reads a few messages, and writes them before it reads more.
  */
-import { storedJson, stringify } from '../contract/codec.js'
-import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver.js'
-import { withoutQuotes } from '../contract/hidden-quotes.js'
+import { storedJson, stringify } from '../contract/codecs/codec.js'
+import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver/driver.js'
+import { withoutQuotes } from '../contract/text/hidden-quotes.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
 import { decodeResult } from '../engine/store/stored-result.js'

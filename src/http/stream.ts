@@ -4,9 +4,9 @@
  * It claims one message at a time, and only when the socket has taken the last one. So a slow client fills no buffer here.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Claim } from '../contract/driver.js'
-import { BackendUnavailableError, ClosedError } from '../contract/errors.js'
-import type { SourceEvent } from '../contract/events.js'
+import type { Claim } from '../contract/driver/driver.js'
+import { BackendUnavailableError, ClosedError } from '../contract/errors/errors.js'
+import type { SourceEvent } from '../contract/monitoring/events.js'
 import { consumerOptions } from '../engine/claim/context.js'
 import { Consumer } from '../engine/source/consumer.js'
 import { type Delivered, deliverNext } from './claims.js'

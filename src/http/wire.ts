@@ -1,12 +1,13 @@
 /**
  * Messages and tokens as clients see them.
  */
-import { claimedAtOf } from '../contract/clock.js'
-import { asBuffer, storedJson } from '../contract/codec.js'
-import type { Claim } from '../contract/driver.js'
-import { STEP, wantsReport } from '../contract/names.js'
-import { integer, name } from '../contract/options.js'
-import { type RetryFacts, retryFactsOf } from '../contract/retries.js'
+
+import { asBuffer, storedJson } from '../contract/codecs/codec.js'
+import type { Claim } from '../contract/driver/driver.js'
+import { STEP, wantsReport } from '../contract/reserved/names.js'
+import { claimedAtOf } from '../contract/runtime/clock.js'
+import { type RetryFacts, retryFactsOf } from '../contract/settings/retries.js'
+import { integer, name } from '../contract/validation/check-options.js'
 import { expiryOfClaim } from '../engine/claim/attempts.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { withValues } from '../engine/store/stored-result.js'

@@ -1,9 +1,9 @@
 import type { Observable } from 'rxjs'
-import type { Delivery } from '../contract/delivery.js'
-import type { SettledAs } from '../contract/events.js'
-import type { Flow } from '../contract/flow.js'
-import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/handler.js'
-import { handlerOperator } from '../engine/step/lanes/lanes.js'
+import type { Delivery } from '../contract/api/delivery.js'
+import type { Flow } from '../contract/api/flow.js'
+import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/api/handler.js'
+import type { SettledAs } from '../contract/monitoring/events.js'
+import { handlerOperator } from '../engine/lanes/lanes.js'
 
 /** How one delivery ended. */
 export interface Settled<T, R> {

@@ -3,9 +3,9 @@
  * call of the user's function. `through/culprit.ts` finds the row for which a generator has thrown.
  */
 import type { Observable } from 'rxjs'
-import { checkArguments } from '../contract/arguments.js'
-import type { Flow } from '../contract/flow.js'
-import { beforeHandler, handoverFlow } from '../engine/step/stages/stage.js'
+import type { Flow } from '../contract/api/flow.js'
+import { checkArguments } from '../contract/validation/operator-arguments.js'
+import { beforeHandler, handoverFlow } from '../engine/stages/stage.js'
 import { GeneratorStage } from './through/generator-stage.js'
 import type { DeliveriesBeforeTheHandler } from './transform/transform.js'
 

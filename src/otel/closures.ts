@@ -2,9 +2,9 @@
  * The span of one attempt of a `run.do`. An attempt has no claim of its own, so it counts in no metric of messages.
  */
 import { context, trace } from '@opentelemetry/api'
-import { cooldownMsOf } from '../contract/cooldown.js'
-import type { Delivery } from '../contract/delivery.js'
-import { HandlerTimeoutError } from '../contract/errors.js'
+import type { Delivery } from '../contract/api/delivery.js'
+import { cooldownMsOf } from '../contract/errors/cooldown.js'
+import { HandlerTimeoutError } from '../contract/errors/errors.js'
 import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
 import { tracer } from './instruments.js'
 import { creationContextOf } from './processing.js'

@@ -1,5 +1,5 @@
-import type { Middleware } from '../contract/middleware.js'
-import { boolean, checkOptions, type Rules } from '../contract/options.js'
+import type { Middleware } from '../contract/api/middleware.js'
+import { boolean, checkOptions, type Rules } from '../contract/validation/check-options.js'
 import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.js'
 import { traceClosure } from './closures.js'
 import { lanesOf } from './instruments.js'

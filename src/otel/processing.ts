@@ -15,13 +15,13 @@ import {
   SpanKind,
   trace,
 } from '@opentelemetry/api'
-import { claimedAtOf } from '../contract/clock.js'
-import { cooldownMsOf } from '../contract/cooldown.js'
-import type { Delivery } from '../contract/delivery.js'
-import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
-import type { DeliveryHandle } from '../engine/claim/delivery.js'
+import type { Delivery } from '../contract/api/delivery.js'
+import { cooldownMsOf } from '../contract/errors/cooldown.js'
+import { InvalidOptionError, LeaseLostError } from '../contract/errors/errors.js'
+import { claimedAtOf } from '../contract/runtime/clock.js'
 import type { HeldClaim } from '../engine/claim/held-claim.js'
 import { failedPartOf } from '../engine/claim/place.js'
+import type { DeliveryHandle } from '../engine/delivery/delivery.js'
 import {
   attributesOf,
   describeSpan,

@@ -1,8 +1,9 @@
 /**
  * Turns the reports of a pipeline into counters. A gauge would keep its last value after the pipeline has ended.
  */
-import { name as nameRule } from '../contract/options.js'
-import type { FlowReport, StepCounts } from '../contract/report.js'
+
+import type { FlowReport, StepCounts } from '../contract/monitoring/report.js'
+import { name as nameRule } from '../contract/validation/check-options.js'
 import { OUTCOME, STAGE } from './attributes.js'
 import { instruments } from './instruments.js'
 

@@ -2,10 +2,10 @@
  * The span of a call that stores messages. Its context travels in their headers.
  */
 import { type Context, context, propagation, ROOT_CONTEXT, SpanKind, trace } from '@opentelemetry/api'
-import { CEILINGS } from '../contract/ceilings.js'
-import type { Enqueued, Entry } from '../contract/entry.js'
-import type { EnqueueCall } from '../contract/middleware.js'
-import { withDelay } from '../contract/run-at.js'
+import type { Enqueued, Entry } from '../contract/api/entry.js'
+import type { EnqueueCall } from '../contract/api/middleware.js'
+import { CEILINGS } from '../contract/settings/ceilings.js'
+import { withDelay } from '../contract/validation/run-at.js'
 import { entryWith } from '../engine/store/enqueue-hooks.js'
 import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
 import { instruments, tracer } from './instruments.js'

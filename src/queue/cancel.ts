@@ -1,11 +1,11 @@
 /**
  * Cancels one message: at once, or with the caller's transaction.
  */
-import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver.js'
-import { checkOptions } from '../contract/options.js'
-import * as rules from '../contract/rules.js'
-import { requireVerb } from '../contract/whole-driver.js'
-import { changesIn, changesWithin } from '../engine/claim/own-transaction.js'
+import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver/driver.js'
+import { requireVerb } from '../contract/driver/whole-driver.js'
+import { checkOptions } from '../contract/validation/check-options.js'
+import * as rules from '../contract/validation/known-options.js'
+import { changesIn, changesWithin } from '../engine/delivery/own-transaction.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { inOrder } from './enqueue-within.js'
 

@@ -5,9 +5,9 @@
  * hold the last one.
  */
 
-import type { NewMessage, SqlTransaction } from '../contract/driver.js'
-import type { Enqueued, Entry } from '../contract/queue.js'
-import { asyncVerbsOf } from '../engine/claim/own-transaction.js'
+import type { Enqueued, Entry } from '../contract/api/queue.js'
+import type { NewMessage, SqlTransaction } from '../contract/driver/driver.js'
+import { asyncVerbsOf } from '../engine/delivery/own-transaction.js'
 import { prepareAll } from '../engine/store/batches.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import type { HookedQueue } from '../engine/store/hooks.js'

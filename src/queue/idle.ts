@@ -4,8 +4,8 @@
  * In memory it also reads them at the end of each message, because a test's fake timers may never run the poll.
  */
 
-import { BackendUnavailableError } from '../contract/errors.js'
-import { ANY_ID } from '../contract/hints.js'
+import { ANY_ID } from '../contract/driver/hints.js'
+import { BackendUnavailableError } from '../contract/errors/errors.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import { OutcomeWatch, type Waiter } from './outcome-watch.js'
 

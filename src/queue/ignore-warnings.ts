@@ -1,6 +1,6 @@
-import { InvalidOptionError } from '../contract/errors.js'
-import type { MillraceWarning } from '../contract/events.js'
-import { callable } from '../contract/options.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
+import type { MillraceWarning } from '../contract/monitoring/events.js'
+import { callable } from '../contract/validation/check-options.js'
 import { emitWarning } from '../engine/observe/events.js'
 
 /**

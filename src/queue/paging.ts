@@ -1,6 +1,6 @@
-import type { Page, Paged } from '../contract/driver.js'
-import { LimitError } from '../contract/errors.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings.js'
+import type { Page, Paged } from '../contract/driver/driver.js'
+import { LimitError } from '../contract/errors/errors.js'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings/settings.js'
 
 export const PAGE_SIZE = 100
 /** The payloads of one page have this many bytes at most, unless a single one has more. */

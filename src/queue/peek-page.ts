@@ -1,12 +1,13 @@
 /**
  * Reads one page of a state and its total, for a web server that remembers nothing between two requests.
  */
-import { requireFeature } from '../contract/checks.js'
-import type { Page, Paged } from '../contract/driver.js'
-import { InvalidOptionError } from '../contract/errors.js'
-import type { MessagePage, PageOptions, PageState } from '../contract/message-page.js'
-import { checkOptions, integer, name, oneOf, type Rules } from '../contract/options.js'
-import type { DeadLetter, QueuedMessage } from '../contract/queue.js'
+
+import type { MessagePage, PageOptions, PageState } from '../contract/api/message-page.js'
+import type { DeadLetter, QueuedMessage } from '../contract/api/queue.js'
+import type { Page, Paged } from '../contract/driver/driver.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
+import { requireFeature } from '../contract/settings/settings-checks.js'
+import { checkOptions, integer, name, oneOf, type Rules } from '../contract/validation/check-options.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { toFinishedMessage } from './history.js'
 import { pageOfKey } from './key-listing.js'

@@ -5,18 +5,18 @@
  * left of it: the waiting message, the claimed one, or the reply.
  */
 
-import { waitAtMost } from '../contract/clock.js'
-import { isCodecOutage } from '../contract/codec-calls.js'
+import type { Outcome, RequestOptions } from '../contract/api/queue.js'
+import { isCodecOutage } from '../contract/codecs/codec-calls.js'
 import {
   BackendUnavailableError,
   CancelledError,
   describeValue,
   RequestFailedError,
   RequestTimeoutError,
-} from '../contract/errors.js'
-import { NOTHING_RELEASED, type Released } from '../contract/events.js'
-import { requestId } from '../contract/names.js'
-import type { Outcome, RequestOptions } from '../contract/queue.js'
+} from '../contract/errors/errors.js'
+import { NOTHING_RELEASED, type Released } from '../contract/monitoring/events.js'
+import { requestId } from '../contract/reserved/names.js'
+import { waitAtMost } from '../contract/runtime/clock.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'

@@ -2,8 +2,8 @@
  * Runs or gives up the retries that a person has confirmed. While that person has read the question, many have failed again, and wait
  * anew. So this follows each message by its id.
  */
-import type { StoredMessage } from '../contract/driver.js'
-import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/waiting-retries.js'
+import type { StoredMessage } from '../contract/driver/driver.js'
+import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/driver/waiting-retries.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { endRetries, seenOf } from '../queue/retries.js'
 

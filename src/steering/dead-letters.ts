@@ -1,7 +1,7 @@
 /**
  * Chooses and groups the dead letters of a queue, and later requeues or purges exactly these. `retries.ts` is the twin for retries.
  */
-import type { StoredDeadLetter } from '../contract/driver.js'
+import type { StoredDeadLetter } from '../contract/driver/driver.js'
 import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
 import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { type DeadLetterVerb, scanOfAll } from '../queue/dead-scan.js'

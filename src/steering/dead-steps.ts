@@ -1,7 +1,7 @@
 /**
  * Counts, requeues or purges dead letters in bounded steps, for a client that keeps the position between them.
  */
-import type { Page, Paged } from '../contract/driver.js'
+import type { Page, Paged } from '../contract/driver/driver.js'
 import { type ErrorFilter, fitsError } from '../diagnosis/matching.js'
 import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../queue/dead-scan.js'
 import type { Scan } from './scan.js'

@@ -1,8 +1,8 @@
 /**
  * Chooses and groups the retries of a queue, and later runs or gives up exactly these. `dead-letters.ts` is the twin for dead letters.
  */
-import type { StoredMessage } from '../contract/driver.js'
-import type { RetryEnd, SeenRetry } from '../contract/waiting-retries.js'
+import type { StoredMessage } from '../contract/driver/driver.js'
+import type { RetryEnd, SeenRetry } from '../contract/driver/waiting-retries.js'
 import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
 import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
 import { newestErrorOf } from '../diagnosis/outage.js'

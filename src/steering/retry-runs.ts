@@ -1,8 +1,8 @@
 /**
  * Retries one failed run, or all with one error. The command and the dashboard share it.
  */
-import { InvalidOptionError } from '../contract/errors.js'
-import { shellWord } from '../contract/safe-text.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
+import { shellWord } from '../contract/text/safe-text.js'
 import { chosenGroup, type ErrorChoice } from '../diagnosis/failed-runs.js'
 import type { ListReader } from '../workflow/listing/list-reader.js'
 import { indexedRuns } from '../workflow/listing/run-index.js'

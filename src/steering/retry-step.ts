@@ -4,10 +4,10 @@
  * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
  * retries a run that has failed.
  */
-import type { Backend, ExpectedState, NewMessage } from '../contract/driver.js'
-import { WORKFLOW } from '../contract/names.js'
-import { name as nameRule } from '../contract/options.js'
-import { shellWord } from '../contract/safe-text.js'
+import type { Backend, ExpectedState, NewMessage } from '../contract/driver/driver.js'
+import { WORKFLOW } from '../contract/reserved/names.js'
+import { shellWord } from '../contract/text/safe-text.js'
+import { name as nameRule } from '../contract/validation/check-options.js'
 import { onRecords, onWorkflow, openQueue } from '../diagnosis/open.js'
 import { seenOf } from '../diagnosis/seen.js'
 import { count } from '../diagnosis/words.js'

@@ -3,9 +3,9 @@
  * takes them home.
  */
 
-import type { Backend } from '../contract/driver.js'
-import { withoutQuotes } from '../contract/hidden-quotes.js'
-import type { DeadLetter } from '../contract/queue.js'
+import type { DeadLetter } from '../contract/api/queue.js'
+import type { Backend } from '../contract/driver/driver.js'
+import { withoutQuotes } from '../contract/text/hidden-quotes.js'
 import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
 import { RoutedGroups } from '../diagnosis/dead/groups.js'
 import { beginsWithLetter, LETTER_STATES, originIn } from '../diagnosis/dead/routed.js'

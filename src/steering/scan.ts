@@ -11,10 +11,10 @@ import type {
   StoredDeadLetter,
   StoredFinished,
   StoredMessage,
-} from '../contract/driver.js'
-import { withoutQuotes } from '../contract/hidden-quotes.js'
-import { MAX_NAME_BYTES } from '../contract/options.js'
-import { readRetries, type WholeDriver } from '../contract/whole-driver.js'
+} from '../contract/driver/driver.js'
+import { readRetries, type WholeDriver } from '../contract/driver/whole-driver.js'
+import { withoutQuotes } from '../contract/text/hidden-quotes.js'
+import { MAX_NAME_BYTES } from '../contract/validation/check-options.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { finishedAsMoved } from '../queue/moved.js'
 import { PAGE_BYTES, PAGE_SIZE, safePageSize } from '../queue/paging.js'

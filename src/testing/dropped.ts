@@ -5,7 +5,7 @@
  * neither much time nor many more messages make the pipeline settle it, and if the pipeline then ends without it. An
  * operator that still needs the delivery, as `zip` does, keeps the pipeline open.
  */
-import { Encoded } from '../contract/codec.js'
+import { Encoded } from '../contract/codecs/codec.js'
 import { MAX_UNSETTLED } from '../engine/source/loop-credit.js'
 import type { SweptSources } from './swept-sources.js'
 import type { TestQueue } from './test-queue.js'

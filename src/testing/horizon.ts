@@ -9,8 +9,8 @@
  *   Infinity    while the test waits, or work is due
  */
 import type { VirtualTimeScheduler } from 'rxjs'
-import type { Upkeep } from '../contract/clock.js'
-import type { WarningCode } from '../contract/warning-codes.js'
+import type { WarningCode } from '../contract/monitoring/warning-codes.js'
+import type { Upkeep } from '../contract/runtime/clock.js'
 import { trackConsumedQueues } from '../sources/memory/backend.js'
 
 /** Who waits for the next frame. A `test` waits for something other than `flush()`. */

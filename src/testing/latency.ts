@@ -2,7 +2,7 @@
  * How long the calls of a driver take in a marble test, and whether they get an answer.
  */
 import { TestScheduler } from 'rxjs/testing'
-import { InvalidOptionError } from '../contract/errors.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
 import type { Verb } from './faulty-backend.js'
 
 /**

@@ -2,7 +2,6 @@
  * A memory backend that records the life of every claim in frames of virtual time, and answers with the latencies of a test.
  */
 import { Observable, type SchedulerLike, Subject, type Subscription } from 'rxjs'
-import type { Upkeep } from '../contract/clock.js'
 import type {
   Backend,
   BackendOwner,
@@ -12,8 +11,9 @@ import type {
   RenewResult,
   SettleCommand,
   SettleResult,
-} from '../contract/driver.js'
-import { BackendUnavailableError } from '../contract/errors.js'
+} from '../contract/driver/driver.js'
+import { BackendUnavailableError } from '../contract/errors/errors.js'
+import type { Upkeep } from '../contract/runtime/clock.js'
 import { endOf } from '../engine/claim/commands.js'
 import type { MemoryBackend } from '../sources/memory/backend.js'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.js'

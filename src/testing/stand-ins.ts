@@ -3,8 +3,8 @@
  *
  * An object that a test writes by hand lacks the members of a later version. These functions fill in all that the test leaves out.
  */
-import type { Delivery, Settlement } from '../contract/delivery.js'
-import { UnsupportedError } from '../contract/errors.js'
+import type { Delivery, Settlement } from '../contract/api/delivery.js'
+import { UnsupportedError } from '../contract/errors/errors.js'
 import type { RunStatus } from '../workflow/reading/status.js'
 import type { Closure, Run } from '../workflow/run.js'
 

@@ -1,7 +1,7 @@
 /**
  * Chooses the warnings that a cancel sweep prints. A sweep has hundreds of runs, and each would repeat the same warnings.
  */
-import type { MillraceWarning } from '../contract/events.js'
+import type { MillraceWarning } from '../contract/monitoring/events.js'
 import { emitWarning } from '../engine/observe/events.js'
 
 const OF_FAILURES: ReadonlySet<string> = new Set(['MILLRACE_FAILED', 'MILLRACE_DEAD_LETTER'])

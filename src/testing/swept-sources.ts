@@ -3,9 +3,9 @@
  */
 
 import { Subject } from 'rxjs'
-import { NOTHING_RELEASED, type Released, type SourceEvent } from '../contract/events.js'
-import type { SourceOptions } from '../contract/queue.js'
-import type { QueueSource } from '../contract/source.js'
+import type { SourceOptions } from '../contract/api/queue.js'
+import type { QueueSource } from '../contract/api/source.js'
+import { NOTHING_RELEASED, type Released, type SourceEvent } from '../contract/monitoring/events.js'
 import type { Source } from '../engine/border/source.js'
 import { addUp } from '../engine/observe/reporter.js'
 import type { Consumer } from '../engine/source/consumer.js'

@@ -9,9 +9,9 @@
  * @packageDocumentation
  */
 import { retry } from 'abort-controller-x'
-import type { Backend } from '../contract/driver.js'
-import { BackendUnavailableError, InvalidOptionError } from '../contract/errors.js'
-import { abortSignal, callable, checkOptions } from '../contract/options.js'
+import type { Backend } from '../contract/driver/driver.js'
+import { BackendUnavailableError, InvalidOptionError } from '../contract/errors/errors.js'
+import { abortSignal, callable, checkOptions } from '../contract/validation/check-options.js'
 import { BaseBackend } from '../sources/backend/base-backend.js'
 import { checkNames, type OldStore } from './old-store.js'
 

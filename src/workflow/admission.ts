@@ -6,12 +6,12 @@
  */
 
 import { abortable } from 'abort-controller-x'
-import { sleep, waitAtMost } from '../contract/clock.js'
-import { json } from '../contract/codec.js'
-import type { Paged, StoredMessage } from '../contract/driver.js'
-import { ClosedError } from '../contract/errors.js'
-import { NOTHING_RELEASED, type Released } from '../contract/events.js'
-import { isPlaceOfRun } from '../contract/names.js'
+import { json } from '../contract/codecs/codec.js'
+import type { Paged, StoredMessage } from '../contract/driver/driver.js'
+import { ClosedError } from '../contract/errors/errors.js'
+import { NOTHING_RELEASED, type Released } from '../contract/monitoring/events.js'
+import { isPlaceOfRun } from '../contract/reserved/names.js'
+import { sleep, waitAtMost } from '../contract/runtime/clock.js'
 import { receiveOne } from '../engine/source/receive.js'
 import type { Member } from '../engine/store/hints.js'
 import { SETTLE_BOUND_MS } from '../engine/store/settlements.js'

@@ -2,9 +2,9 @@
  * The name of a workflow's codec, in the settings of its records. It keeps a process that lacks the codec from storing an input as
  * readable text. The setting `codec` cannot hold that name, because the records themselves are JSON.
  */
-import { ownCodec } from '../contract/codec.js'
-import type { SharedSettings } from '../contract/driver.js'
-import { SettingsConflictError } from '../contract/errors.js'
+import { ownCodec } from '../contract/codecs/codec.js'
+import type { SharedSettings } from '../contract/driver/driver.js'
+import { SettingsConflictError } from '../contract/errors/errors.js'
 import type { Host } from './stored/host.js'
 
 export interface CodecMark {

@@ -1,9 +1,9 @@
 /**
  * The limits of single keys of a workflow. They are stored with its tickets, as the limits of all keys are: see `turns.ts`.
  */
-import type { KeyLimits, KeyLimitsEntry } from '../contract/driver.js'
-import { InvalidOptionError } from '../contract/errors.js'
-import { name } from '../contract/options.js'
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
+import { name } from '../contract/validation/check-options.js'
 import * as ofQueue from '../queue/key-limits.js'
 import { isMarked, type Turns } from './turns.js'
 

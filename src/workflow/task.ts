@@ -2,13 +2,13 @@
  * A queue that knows the type of its handler's result.
  */
 
-import type { Delivery } from '../contract/delivery.js'
-import type { Failure, FailureOf, SinkSummary } from '../contract/events.js'
-import type { Flow } from '../contract/flow.js'
-import type { MessageStatus } from '../contract/message-status.js'
-import { refuseOptions } from '../contract/no-options.js'
-import { checkOptions } from '../contract/options.js'
-import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
+import type { Delivery } from '../contract/api/delivery.js'
+import type { Flow } from '../contract/api/flow.js'
+import type { MessageStatus } from '../contract/api/message-status.js'
+import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/api/queue.js'
+import type { Failure, FailureOf, SinkSummary } from '../contract/monitoring/events.js'
+import { checkOptions } from '../contract/validation/check-options.js'
+import { refuseOptions } from '../contract/validation/refuse-options.js'
 import { Queue } from '../queue.js'
 import { type ConsumeOptions, consumeOptions } from '../sinks/consume.js'
 import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.js'

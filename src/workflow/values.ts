@@ -2,9 +2,9 @@
  * Stores and loads the values of a run: its input, its results, and the values that it receives or emits.
  */
 
-import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codec.js'
-import { encodeBy } from '../contract/codec-calls.js'
-import { InvalidOptionError } from '../contract/errors.js'
+import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codecs/codec.js'
+import { encodeBy } from '../contract/codecs/codec-calls.js'
+import { InvalidOptionError } from '../contract/errors/errors.js'
 import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claim/report.js'
 import { type EncodedValue, type StoredValue, unwrapEncoded, wrapEncoded } from '../engine/store/stored-result.js'
 import { tooLarge } from './records.js'

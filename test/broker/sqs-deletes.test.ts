@@ -2,7 +2,7 @@ import { consume } from 'millrace'
 import { brokerSource, sqs } from 'millrace/broker'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../src/contract/runtime/clock.js'
 import { onFakeClock } from '../support/fake-clock.js'
 import { fakeSqs } from './fake-sqs.js'
 

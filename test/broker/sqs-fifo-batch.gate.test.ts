@@ -1,7 +1,7 @@
 import { batch, consume, type Delivery, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
 import { seeded } from '../../conformance/wait.js'
-import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'
+import { REAL_CLOCK, sleep } from '../../src/contract/runtime/clock.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { scaled } from '../support/scale.js'
 import { fakeSqs } from './fake-sqs.js'

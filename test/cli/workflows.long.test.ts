@@ -2,7 +2,7 @@
 import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { shellWord } from '../../src/contract/safe-text.js'
+import { shellWord } from '../../src/contract/text/safe-text.js'
 import { millrace } from '../support/cli/in-process.js'
 import { KINDS, startStores } from '../support/releases/stores/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Alarm, REAL_CLOCK } from '../../src/contract/clock.js'
+import { Alarm, REAL_CLOCK } from '../../src/contract/runtime/clock.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 
 it('a timer for a past instant gets no negative delay, of which Node would warn', () => {

@@ -3,7 +3,7 @@ import { type Backend, drain, mergeMap, pipe, Queue, rateLimit, Topic, Unsupport
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { FALLBACKS } from '../../src/contract/whole-driver.js'
+import { FALLBACKS } from '../../src/contract/driver/whole-driver.js'
 import { onFakeClock } from '../support/fake-clock.js'
 import { lacking } from '../support/lacking.js'
 

@@ -4,7 +4,7 @@ import type { QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { lacksVerb, openDriver } from '../../src/contract/whole-driver.js'
+import { lacksVerb, openDriver } from '../../src/contract/driver/whole-driver.js'
 import { lacking } from '../support/lacking.js'
 
 const OWNER = { close: async () => {} }

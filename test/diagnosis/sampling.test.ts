@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clockOf } from '../../src/contract/clock.js'
+import { clockOf } from '../../src/contract/runtime/clock.js'
 import { diagnoseQueue } from '../../src/diagnosis/sampling.js'
 import { watchMemory } from '../support/http/monitor/rig.js'
 

@@ -1,7 +1,7 @@
 /** Fifty queues route their dead letters to one queue, and the letters of each stand behind those of the others. */
 import { deadLetter, mergeMap, Queue, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { headersOfOrigin } from '../../src/contract/origin.js'
+import { headersOfOrigin } from '../../src/contract/reserved/origin.js'
 import { fail, untilEnd } from '../support/page/scenes/scene.js'
 import { onServer } from '../support/page/stores.js'
 import { serve, useBrowser } from '../support/page/tab.real-time.js'

@@ -1,7 +1,7 @@
 /** The pure parts of the page: addresses, formats, the layout of JSON, the order of the overview, and the stages of a run. */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Severity } from '../../src/contract/finding.js'
+import type { Severity } from '../../src/contract/monitoring/finding.js'
 import type { QueueSummary } from '../../src/http/dashboard/answers.js'
 import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
 import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/format.js'

@@ -5,7 +5,7 @@
  */
 import { type Backend, Queue, RetryAfter } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
+import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
 import { STORES } from '../support/differential/stores.js'
 import { until } from '../support/wait.js'
 

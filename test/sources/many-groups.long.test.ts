@@ -1,7 +1,7 @@
 import { Topic } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { range } from '../../conformance/wait.js'
-import { CEILINGS } from '../../src/contract/ceilings.js'
+import { CEILINGS } from '../../src/contract/settings/ceilings.js'
 import { STORES } from '../support/differential/stores.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 

@@ -1,5 +1,5 @@
 import type { Backend } from 'millrace'
-import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
+import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
 
 let sessions = 0
 

@@ -3,7 +3,7 @@ import { collect, deadLetter, InvalidOptionError, mergeMap, pipe, type QueueSour
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { finalize, NEVER } from 'rxjs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { StoredMessage } from '../../src/contract/driver.js'
+import type { StoredMessage } from '../../src/contract/driver/driver.js'
 import { type Findings, verify } from '../../src/testing/sweep-checks.js'
 import { takes } from '../support/marbles/handlers.js'
 

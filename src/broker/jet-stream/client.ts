@@ -1,5 +1,5 @@
 /** A connection to NATS, as the adapter sees it: its calls, its errors, and its silence. */
-import { REAL_CLOCK, type Timer } from '../../contract/clock.js'
+import { REAL_CLOCK, type Timer } from '../../contract/runtime/clock.js'
 import { refusal } from '../answers.js'
 
 export interface NatsMessage {

@@ -1,6 +1,7 @@
 /** A consumer of JetStream: its subjects, and what the server has last said about its settings and its backlog. */
-import { REAL_CLOCK as clock } from '../../contract/clock.js'
-import { InvalidOptionError } from '../../contract/errors.js'
+
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
 import { refusal } from '../answers.js'
 import { judged, NANOS_PER_MS, type NatsClient, request } from './client.js'
 

@@ -1,5 +1,5 @@
 /** Gives each consumer of an adapter its own puller. Several sources may share an adapter, each with its own lease and stop. */
-import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
+import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.js'
 import type { ReceiveTerms } from '../broker.js'
 import type { Intake, Message } from './intake.js'
 

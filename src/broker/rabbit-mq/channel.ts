@@ -5,7 +5,7 @@
  *
  * A message goes back to the queue when its lease or its delay is over. One that has only arrived waits without a limit.
  */
-import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/clock.js'
+import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.js'
 import type { Load } from '../load.js'
 import type { AmqpChannel, AmqpMessage } from './client.js'
 

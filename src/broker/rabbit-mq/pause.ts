@@ -3,7 +3,7 @@
  *
  *     running ──a minute without a request──▶ paused ──a request──▶ running
  */
-import { REAL_CLOCK as clock, type Timer } from '../../contract/clock.js'
+import { REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.js'
 import { MAX_UNWANTED_MS } from './demand.js'
 
 /** A call that fails has closed the channel, which the next receive reports. */

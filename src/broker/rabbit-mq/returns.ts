@@ -4,7 +4,7 @@
  * When about 32 settlements of a channel are on their way to such a queue, RabbitMQ groups the further ones by subscription, and
  * each fetch counts as a subscription. AMQP confirms no requeue. So they go in small groups, and the queue's length shows their arrival.
  */
-import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/clock.js'
+import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/runtime/clock.js'
 import type { Arrived } from './channel.js'
 import { type AmqpChannel, openChannel, type RabbitMqClient } from './client.js'
 

@@ -5,7 +5,7 @@
  * While the prefetch is full and cannot grow, a second channel fetches messages one by one. That needs its own channel, because some
  * queues refuse a fetch by closing the channel. Two channels keep no order, so no settlement may cause a push during a fetch.
  */
-import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
+import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.js'
 import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
 import { type Arrived, RabbitChannel, type Window } from './channel.js'

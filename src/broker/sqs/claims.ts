@@ -1,5 +1,5 @@
 /** Remembers when the claimed messages of a queue came, and when the last ones were acked. */
-import { REAL_CLOCK as clock } from '../../contract/clock.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
 import { MAX_BATCH } from './client.js'
 
 /** SQS hides a message for twelve hours from its receive at most. A minute is left for the calls to travel. */

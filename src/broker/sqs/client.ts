@@ -1,7 +1,8 @@
 /** The client of the AWS SDK, as the adapter sees it: its calls, its errors, and its silence. */
-import { every, REAL_CLOCK, type Timer } from '../../contract/clock.js'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { has } from '../../contract/options.js'
+
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { every, REAL_CLOCK, type Timer } from '../../contract/runtime/clock.js'
+import { has } from '../../contract/validation/check-options.js'
 import { refusal } from '../answers.js'
 
 /** The fields of a response of the AWS SDK, which may all be missing. */

@@ -5,7 +5,7 @@
  *
  * While idle, one long poll is open. In a backlog, short polls run side by side, and each answer allows one more.
  */
-import { REAL_CLOCK as clock } from '../../contract/clock.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
 import type { ReceiveTerms } from '../broker.js'
 import type { Intake, Message } from '../pull/intake.js'
 import type { Puller } from '../pull/pullers.js'

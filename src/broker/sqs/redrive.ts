@@ -1,6 +1,7 @@
 /** Reads the redrive policy of a queue. A source works without that knowledge, so no failure of the read reaches the source. */
-import { REAL_CLOCK as clock } from '../../contract/clock.js'
-import { BackendError } from '../../contract/errors.js'
+
+import { BackendError } from '../../contract/errors/errors.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
 import type { DeliveryLimit } from '../broker.js'
 import { callBounded, type SqsClient } from './client.js'
 

@@ -4,7 +4,7 @@
  *
  * A request cannot name a group, and single messages cost ten times the requests. So one failure among successes ends no batches.
  */
-import { REAL_CLOCK as clock } from '../../contract/clock.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
 import type { Message } from '../pull/intake.js'
 
 /** If a message has not come back so long after its delay, another worker probably has it. */

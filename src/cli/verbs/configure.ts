@@ -2,7 +2,7 @@
  * Shows the shared settings of a queue, or the limits of a workflow, and changes them for all its processes.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { TURNS } from '../../contract/names.js'
+import { TURNS } from '../../contract/reserved/names.js'
 import { onDriver, onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, SettingChanges } from '../../index.js'
 import { verb, YES } from '../arguments.js'

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { type CopyReport, copyStore } from '../../copy/copy.js'
 import type { Backend } from '../../index.js'
 import { type OutputOptions, print, table } from '../output.js'

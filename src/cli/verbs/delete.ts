@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { Workflow } from '../../workflow/index.js'
 import { verb, YES } from '../arguments.js'

@@ -6,9 +6,9 @@
  */
 import { randomUUID } from 'node:crypto'
 import { addAbortSignal, type Readable } from 'node:stream'
-import type { Encoded } from '../../contract/codec.js'
-import { adviceOn, MISTAKES, type Mistake } from '../../contract/json-mistakes.js'
-import { shellWord } from '../../contract/safe-text.js'
+import type { Encoded } from '../../contract/codecs/codec.js'
+import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { type EnqueueOptions, type Entry, InvalidOptionError, LimitError, QueueFullError } from '../../index.js'
 import { ADD_ARRAY, type Line, linesOf, refusingLoneArray } from '../json-lines.js'
 import { CLEAR_LINE, type OutputOptions, print } from '../output.js'

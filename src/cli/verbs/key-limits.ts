@@ -2,7 +2,7 @@
  * Lists the keys that have limits of their own, and shows or changes the limits of one key.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { KeyLimits, KeyLimitsEntry, Queue } from '../../index.js'
 import { verb } from '../arguments.js'

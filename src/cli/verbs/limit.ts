@@ -2,7 +2,7 @@
  * The subcommand that shows a shared `rateLimit`, and ends its cooldown.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { askLimit } from '../../diagnosis/shared-limit.js'
 import { amount, duration } from '../../diagnosis/words.js'
 import type { Backend } from '../../index.js'

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import type { PurgeState, Queue } from '../../index.js'
 import { queueVerb, STATES, YES } from '../arguments.js'
 import { mayGoOn } from '../confirm.js'

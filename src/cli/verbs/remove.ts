@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
-import { WORKFLOW } from '../../contract/names.js'
-import { shellWord } from '../../contract/safe-text.js'
+import { WORKFLOW } from '../../contract/reserved/names.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { exists, onWorkflow, openQueue } from '../../diagnosis/open.js'
 import { count } from '../../diagnosis/words.js'
 import { type Backend, NotEmptyError } from '../../index.js'

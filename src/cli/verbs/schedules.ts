@@ -2,7 +2,7 @@
  * The schedules of a store: lists them, pauses and resumes one, and runs one now.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/safe-text.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { ago, when } from '../../diagnosis/words.js'
 import type { Backend } from '../../index.js'
 import { type ListedSchedule, Schedules } from '../../workflow/index.js'

@@ -1,10 +1,10 @@
 /**
  * The words for a routed letter, in its home and in its holder.
  */
-import type { StoredMessage } from '../../contract/driver.js'
-import type { Advice } from '../../contract/finding.js'
-import { isTransformed, type Origin } from '../../contract/origin.js'
-import { shellWord } from '../../contract/safe-text.js'
+import type { StoredMessage } from '../../contract/driver/driver.js'
+import type { Advice } from '../../contract/monitoring/finding.js'
+import { isTransformed, type Origin } from '../../contract/reserved/origin.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { ago } from '../words.js'
 
 const SEND_BACK = 'Repair the cause, then send it back.'

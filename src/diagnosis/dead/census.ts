@@ -5,9 +5,9 @@
  * messages by a header. So a pass reads the whole holder, and goes on beside the polls if that takes long.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
-import { type Clock, clockOf } from '../../contract/clock.js'
-import type { Backend, QueueStats } from '../../contract/driver.js'
-import type { WholeDriver } from '../../contract/whole-driver.js'
+import type { Backend, QueueStats } from '../../contract/driver/driver.js'
+import type { WholeDriver } from '../../contract/driver/whole-driver.js'
+import { type Clock, clockOf } from '../../contract/runtime/clock.js'
 import { onDriver } from '../store/reader.js'
 import { LETTER_STATES, type LetterState } from './routed.js'
 import { type HeldLetters, LetterTally, lengthOf } from './seen.js'

@@ -1,7 +1,7 @@
 /**
  * Reads the routed letters that concern one queue, for the command. That reads each holder of the store in full.
  */
-import type { Backend } from '../../contract/driver.js'
+import type { Backend } from '../../contract/driver/driver.js'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
 import type { Queue } from '../../queue.js'

@@ -1,7 +1,7 @@
 /**
  * Counts the routed letters of one holder by their home, and then by their errors. Rows have groups of their own.
  */
-import type { Origin } from '../../contract/origin.js'
+import type { Origin } from '../../contract/reserved/origin.js'
 import { ErrorGroups, type Grouping } from '../error-groups.js'
 
 export interface LettersOfHome<Sample> {

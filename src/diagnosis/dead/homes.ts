@@ -4,9 +4,9 @@
  * The CLI, the dashboard and its metrics read all queues of a store, so they know the holders. `diagnose()` reads only its own queue, and
  * leaves this finding out.
  */
-import type { QueueStats } from '../../contract/driver.js'
-import type { Finding } from '../../contract/finding.js'
-import { describeName } from '../../contract/safe-text.js'
+import type { QueueStats } from '../../contract/driver/driver.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
+import { describeName } from '../../contract/text/safe-text.js'
 import { bySeverity } from '../findings.js'
 import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.js'
 import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.js'

@@ -1,8 +1,8 @@
 /**
  * Sums up the routed letters among the messages that a diagnosis has read.
  */
-import type { Paged, QueueStats, StoredMessage } from '../../contract/driver.js'
-import { type Origin, originOf } from '../../contract/origin.js'
+import type { Paged, QueueStats, StoredMessage } from '../../contract/driver/driver.js'
+import { type Origin, originOf } from '../../contract/reserved/origin.js'
 import { type Failed, type Failures, summarize } from '../failures.js'
 import { LETTER_STATES } from './routed.js'
 

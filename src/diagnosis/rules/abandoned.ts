@@ -1,7 +1,7 @@
 /**
  * Decides whether the workers of a queue have gone.
  */
-import type { QueueStats } from '../../contract/driver.js'
+import type { QueueStats } from '../../contract/driver/driver.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.js'

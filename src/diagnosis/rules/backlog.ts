@@ -1,7 +1,7 @@
 /**
  * Messages wait: `no-consumer`, `falling-behind` and `catching-up`, or else a note of a standstill.
  */
-import type { Finding } from '../../contract/finding.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'

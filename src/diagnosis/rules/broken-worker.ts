@@ -1,7 +1,7 @@
 /**
  * All calls of some workers fail, while other workers succeed: `failing`.
  */
-import type { Finding } from '../../contract/finding.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
 import { describeCause } from '../outage.js'
 import { age } from '../words.js'
 import { type Facts, listOf } from './facts.js'

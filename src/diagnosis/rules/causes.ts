@@ -1,7 +1,7 @@
 /**
  * Marks the findings that describe one trouble. The finding with the remedy leads, and the others name it in `partOf`.
  */
-import type { Finding, FindingCode } from '../../contract/finding.js'
+import type { Finding, FindingCode } from '../../contract/monitoring/finding.js'
 import { findBlocker } from './blocker.js'
 import { type Facts, laneWaits } from './facts.js'
 

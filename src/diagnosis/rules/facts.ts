@@ -2,11 +2,11 @@
  * The input of each rule, and the measures that rules share.
  */
 
-import type { QueueStats } from '../../contract/driver.js'
-import type { DriverFeatures } from '../../contract/features.js'
-import type { KeyBacklog } from '../../contract/listings.js'
-import { describeName } from '../../contract/safe-text.js'
-import type { WorkerSetting } from '../../engine/observe/reports/worker-state.js'
+import type { QueueStats } from '../../contract/driver/driver.js'
+import type { DriverFeatures } from '../../contract/driver/features.js'
+import type { KeyBacklog } from '../../contract/driver/listings.js'
+import { describeName } from '../../contract/text/safe-text.js'
+import type { WorkerSetting } from '../../engine/reports/worker-state.js'
 import type { Details, SeenClaim } from '../evidence.js'
 import { describeParts } from '../parts.js'
 import type { Trend } from '../trend.js'

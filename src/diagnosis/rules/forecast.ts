@@ -1,8 +1,8 @@
 /**
  * Says when a shrinking backlog will be gone. The rate of the whole queue cannot tell that for a key that has a pace of its own.
  */
-import type { KeyBacklog } from '../../contract/listings.js'
-import { describeName } from '../../contract/safe-text.js'
+import type { KeyBacklog } from '../../contract/driver/listings.js'
+import { describeName } from '../../contract/text/safe-text.js'
 import type { Trend } from '../trend.js'
 import { amount, duration } from '../words.js'
 import { type Facts, mainKeyOf } from './facts.js'

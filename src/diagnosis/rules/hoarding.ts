@@ -1,7 +1,7 @@
 /**
  * One worker holds the backlog, while the others find no message: `limited`.
  */
-import type { Finding } from '../../contract/finding.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
 import { largestHoard, MIN_HOARD } from '../../engine/observe/hoard.js'
 import { amount } from '../words.js'
 import type { Facts } from './facts.js'

@@ -2,8 +2,8 @@
  * Decides whether nearly all calls fail and use up attempts, as after an expired key or a bad deploy. No rule can tell that from many bad
  * messages, so an operator must decide.
  */
-import type { QueueStats } from '../../contract/driver.js'
-import { type Counts, healthOf } from '../../engine/observe/reports/health.js'
+import type { QueueStats } from '../../contract/driver/driver.js'
+import { type Counts, healthOf } from '../../engine/reports/health.js'
 import type { Failures } from '../failures.js'
 import { countIs, MINUTE_MS } from '../words.js'
 import { type Facts, FEW, MOST, successesOf } from './facts.js'

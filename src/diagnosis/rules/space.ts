@@ -1,10 +1,11 @@
 /**
  * The whole store is near its limit: `nearly-full`.
  */
-import type { Finding, Severity } from '../../contract/finding.js'
-import { holdsRecords, WORKFLOW } from '../../contract/names.js'
-import { describeName } from '../../contract/safe-text.js'
-import type { StoreSpace } from '../../contract/space.js'
+
+import type { StoreSpace } from '../../contract/driver/space.js'
+import type { Finding, Severity } from '../../contract/monitoring/finding.js'
+import { holdsRecords, WORKFLOW } from '../../contract/reserved/names.js'
+import { describeName } from '../../contract/text/safe-text.js'
 import type { Part } from '../store/contents.js'
 import { size } from '../words.js'
 

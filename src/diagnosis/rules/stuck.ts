@@ -1,8 +1,8 @@
 /**
  * A handler takes far too long, and shows no progress: `stuck`.
  */
-import type { Finding } from '../../contract/finding.js'
-import { describeName } from '../../contract/safe-text.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
+import { describeName } from '../../contract/text/safe-text.js'
 import { age, countIs, MINUTE_MS } from '../words.js'
 import { holdsUpBacklog, isolationAdvice } from './blocker.js'
 import { type Facts, isInUse, partsOf } from './facts.js'

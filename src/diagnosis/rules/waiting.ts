@@ -2,9 +2,9 @@
  * Calls meet an outage: all calls, or those of some keys. Each gives a finding with the code `failing`.
  */
 
-import type { Finding } from '../../contract/finding.js'
-import { describeName } from '../../contract/safe-text.js'
-import { looksLikeBug } from '../../engine/failure/symptoms/stored-errors.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
+import { describeName } from '../../contract/text/safe-text.js'
+import { looksLikeBug } from '../../engine/recovery/symptoms/stored-errors.js'
 import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.js'
 import { trafficBetween } from '../trend.js'
 import { age, count, MINUTE_MS } from '../words.js'

@@ -1,10 +1,11 @@
 /**
  * The findings of a whole store. A store with room costs two reads.
  */
-import { clockOf } from '../../contract/clock.js'
-import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
-import type { Backend } from '../../contract/driver.js'
-import type { Finding } from '../../contract/finding.js'
+
+import type { Backend } from '../../contract/driver/driver.js'
+import type { Finding } from '../../contract/monitoring/finding.js'
+import { hasUnfinishedCopy } from '../../contract/reserved/copy-mark.js'
+import { clockOf } from '../../contract/runtime/clock.js'
 import { storeMayEvict, storeNotDurable } from '../rules/persistence.js'
 import { severityOf, storeNearlyFull } from '../rules/space.js'
 import { unreadable } from '../unchecked.js'

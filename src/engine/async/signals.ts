@@ -5,8 +5,8 @@
  * removing one gets slow.
  */
 
-import { keepProcessAlive } from '../../contract/clock.js'
-import { CancelledError } from '../../contract/errors.js'
+import { CancelledError } from '../../contract/errors/errors.js'
+import { keepProcessAlive } from '../../contract/runtime/clock.js'
 
 /** The functions that wait for a signal, and how to stop listening to it. */
 interface SharedListener {

@@ -1,14 +1,14 @@
 /**
  * The source of a queue. It starts a consumer for each subscription and each loop, and stops them all together.
  */
-import type { Delivery } from '../../contract/delivery.js'
-import { CancelledError, ClosedError } from '../../contract/errors.js'
-import { NOTHING_RELEASED, type Released } from '../../contract/events.js'
-import { checkOptions } from '../../contract/options.js'
-import { printAs } from '../../contract/printing.js'
-import type { SourceOptions } from '../../contract/queue.js'
-import { stopBounds } from '../../contract/rules.js'
-import type { QueueSource, StopBounds } from '../../contract/source.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import type { SourceOptions } from '../../contract/api/queue.js'
+import type { QueueSource, StopBounds } from '../../contract/api/source.js'
+import { CancelledError, ClosedError } from '../../contract/errors/errors.js'
+import { NOTHING_RELEASED, type Released } from '../../contract/monitoring/events.js'
+import { printAs } from '../../contract/text/printing.js'
+import { checkOptions } from '../../contract/validation/check-options.js'
+import { stopBounds } from '../../contract/validation/known-options.js'
 import { asOrdinaryEnd } from '../async/ordinary-ends.js'
 import type { Reader } from '../async/reader.js'
 import { cancelled, onAbort } from '../async/signals.js'

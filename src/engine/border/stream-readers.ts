@@ -6,11 +6,11 @@
  */
 import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
-import { waitAtMost } from '../../contract/clock.js'
-import { UnsettledError } from '../../contract/errors.js'
+import { UnsettledError } from '../../contract/errors/errors.js'
+import { waitAtMost } from '../../contract/runtime/clock.js'
 import { cancelled, onAbort } from '../async/signals.js'
-import { type AnyDelivery, type Deliveries, deliveriesOf } from '../claim/delivery.js'
 import { hasReturnedOften } from '../claim/repeats.js'
+import { type AnyDelivery, type Deliveries, deliveriesOf } from '../delivery/delivery.js'
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void

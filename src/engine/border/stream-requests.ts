@@ -3,7 +3,7 @@
  * the free lanes of a helper such as `forEach` at once, and hands them to Node one by one.
  */
 import { type Reader, type Result, stopAndRelease } from '../async/reader.js'
-import { deliveriesOf } from '../claim/delivery.js'
+import { deliveriesOf } from '../delivery/delivery.js'
 import { MAX_UNSETTLED } from '../source/loop-credit.js'
 
 export class StreamRequests<T> implements Reader<T> {

@@ -1,9 +1,10 @@
 /**
  * The flow of a watcher, which follows a message or a run and claims nothing. One `AbortController` ends all that a watcher waits for.
  */
-import type { Clock } from '../../contract/clock.js'
-import { CancelledError, ClosedError } from '../../contract/errors.js'
-import type { Flow } from '../../contract/flow.js'
+
+import type { Flow } from '../../contract/api/flow.js'
+import { CancelledError, ClosedError } from '../../contract/errors/errors.js'
+import type { Clock } from '../../contract/runtime/clock.js'
 import { asOrdinaryEnd } from '../async/ordinary-ends.js'
 import { DONE } from '../async/reader.js'
 import { cancelled, onAbort } from '../async/signals.js'

@@ -5,8 +5,8 @@
  *     open ──▶ committed, rolled-back, or stale: the claim has ended in another way
  */
 
-import type { Settlement } from '../../contract/delivery.js'
-import type { PendingAck, SqlTransaction } from '../../contract/driver.js'
+import type { Settlement } from '../../contract/api/delivery.js'
+import type { PendingAck, SqlTransaction } from '../../contract/driver/driver.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { StoreClaim } from './store-claim.js'
 import { type AckState, TransactionWatch } from './transaction-watch.js'

@@ -2,11 +2,11 @@
  * Acks a message with a result.
  */
 
-import { waitAtMost } from '../../contract/clock.js'
-import { codecOutageMsOf } from '../../contract/codec-calls.js'
-import type { Settlement } from '../../contract/delivery.js'
-import { PayloadError } from '../../contract/errors.js'
-import { isRequest, wantsReport } from '../../contract/names.js'
+import type { Settlement } from '../../contract/api/delivery.js'
+import { codecOutageMsOf } from '../../contract/codecs/codec-calls.js'
+import { PayloadError } from '../../contract/errors/errors.js'
+import { isRequest, wantsReport } from '../../contract/reserved/names.js'
+import { waitAtMost } from '../../contract/runtime/clock.js'
 import {
   encodeExactly,
   encodeResult,

@@ -1,10 +1,10 @@
 /**
  * The settlements that a claim sends to the store.
  */
-import type { Settlement } from '../../contract/delivery.js'
-import type { Claim, SettleCommand, SettleState } from '../../contract/driver.js'
-import type { SettledAs } from '../../contract/events.js'
-import { wantsReport } from '../../contract/names.js'
+import type { Settlement } from '../../contract/api/delivery.js'
+import type { Claim, SettleCommand, SettleState } from '../../contract/driver/driver.js'
+import type { SettledAs } from '../../contract/monitoring/events.js'
+import { wantsReport } from '../../contract/reserved/names.js'
 import type { Lease } from './lease.js'
 import { type Tried, type WithReport, withReport } from './report.js'
 

@@ -4,7 +4,7 @@
  * The cursor is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
  */
 
-import type { Claim, NewCursor } from '../../contract/driver.js'
+import type { Claim, NewCursor } from '../../contract/driver/driver.js'
 import type { FinishedParts } from '../splits/finished-parts.js'
 import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
 

@@ -1,7 +1,7 @@
 /**
  * Says where in a pipeline a message has failed: under which key, in which stage, and at which part.
  */
-import type { Failure } from '../../contract/events.js'
+import type { Failure } from '../../contract/monitoring/events.js'
 import { describePlace } from '../observe/causes/describe.js'
 import type { HeldClaim } from './held-claim.js'
 import { PartClaim } from './part-claim.js'

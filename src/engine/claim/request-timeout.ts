@@ -1,10 +1,11 @@
 /**
  * The worker ends a request at its timeout, because a requester that was killed cannot cancel the request.
  */
-import { type Clock, claimedAtOf, type Timer } from '../../contract/clock.js'
-import type { Claim } from '../../contract/driver.js'
-import { MessageCancelledError } from '../../contract/errors.js'
-import { isRequest, timeoutOf } from '../../contract/names.js'
+
+import type { Claim } from '../../contract/driver/driver.js'
+import { MessageCancelledError } from '../../contract/errors/errors.js'
+import { isRequest, timeoutOf } from '../../contract/reserved/names.js'
+import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.js'
 
 /** Stores and timers round. A request that is released before the store sees its timeout would start again. */
 const ROUNDING_MS = 3

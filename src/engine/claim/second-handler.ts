@@ -3,7 +3,7 @@
  *
  * A refusal ends the flow at the next call of any of its handlers, and releases the messages of that call.
  */
-import { PipelineError } from '../../contract/errors.js'
+import { PipelineError } from '../../contract/errors/errors.js'
 import type { Reporter } from '../observe/reporter.js'
 import type { HeldClaim } from './held-claim.js'
 

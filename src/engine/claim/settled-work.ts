@@ -12,7 +12,7 @@
  */
 
 import { Subscription } from 'rxjs'
-import { Alarm, type Clock } from '../../contract/clock.js'
+import { Alarm, type Clock } from '../../contract/runtime/clock.js'
 import type { Reporter } from '../observe/reporter.js'
 import type { AckedBuffer } from './acked-buffer.js'
 import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.js'

@@ -4,8 +4,8 @@
  * The acks share one timer and one store call. With a call for each, a batch would fill the pool, and the store would seem down.
  */
 
-import type { Timer } from '../../contract/clock.js'
-import { gathering } from '../../contract/gathering.js'
+import type { Timer } from '../../contract/runtime/clock.js'
+import { gathering } from '../../contract/runtime/gathering.js'
 import type { AnyQueue } from '../store/open-queue.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { AckWatch } from './ack-watch.js'

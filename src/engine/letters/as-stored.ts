@@ -2,10 +2,10 @@
  * Lets a move keep the stored JSON of a message. A decode may have rounded its numbers.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { type AsyncCodec, Encoded } from '../../contract/codec.js'
-import { decodeBy } from '../../contract/codec-calls.js'
-import type { Claim } from '../../contract/driver.js'
-import type { ForwardTarget } from '../../contract/queue.js'
+import type { ForwardTarget } from '../../contract/api/queue.js'
+import { type AsyncCodec, Encoded } from '../../contract/codecs/codec.js'
+import { decodeBy } from '../../contract/codecs/codec-calls.js'
+import type { Claim } from '../../contract/driver/driver.js'
 import { endSignalOf } from '../claim/end-signal.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { openQueueOf } from '../store/open-queue.js'

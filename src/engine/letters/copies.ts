@@ -1,9 +1,9 @@
 /**
  * Stores the copies that forwards and moves make. Those of one tick, such as the members of a batch, go with one call.
  */
-import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
-import { BackendUnavailableError } from '../../contract/errors.js'
-import { gathering } from '../../contract/gathering.js'
+import type { EnqueueStatus, NewMessage } from '../../contract/driver/driver.js'
+import { BackendUnavailableError } from '../../contract/errors/errors.js'
+import { gathering } from '../../contract/runtime/gathering.js'
 import type { AnyQueue } from '../store/open-queue.js'
 import { rethrowRefusal } from '../store/room.js'
 

@@ -3,10 +3,11 @@
  *
  * A letter is always made from the stored bytes, because the failed handler may have changed its payload in place.
  */
-import { type AsyncCodec, Encoded, json } from '../../contract/codec.js'
-import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codec-calls.js'
-import { TRANSFORMED } from '../../contract/origin.js'
-import type { ForwardTarget } from '../../contract/queue.js'
+
+import type { ForwardTarget } from '../../contract/api/queue.js'
+import { type AsyncCodec, Encoded, json } from '../../contract/codecs/codec.js'
+import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.js'
+import { TRANSFORMED } from '../../contract/reserved/origin.js'
 import { endSignalOf } from '../claim/end-signal.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { decode, Unchecked, validate } from '../store/messages.js'
@@ -17,7 +18,7 @@ import { isAlike } from './payload-walks.js'
 
 export interface LetterPayload {
   readonly payload: unknown
-  /** What a sender must know to return the payload. `contract/origin.ts` has the marks. */
+  /** What a sender must know to return the payload. `contract/reserved/origin.ts` has the marks. */
   readonly mark?: string | undefined
 }
 

@@ -4,9 +4,9 @@
  * If a schema turns 25 euros into 2,500 cents, a caller who does mean 2,500 euros says so with the option `repair`.
  */
 import { inspect } from 'node:util'
-import { decodeBy, unlessRefused } from '../../contract/codec-calls.js'
-import { PayloadError } from '../../contract/errors.js'
-import { isTransformed } from '../../contract/origin.js'
+import { decodeBy, unlessRefused } from '../../contract/codecs/codec-calls.js'
+import { PayloadError } from '../../contract/errors/errors.js'
+import { isTransformed } from '../../contract/reserved/origin.js'
 import type { Problem } from '../observe/causes/index.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'

@@ -2,13 +2,14 @@
  * Lets a forward take a routed dead letter back to its first queue, under its first id. That queue still knows the id,
  * and would drop the letter as a duplicate of itself.
  */
-import { claimedAtOf, sleep } from '../../contract/clock.js'
-import type { NewMessage } from '../../contract/driver.js'
-import { BackendUnavailableError, describeValue } from '../../contract/errors.js'
-import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/origin.js'
-import type { Entry } from '../../contract/queue.js'
-import { NonRetryableError } from '../../contract/retries.js'
-import { lacksVerb } from '../../contract/whole-driver.js'
+
+import type { Entry } from '../../contract/api/queue.js'
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { lacksVerb } from '../../contract/driver/whole-driver.js'
+import { BackendUnavailableError, describeValue } from '../../contract/errors/errors.js'
+import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/reserved/origin.js'
+import { claimedAtOf, sleep } from '../../contract/runtime/clock.js'
+import { NonRetryableError } from '../../contract/settings/retries.js'
 import { endSignalOf } from '../claim/end-signal.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { Unchecked } from '../store/messages.js'

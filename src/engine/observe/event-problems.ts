@@ -1,5 +1,5 @@
 /** Finds the cause of a warning in an event. */
-import type { Failure, OwnEvent } from '../../contract/events.js'
+import type { Failure, OwnEvent } from '../../contract/monitoring/events.js'
 import type { Problem } from './causes/index.js'
 import { CAUSES } from './causes/index.js'
 

@@ -4,9 +4,9 @@
 
 import { isPromise } from 'node:util/types'
 import { Observable, type Observer, type Subscriber } from 'rxjs'
-import { isolate } from '../../contract/background.js'
-import type { SourceEvent } from '../../contract/events.js'
-import { printingError } from '../../contract/printing.js'
+import type { SourceEvent } from '../../contract/monitoring/events.js'
+import { isolate } from '../../contract/runtime/background.js'
+import { printingError } from '../../contract/text/printing.js'
 import { isSubscriber } from '../async/subscriber.js'
 
 /** Where a consumer sends its events. */

@@ -1,9 +1,9 @@
 /**
  * Counts how the calls of one step end, and remembers how long they take.
  */
-import type { Claim } from '../../contract/driver.js'
-import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/report.js'
-import { printable, shortened } from '../../contract/safe-text.js'
+import type { Claim } from '../../contract/driver/driver.js'
+import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.js'
+import { printable, shortened } from '../../contract/text/safe-text.js'
 import { describeReason } from './causes/describe.js'
 
 /** The quickest of this many calls varies little, even if single calls vary a lot. */

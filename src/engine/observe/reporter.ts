@@ -1,10 +1,16 @@
 /**
  * Counts how the messages of one consumer end, and sends its events and warnings.
  */
-import type { LeaseLostError } from '../../contract/errors.js'
-import { type Failure, NOTHING_RELEASED, type OwnEvent, type SettledAs, type Summary } from '../../contract/events.js'
-import { holdsRecords } from '../../contract/names.js'
-import { printingError } from '../../contract/printing.js'
+import type { LeaseLostError } from '../../contract/errors/errors.js'
+import {
+  type Failure,
+  NOTHING_RELEASED,
+  type OwnEvent,
+  type SettledAs,
+  type Summary,
+} from '../../contract/monitoring/events.js'
+import { holdsRecords } from '../../contract/reserved/names.js'
+import { printingError } from '../../contract/text/printing.js'
 import type { Problem } from './causes/index.js'
 import { problemOfFailure } from './event-problems.js'
 import { callObserver, type EventSink } from './events.js'

@@ -2,10 +2,10 @@
  * Sends the warnings of one queue object: once a minute at most for each cause, so that no cause hides another.
  */
 
-import type { Clock } from '../../contract/clock.js'
-import type { MillraceWarning, OwnEvent } from '../../contract/events.js'
-import { describeName, printable, warningText } from '../../contract/safe-text.js'
-import type { WarningCode } from '../../contract/warning-codes.js'
+import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.js'
+import type { WarningCode } from '../../contract/monitoring/warning-codes.js'
+import type { Clock } from '../../contract/runtime/clock.js'
+import { describeName, printable, warningText } from '../../contract/text/safe-text.js'
 import type { Cause } from './causes/cause.js'
 import { topOfStack } from './causes/describe.js'
 import { CAUSES, type Problem } from './causes/index.js'

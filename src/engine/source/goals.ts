@@ -1,8 +1,9 @@
 /**
  * The queues that a flow was asked to finish, by `until` or by `drain`. A signal that comes before their end leaves the flow unfinished.
  */
-import { CancelledError } from '../../contract/errors.js'
-import type { SourceOptions } from '../../contract/queue.js'
+
+import type { SourceOptions } from '../../contract/api/queue.js'
+import { CancelledError } from '../../contract/errors/errors.js'
 import type { Consumer } from './consumer.js'
 
 /** Ends the operators at a cut. It does not say that a signal has come, because `source.stop()` may cause a cut too. */

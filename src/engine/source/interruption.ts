@@ -4,9 +4,10 @@
  *
  * Such a program has passed no signal, so it may not catch the error, which then ends the process. So the error comes last.
  */
-import { type Clock, waitAtMost } from '../../contract/clock.js'
-import { CancelledError } from '../../contract/errors.js'
-import { describeName } from '../../contract/safe-text.js'
+
+import { CancelledError } from '../../contract/errors/errors.js'
+import { type Clock, waitAtMost } from '../../contract/runtime/clock.js'
+import { describeName } from '../../contract/text/safe-text.js'
 import { whenStopsHaveEnded } from './stopping.js'
 
 /** Not without a bound, because the flow may run in a handler of a script that it waits for. */

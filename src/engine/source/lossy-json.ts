@@ -2,8 +2,8 @@
  * Warns when a handler gets another payload than its producer has stored. A refusal would make dead letters for a field that the
  * handler may never read.
  */
-import { JSON_CODEC, LOOSE_JSON_CODEC } from '../../contract/codec.js'
-import { changeIn } from '../../contract/json-changes.js'
+import { JSON_CODEC, LOOSE_JSON_CODEC } from '../../contract/codecs/codec.js'
+import { changeIn } from '../../contract/codecs/json-changes.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 
 export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): void {

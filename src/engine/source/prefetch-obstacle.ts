@@ -1,7 +1,7 @@
 /**
  * The settings under which no message may wait for a lane.
  */
-import type { PrefetchObstacle } from '../../contract/events.js'
+import type { PrefetchObstacle } from '../../contract/monitoring/events.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { LOST_LEASES } from './quarantine.js'
 

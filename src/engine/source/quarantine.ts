@@ -12,7 +12,7 @@
  * outage would empty all lanes at each return, for a day.
  */
 
-import { type Clock, waitAtMost } from '../../contract/clock.js'
+import { type Clock, waitAtMost } from '../../contract/runtime/clock.js'
 import { retriesOfClaim } from '../claim/attempts.js'
 import type { ClaimContext } from '../claim/context.js'
 import type { HeldClaim } from '../claim/held-claim.js'

@@ -1,13 +1,14 @@
 /**
  * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
  */
-import type { Clock } from '../../contract/clock.js'
-import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors.js'
-import type { SourceEvent } from '../../contract/events.js'
-import type { ReceiveOptions } from '../../contract/queue.js'
+
+import type { ReceiveOptions } from '../../contract/api/queue.js'
+import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors/errors.js'
+import type { SourceEvent } from '../../contract/monitoring/events.js'
+import type { Clock } from '../../contract/runtime/clock.js'
 import { onAbort } from '../async/signals.js'
 import { consumerOptions } from '../claim/context.js'
-import type { DeliveryHandle } from '../claim/delivery.js'
+import type { DeliveryHandle } from '../delivery/delivery.js'
 import { describeReason } from '../observe/causes/describe.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'

@@ -3,7 +3,7 @@
  *
  * The store sends no hint when such a key gets room, so this list resumes the claim loop.
  */
-import { MAX_SKIP_KEYS } from '../../contract/ceilings.js'
+import { MAX_SKIP_KEYS } from '../../contract/settings/ceilings.js'
 import type { ClaimContext } from '../claim/context.js'
 import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.js'
 import type { Claimant } from './throttles.js'

@@ -12,9 +12,9 @@
  * messages then gets only the time that is left.
  */
 
-import { type Clock, type Timer, waitAtMost } from '../../contract/clock.js'
-import type { CancelledError } from '../../contract/errors.js'
-import { lacksVerb } from '../../contract/whole-driver.js'
+import { lacksVerb } from '../../contract/driver/whole-driver.js'
+import type { CancelledError } from '../../contract/errors/errors.js'
+import { type Clock, type Timer, waitAtMost } from '../../contract/runtime/clock.js'
 import type { ClaimContext } from '../claim/context.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'

@@ -6,7 +6,7 @@
  * row of RxJS operators has a tail, which becomes active when a handler before it begins.
  */
 
-import { sleep, waitAtMost } from '../../contract/clock.js'
+import { sleep, waitAtMost } from '../../contract/runtime/clock.js'
 import type { HeldClaim } from '../claim/held-claim.js'
 import { refuseHandlers } from '../claim/second-handler.js'
 import type { Scope } from './scope.js'

@@ -3,7 +3,7 @@
  *
  * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
  */
-import type { Clock, Timer } from '../../contract/clock.js'
+import type { Clock, Timer } from '../../contract/runtime/clock.js'
 import type { AnyQueue } from '../store/open-queue.js'
 
 export class Waiter {

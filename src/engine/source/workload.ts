@@ -5,11 +5,11 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
-import type { CancelledError } from '../../contract/errors.js'
+import type { CancelledError } from '../../contract/errors/errors.js'
 import { YoungSet } from '../async/young-set.js'
 import type { SettledWork } from '../claim/settled-work.js'
 import type { StoreClaim } from '../claim/store-claim.js'
-import { ConsumerCooldowns } from '../failure/cooldowns/consumer-cooldowns.js'
+import { ConsumerCooldowns } from '../recovery/cooldowns/consumer-cooldowns.js'
 import type { Claimant } from './throttles.js'
 
 type Phase = 'open' | 'stopping' | 'releasing'

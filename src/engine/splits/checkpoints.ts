@@ -11,7 +11,7 @@
  *                          └─the second read finds a third item───▶ the items vary: trust the checkpoint
  */
 
-import { encodeJson } from '../../contract/codec.js'
+import { encodeJson } from '../../contract/codecs/codec.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
 import { decodeResult } from '../store/stored-result.js'
 

@@ -8,7 +8,7 @@
  * its own, so that the items that share the value can share its hash.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
-import { describeValue, PipelineError } from '../../contract/errors.js'
+import { describeValue, PipelineError } from '../../contract/errors/errors.js'
 import { privateFieldsOf } from './private-fields.js'
 
 /** Each fingerprint is a whole number below this one. */

@@ -8,7 +8,7 @@
  *
  * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
  */
-import type { AnyDelivery } from '../claim/delivery.js'
+import type { AnyDelivery } from '../delivery/delivery.js'
 import type { SplitCode } from '../source/scope.js'
 import type { StoredSplit } from '../store/stored-cursor.js'
 

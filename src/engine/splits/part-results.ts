@@ -3,9 +3,10 @@
  *
  * They are weighed as they come. Once they exceed what a store takes, they are dropped, so that they cannot fill the memory.
  */
-import { CEILINGS } from '../../contract/ceilings.js'
-import type { Claim } from '../../contract/driver.js'
-import { LimitError } from '../../contract/errors.js'
+
+import type { Claim } from '../../contract/driver/driver.js'
+import { LimitError } from '../../contract/errors/errors.js'
+import { CEILINGS } from '../../contract/settings/ceilings.js'
 import { ackWithoutResult, ackWithResult, isAwaited } from '../claim/ack-with.js'
 import { ACK } from '../claim/commands.js'
 import type { HeldClaim } from '../claim/held-claim.js'

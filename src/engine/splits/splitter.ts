@@ -1,10 +1,10 @@
 /**
  * Reads the items of one call of a split's function, as fast as the downstream operators take the parts.
  */
-import type { Clock } from '../../contract/clock.js'
+import type { Clock } from '../../contract/runtime/clock.js'
 import { isThenable } from '../async/thenable.js'
-import type { DeliveryHandle } from '../claim/delivery.js'
 import type { TimeToLive } from '../claim/time-to-live.js'
+import type { DeliveryHandle } from '../delivery/delivery.js'
 import type { LaneTimer } from '../observe/meter.js'
 import type { SplitTurns } from '../source/split-turns.js'
 import type { TimeLimit } from '../step/time-limit.js'

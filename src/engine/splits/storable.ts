@@ -3,7 +3,7 @@
  * holds a `Date`.
  */
 import { isAnyArrayBuffer, isDate, isMap, isNativeError, isSet } from 'node:util/types'
-import { asBuffer } from '../../contract/codec.js'
+import { asBuffer } from '../../contract/codecs/codec.js'
 import { privateFieldsOf } from './private-fields.js'
 
 /** Deeper levels are left out. That also ends an item that makes new objects at each read. */

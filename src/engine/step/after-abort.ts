@@ -1,10 +1,11 @@
 /**
  * Decides what the work of a handler counts for once its signal has aborted: the option `afterAbort`.
  */
-import { MessageCancelledError } from '../../contract/errors.js'
-import type { AfterAbortOption } from '../../contract/handler.js'
-import { wantsReport } from '../../contract/names.js'
-import type { Deliveries, DeliveryHandle } from '../claim/delivery.js'
+
+import type { AfterAbortOption } from '../../contract/api/handler.js'
+import { MessageCancelledError } from '../../contract/errors/errors.js'
+import { wantsReport } from '../../contract/reserved/names.js'
+import type { Deliveries, DeliveryHandle } from '../delivery/delivery.js'
 
 /** The deliveries that user code has passed to `batchSignal`. */
 export const withBatchSignal = new WeakSet<object>()

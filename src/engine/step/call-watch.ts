@@ -1,9 +1,9 @@
 /**
  * Tells the report, `outlastOutages` and the observers of a step when each call for one value begins, and how it ends.
  */
-import type { Deliveries } from '../claim/delivery.js'
-import { noteCallStart } from '../failure/outages/call-start.js'
+import type { Deliveries } from '../delivery/delivery.js'
 import type { LaneTimer } from '../observe/meter.js'
+import { noteCallStart } from '../recovery/outages/call-start.js'
 import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
 import { countCall } from './counted-call.js'
 import type { Step } from './step.js'

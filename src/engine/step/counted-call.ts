@@ -2,9 +2,9 @@
  * Tells the meter of a step how one call has ended. A step has a meter while its sink makes reports.
  */
 
-import { cooldownMsOf } from '../../contract/cooldown.js'
-import type { Deliveries } from '../claim/delivery.js'
+import { cooldownMsOf } from '../../contract/errors/cooldown.js'
 import { indexesOf } from '../claim/place.js'
+import type { Deliveries } from '../delivery/delivery.js'
 import type { LaneTimer } from '../observe/meter.js'
 import { Visits } from '../observe/visits.js'
 import type { CallEnd } from './call-end.js'
@@ -29,7 +29,7 @@ export function countCall(
   return ({ as, succeeded, errors }) => {
     // An acked message never returns. To remember each one would cost more than all the rest of a report.
     for (const { held, root } of members) if (root.endedAs !== 'acked') visits.add(held.claim, indexesOf(held)[0] ?? 0)
-    // `../failure/cooldowns/refusal.ts` counts a `RetryAfter`.
+    // `../recovery/cooldowns/refusal.ts` counts a `RetryAfter`.
     for (const error of errors)
       if (cooldownMsOf(error) === undefined)
         outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined, claim: members[0]?.held.claim })

@@ -1,10 +1,10 @@
 /**
  * Ends the deliveries of one value, unless their function has done so, and reports how each has ended.
  */
-import type { SettledAs } from '../../contract/events.js'
+import type { SettledAs } from '../../contract/monitoring/events.js'
 import { SETTLED } from '../claim/commands.js'
-import type { AnyDelivery, Deliveries } from '../claim/delivery.js'
-import { fail, requeueRefused, type Settle } from '../failure/settle.js'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
+import { fail, requeueRefused, type Settle } from '../delivery/failure/settle.js'
 import type { Inputs } from './payloads/inputs.js'
 
 /** How a delivery has ended, and what its handler returned or threw. */

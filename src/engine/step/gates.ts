@@ -1,7 +1,7 @@
 /**
  * The waits before a call. `Calls.attempt` asks the gates in this order, and begins anew after each wait.
  */
-import type { Deliveries } from '../claim/delivery.js'
+import type { Deliveries } from '../delivery/delivery.js'
 import type { Step } from './step.js'
 
 /** The work that wants to call its function. */

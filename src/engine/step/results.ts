@@ -3,7 +3,7 @@
  */
 import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
-import type { HandlerResult } from '../../contract/handler.js'
+import type { HandlerResult } from '../../contract/api/handler.js'
 import { isThenable } from '../async/thenable.js'
 import { isError } from './returned-errors.js'
 

@@ -3,13 +3,13 @@
  */
 
 import { RecentMap } from '../async/recent-map.js'
-import type { Deliveries } from '../claim/delivery.js'
-import { FailedBatches } from '../failure/batches/failed-batches.js'
-import { StepCooldowns } from '../failure/cooldowns/step-cooldowns.js'
-import type { Streaks } from '../failure/cooldowns/streaks.js'
-import { InterruptedRetries } from '../failure/interrupted-retries.js'
-import type { StepSite } from '../failure/outages/outages.js'
+import type { Deliveries } from '../delivery/delivery.js'
 import type { Outcomes } from '../observe/outcomes.js'
+import { FailedBatches } from '../recovery/batches/failed-batches.js'
+import { StepCooldowns } from '../recovery/cooldowns/step-cooldowns.js'
+import type { Streaks } from '../recovery/cooldowns/streaks.js'
+import { InterruptedRetries } from '../recovery/interrupted-retries.js'
+import type { StepSite } from '../recovery/outages/outages.js'
 import type { CallEnd } from './call-end.js'
 
 export interface CallObserver {

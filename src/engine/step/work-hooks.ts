@@ -4,11 +4,12 @@
  * A batch may hold messages of several queues. The middleware of each queue then wraps the one run, and decides only on its
  * own messages.
  */
-import { isolate } from '../../contract/background.js'
-import { MiddlewareError } from '../../contract/errors.js'
-import type { HandlerRun } from '../../contract/middleware.js'
+
+import type { HandlerRun } from '../../contract/api/middleware.js'
+import { MiddlewareError } from '../../contract/errors/errors.js'
+import { isolate } from '../../contract/runtime/background.js'
 import { around } from '../async/around.js'
-import type { Deliveries, DeliveryHandle } from '../claim/delivery.js'
+import type { Deliveries, DeliveryHandle } from '../delivery/delivery.js'
 import type { Hook, Hooks } from '../store/hooks.js'
 
 const REPEAT_ADVICE = ' (to run a handler again, use retryInPlace)'

@@ -1,8 +1,8 @@
-import { sizeOf } from '../../contract/ceilings.js'
-import type { NewMessage } from '../../contract/driver.js'
-import { LimitError } from '../../contract/errors.js'
-import type { Entry } from '../../contract/queue.js'
-import { dateNow, withDelay } from '../../contract/run-at.js'
+import type { Entry } from '../../contract/api/queue.js'
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { LimitError } from '../../contract/errors/errors.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
+import { dateNow, withDelay } from '../../contract/validation/run-at.js'
 import { prepare } from './messages.js'
 import type { OpenQueue } from './open-queue.js'
 

@@ -8,7 +8,7 @@
  * A *search* for one key's messages may take seconds. `overtaking.ts` decides which later calls start meanwhile.
  */
 
-import { BackendUnavailableError } from '../../contract/errors.js'
+import { BackendUnavailableError } from '../../contract/errors/errors.js'
 import { Fifo } from '../async/fifo.js'
 import type { AnyQueue } from './open-queue.js'
 import { OrderedCalls } from './ordered-calls.js'

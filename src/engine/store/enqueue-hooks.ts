@@ -3,13 +3,14 @@
  *
  * Middleware changes only headers. So each way to store encodes its payloads as it does without middleware, and adds the headers.
  */
-import { isolate } from '../../contract/background.js'
-import { Encoded, json } from '../../contract/codec.js'
-import type { NewMessage } from '../../contract/driver.js'
-import type { Enqueued, Entry } from '../../contract/entry.js'
-import { MiddlewareError } from '../../contract/errors.js'
-import type { EnqueueCall } from '../../contract/middleware.js'
-import { headers as headersRule } from '../../contract/options.js'
+
+import type { Enqueued, Entry } from '../../contract/api/entry.js'
+import type { EnqueueCall } from '../../contract/api/middleware.js'
+import { Encoded, json } from '../../contract/codecs/codec.js'
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { MiddlewareError } from '../../contract/errors/errors.js'
+import { isolate } from '../../contract/runtime/background.js'
+import { headers as headersRule } from '../../contract/validation/check-options.js'
 import { around } from '../async/around.js'
 import type { Hook, HookedQueue } from './hooks.js'
 

@@ -8,10 +8,10 @@
  * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
  */
 import { of } from 'rxjs'
-import type { Delivery } from '../../contract/delivery.js'
-import type { ServerAddress } from '../../contract/driver.js'
-import type { Concurrency } from '../../contract/handler.js'
-import type { Middleware } from '../../contract/middleware.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import type { Concurrency } from '../../contract/api/handler.js'
+import type { Middleware } from '../../contract/api/middleware.js'
+import type { ServerAddress } from '../../contract/driver/driver.js'
 import type { Warnings } from '../observe/warnings.js'
 
 export interface Hook<K extends keyof Middleware> {

@@ -3,10 +3,11 @@
  *
  * No store sends a hint when it has room again, so the call polls. It holds nothing in the store meanwhile.
  */
-import { sizeOf } from '../../contract/ceilings.js'
-import type { Clock } from '../../contract/clock.js'
-import type { NewMessage } from '../../contract/driver.js'
-import { describeFullQueue, QueueFullError } from '../../contract/errors.js'
+
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { describeFullQueue, QueueFullError } from '../../contract/errors/errors.js'
+import type { Clock } from '../../contract/runtime/clock.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
 import { onAbort } from '../async/signals.js'
 
 const FIRST_PAUSE_MS = 5

@@ -5,8 +5,8 @@
  * the timer is set only for calls that outlast their tick. When it fires, they get timers of their own.
  */
 
-import { inBackground } from '../../contract/background.js'
-import { Alarm, type Clock } from '../../contract/clock.js'
+import { inBackground } from '../../contract/runtime/background.js'
+import { Alarm, type Clock } from '../../contract/runtime/clock.js'
 import type { StoreCall } from './store-call.js'
 
 type Timed = Pick<StoreCall<unknown>, 'dueAt' | 'timerIndex' | 'onDue' | 'setOwnTimer'>

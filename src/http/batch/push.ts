@@ -1,8 +1,9 @@
 /**
  * Stores all messages of a batch, or none. The queue does not say which payload it has refused, so this file finds that one.
  */
-import { LimitError, PayloadError, QueueFullError, SchemaError } from '../../contract/errors.js'
-import type { Enqueued, Entry } from '../../contract/queue.js'
+
+import type { Enqueued, Entry } from '../../contract/api/queue.js'
+import { LimitError, PayloadError, QueueFullError, SchemaError } from '../../contract/errors/errors.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import { isTransientRefusal } from '../../engine/store/room.js'
 import { enqueue } from '../../queue/enqueue.js'

@@ -5,8 +5,8 @@
  * of them, and release nearly all.
  */
 
-import { stringify } from '../../contract/codec.js'
-import type { Claim } from '../../contract/driver.js'
+import { stringify } from '../../contract/codecs/codec.js'
+import type { Claim } from '../../contract/driver/driver.js'
 import { consumerOptions } from '../../engine/claim/context.js'
 import { Consumer } from '../../engine/source/consumer.js'
 import { isSuspect } from '../../engine/source/quarantine.js'

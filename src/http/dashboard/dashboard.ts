@@ -13,9 +13,10 @@
  *   page-files.ts    the dashboard's files
  *   documents.ts     compresses an answer, and tags it
  */
-import { refuseOptions } from '../../contract/no-options.js'
-import { boolean, callable, checkOptions, type Rules, record } from '../../contract/options.js'
-import * as rules from '../../contract/rules.js'
+
+import { boolean, callable, checkOptions, type Rules, record } from '../../contract/validation/check-options.js'
+import * as rules from '../../contract/validation/known-options.js'
+import { refuseOptions } from '../../contract/validation/refuse-options.js'
 import { LIMIT_RULES } from '../gateway.js'
 import { FetchTransport } from '../transport/fetch.js'
 import { listenerOf } from '../transport/node.js'

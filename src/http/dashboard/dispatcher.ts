@@ -3,9 +3,9 @@
  * request costs the store nothing, and learns nothing about it.
  */
 import { abortable } from 'abort-controller-x'
-import { describeValue } from '../../contract/errors.js'
-import { withoutQuotes } from '../../contract/hidden-quotes.js'
-import { name as nameRule } from '../../contract/options.js'
+import { describeValue } from '../../contract/errors/errors.js'
+import { withoutQuotes } from '../../contract/text/hidden-quotes.js'
+import { name as nameRule } from '../../contract/validation/check-options.js'
 import { SharedByKey } from '../../engine/async/shared-by-key.js'
 import { Queue } from '../../queue.js'
 import { Workflow } from '../../workflow/index.js'

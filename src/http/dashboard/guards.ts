@@ -3,8 +3,8 @@
  * cannot tell the operator from a page that the operator visits.
  */
 import { isIP } from 'node:net'
-import { describeValue, InvalidOptionError } from '../../contract/errors.js'
-import type { Rule } from '../../contract/options.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.js'
+import type { Rule } from '../../contract/validation/check-options.js'
 import { Refusal } from '../errors.js'
 import type { Head } from '../transport/transport.js'
 

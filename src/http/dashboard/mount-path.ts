@@ -1,8 +1,8 @@
 /**
  * Finds the path of a request below the dashboard. Some frameworks take the path of the mount off, and others leave it on.
  */
-import { describeValue, InvalidOptionError } from '../../contract/errors.js'
-import type { Rule } from '../../contract/options.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.js'
+import type { Rule } from '../../contract/validation/check-options.js'
 import { Refusal } from '../errors.js'
 
 export interface Location {

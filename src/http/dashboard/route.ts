@@ -3,7 +3,7 @@
  * origin, `authorize`, `readOnly`, and its arguments.
  */
 
-import type { Backend } from '../../contract/driver.js'
+import type { Backend } from '../../contract/driver/driver.js'
 import type { SharedByKey } from '../../engine/async/shared-by-key.js'
 import type { Queue } from '../../queue.js'
 import type { Workflow } from '../../workflow/index.js'

@@ -4,11 +4,11 @@
  *
  * Only `push`, `receive` and `stream` create a queue, because a producer or a worker may be the first to start.
  */
-import { json } from '../../contract/codec.js'
-import type { Backend, QueueDriver } from '../../contract/driver.js'
-import { ClosedError, describeValue } from '../../contract/errors.js'
-import { holdsRecords, isTopic, partsOfTopic, topicOf, topicQueue } from '../../contract/names.js'
-import { name as nameRule } from '../../contract/options.js'
+import { json } from '../../contract/codecs/codec.js'
+import type { Backend, QueueDriver } from '../../contract/driver/driver.js'
+import { ClosedError, describeValue } from '../../contract/errors/errors.js'
+import { holdsRecords, isTopic, partsOfTopic, topicOf, topicQueue } from '../../contract/reserved/names.js'
+import { name as nameRule } from '../../contract/validation/check-options.js'
 import { anyCodec, exists, onDriver } from '../../diagnosis/open.js'
 import { Queue } from '../../queue.js'
 import { Topic } from '../../topic.js'

@@ -1,9 +1,10 @@
 /**
  * Splits the JSON body of a request into its members, without rounding their numbers.
  */
-import { describeValue } from '../../contract/errors.js'
-import { Scanner } from '../../contract/exact-json.js'
-import { adviceOn, MISTAKES, type Mistake } from '../../contract/json-mistakes.js'
+
+import { Scanner } from '../../contract/codecs/exact-json.js'
+import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.js'
+import { describeValue } from '../../contract/errors/errors.js'
 import { Refusal } from '../errors.js'
 
 const BODY_MISTAKES: readonly Mistake[] = [

@@ -1,8 +1,8 @@
 /**
  * A body that the application's own parser has read before us, as `express.json()` does. It has left a value, and no text.
  */
-import { asBuffer, Encoded, stringify } from '../../contract/codec.js'
-import { describeValue, PayloadError } from '../../contract/errors.js'
+import { asBuffer, Encoded, stringify } from '../../contract/codecs/codec.js'
+import { describeValue, PayloadError } from '../../contract/errors/errors.js'
 import { Refusal } from '../errors.js'
 import type { Transport } from '../transport/transport.js'
 

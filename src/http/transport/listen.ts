@@ -6,7 +6,7 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
-import { refuseOptions } from '../../contract/no-options.js'
+import { refuseOptions } from '../../contract/validation/refuse-options.js'
 import { rawAnswerTo, reportError } from '../errors.js'
 import type { HttpOptions, HttpServer } from '../options.js'
 import { awaitingContinue, type Listener } from './node.js'

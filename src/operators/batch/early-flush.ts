@@ -4,8 +4,9 @@
  * With `perKey` that is only a guess. The store says that it holds back some key, but not which, and that key may be paused or in flight
  * elsewhere. So each early flush is a probe. If it unblocks no message, the next one waits longer, up to `withinMs`.
  */
-import { hasKeyQueues } from '../../contract/checks.js'
-import { type Clock, claimedAtOf, type Timer } from '../../contract/clock.js'
+
+import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.js'
+import { hasKeyQueues } from '../../contract/settings/settings-checks.js'
 import type { HeldClaim } from '../../engine/claim/held-claim.js'
 import { areEnding, areExhausted, type Claimant } from '../../engine/source/throttles.js'
 

@@ -2,12 +2,12 @@
  * Finds the key and the size of a delivery for `batch`.
  */
 
-import { callSync } from '../../contract/arguments.js'
-import { isolate } from '../../contract/background.js'
-import type { Delivery } from '../../contract/delivery.js'
-import { InvalidOptionError } from '../../contract/errors.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { isolate } from '../../contract/runtime/background.js'
+import { callSync } from '../../contract/validation/operator-arguments.js'
 import { isThenable } from '../../engine/async/thenable.js'
-import type { DeliveryHandle } from '../../engine/claim/delivery.js'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
 import { weigh } from '../../engine/store/stored-result.js'
 import { comparable } from '../keys/key.js'
 

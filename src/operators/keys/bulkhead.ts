@@ -3,8 +3,8 @@
  */
 
 import type { BaseFlow } from '../../engine/border/flow.js'
+import { type Bounds, LookAhead } from '../../engine/lanes/shares/look-ahead.js'
 import type { Scope } from '../../engine/source/scope.js'
-import { type Bounds, LookAhead } from '../../engine/step/shares/look-ahead.js'
 import { KeyQueues, type Place, type QueuePlan } from './key-queues.js'
 
 export class Bulkhead extends KeyQueues {

@@ -8,12 +8,13 @@
  * Other keys must not pay for this order. So results overtake if their key cannot be foreseen, or if they overfill the look-ahead or
  * keep a lane of a stage for long. `overtaking.ts` warns then.
  */
-import { callSync } from '../../contract/arguments.js'
-import { Alarm, type Clock } from '../../contract/clock.js'
-import type { AnyDelivery } from '../../engine/claim/delivery.js'
+
+import { Alarm, type Clock } from '../../contract/runtime/clock.js'
+import { callSync } from '../../contract/validation/operator-arguments.js'
+import type { AnyDelivery } from '../../engine/delivery/delivery.js'
+import { canAffordCrash } from '../../engine/lanes/prefetch.js'
+import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
 import type { KeyOrder } from '../../engine/source/demand.js'
-import { canAffordCrash } from '../../engine/step/lanes/prefetch.js'
-import { WaitingRoom } from '../../engine/step/lanes/waiting-room.js'
 import { comparable, type KeyFinder } from './key.js'
 import { Overtaking } from './overtaking.js'
 

@@ -4,8 +4,8 @@
  * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
  */
 import { RecentMap } from '../../engine/async/recent-map.js'
-import type { AnyDelivery } from '../../engine/claim/delivery.js'
 import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import type { AnyDelivery } from '../../engine/delivery/delivery.js'
 
 /** Each arrival sets an index, and a full `RecentMap` is too slow for that. */
 const MAX_KEYS = 10_000

@@ -4,10 +4,10 @@
  * A claim loop sends one claim at a time, and asks for lanes between its claims. So a source would miss every lane that gets free
  * while its claim is on its way, whatever its weight. With `keepsTurns`, such a loop stays in line, and its lanes wait for it.
  */
-import type { Timer } from '../../contract/clock.js'
+import type { Timer } from '../../contract/runtime/clock.js'
 import type { Reader } from '../../engine/async/reader.js'
-import type { DeliveryHandle } from '../../engine/claim/delivery.js'
 import type { HeldClaim } from '../../engine/claim/held-claim.js'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
 import { Age } from './age.js'
 

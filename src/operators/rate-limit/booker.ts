@@ -2,7 +2,7 @@
  * Sends the wishes of this process for one key of a shared limit, and says how long their callers wait. It asks only while a caller
  * waits, so an idle worker holds no share of the limit. The spent permits and a new cooldown travel with the next request.
  */
-import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/bookings.js'
+import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/driver/bookings.js'
 import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.js'
 import type { Answer, LimitStore } from './limit-store.js'
 

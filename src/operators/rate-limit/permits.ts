@@ -3,8 +3,8 @@
  *
  * No two clocks need to agree. A permit begins here as if the store had read its clock at the answer, and ends as if at the request.
  */
-import type { Wish } from '../../contract/bookings.js'
-import type { Timer } from '../../contract/clock.js'
+import type { Wish } from '../../contract/driver/bookings.js'
+import type { Timer } from '../../contract/runtime/clock.js'
 import { msOf, type Terms } from '../../engine/step/rates/rate-window.js'
 import type { Booker } from './booker.js'
 import type { Answer, LimitStore } from './limit-store.js'

@@ -4,7 +4,7 @@
  * A value needs a turn to pass the operator. Turns only set the pace, so they may be booked ahead and used late. A call needs a permit,
  * which is booked just in time and ends soon. So a frozen or dead worker can neither exceed the limit nor block it.
  */
-import type { Wish } from '../../contract/bookings.js'
+import type { Wish } from '../../contract/driver/bookings.js'
 import type { Quota } from '../../engine/step/rates/rate-charges.js'
 import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/step/rates/rate-window.js'
 import { Booker } from './booker.js'

@@ -3,14 +3,14 @@
  */
 
 import type { Observable } from 'rxjs'
-import type { Delivery } from '../../contract/delivery.js'
-import { PipelineError } from '../../contract/errors.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import { PipelineError } from '../../contract/errors/errors.js'
 import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/border/flow.js'
-import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/claim/delivery.js'
-import type { Policies } from '../../engine/failure/policies.js'
+import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/delivery/delivery.js'
+import type { Policies } from '../../engine/delivery/failure/policies.js'
 import type { Scope } from '../../engine/source/scope.js'
-import { type Apply, type Compute, LoneStep } from '../../engine/step/stages/lone-call.js'
+import { type Apply, type Compute, LoneStep } from '../../engine/stages/lone-call.js'
 import { InputOrder } from '../keys/input-order.js'
 import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
 

@@ -1,6 +1,6 @@
 /** Sends a new message to a queue. */
 import { useState } from 'preact/hooks'
-import type { Enqueued } from '../../contract/queue.js'
+import type { Enqueued } from '../../contract/api/queue.js'
 import { Button } from '../parts/controls.js'
 import { DropWarning } from '../parts/drops.js'
 import { tellingDrops } from '../state/actions.js'

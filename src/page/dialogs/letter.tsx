@@ -1,6 +1,6 @@
 /** Sends one routed letter back, or repairs the payload of one dead letter. */
 import { useState } from 'preact/hooks'
-import { isTransformed } from '../../contract/origin.js'
+import { isTransformed } from '../../contract/reserved/origin.js'
 import type { Content, DeadStep, Message } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { ValueAction } from '../../contract/finding.js'
+import type { ValueAction } from '../../contract/monitoring/finding.js'
 import type { RunDetail } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'

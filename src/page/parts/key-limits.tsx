@@ -1,7 +1,7 @@
 /** The keys of a queue or a workflow that have limits of their own. Shows nothing if there is no such key. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { KeyLimits } from '../../contract/driver.js'
+import type { KeyLimits } from '../../contract/driver/driver.js'
 import type { KeyLimitsPage } from '../../http/dashboard/answers.js'
 import { useAnswer } from '../state/use-answer.js'
 import { urlOf } from '../text/address.js'

@@ -1,7 +1,7 @@
 /** The frame of a view: its heading, its cards, and lists of facts. */
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect } from 'preact/hooks'
-import { escaped } from '../../contract/safe-text.js'
+import { escaped } from '../../contract/text/safe-text.js'
 import { Text } from './text.js'
 
 /** A longer name gets smaller type. Otherwise it would fill the screen of a phone. */

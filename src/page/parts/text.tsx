@@ -1,5 +1,5 @@
 /** Small pieces of text: users' text, numbers, instants and badges. */
-import { escaped } from '../../contract/safe-text.js'
+import { escaped } from '../../contract/text/safe-text.js'
 import { serverNow } from '../state/api.js'
 import { isPaused, pausedAt, ticks } from '../state/live.js'
 import { links } from '../text/address.js'

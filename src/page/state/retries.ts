@@ -2,7 +2,7 @@
  * Runs or gives up waiting retries. The dashboard first lists all of them, and then names each in its requests. So one click reaches no
  * message twice, although it may fail again meanwhile.
  */
-import type { RetryEnd } from '../../contract/waiting-retries.js'
+import type { RetryEnd } from '../../contract/driver/waiting-retries.js'
 import type { EndedRetries, RetryList, RetryQuery } from '../../http/dashboard/answers.js'
 import { urlOf } from '../text/address.js'
 import { count, counted } from '../text/format.js'

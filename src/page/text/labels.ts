@@ -1,6 +1,6 @@
 /** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
-import type { Explanation } from '../../contract/driver.js'
-import type { Finding, Severity, WorkflowFinding } from '../../contract/finding.js'
+import type { Explanation } from '../../contract/driver/driver.js'
+import type { Finding, Severity, WorkflowFinding } from '../../contract/monitoring/finding.js'
 import type { RunState, RunSummary } from '../../workflow/index.js'
 
 export type Tone = Severity | 'good' | 'busy' | 'idle'

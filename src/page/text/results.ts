@@ -1,6 +1,6 @@
 /** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
-import type { CancelReply, RetryReply } from '../../contract/driver.js'
-import { WORKFLOW } from '../../contract/names.js'
+import type { CancelReply, RetryReply } from '../../contract/driver/driver.js'
+import { WORKFLOW } from '../../contract/reserved/names.js'
 import type { DeadStep, ErrorFacts } from '../../http/dashboard/answers.js'
 import type { Workflow } from '../../workflow/index.js'
 import { counted, size } from './format.js'

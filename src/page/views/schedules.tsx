@@ -1,5 +1,5 @@
 /** The schedules of the store, with their last and next run. */
-import { isTopic, WORKFLOW } from '../../contract/names.js'
+import { isTopic, WORKFLOW } from '../../contract/reserved/names.js'
 import type { ScheduleList } from '../../http/dashboard/answers.js'
 import { Action, SearchField } from '../parts/controls.js'
 import { Heading } from '../parts/layout.js'

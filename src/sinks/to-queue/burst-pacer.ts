@@ -5,9 +5,10 @@
  * overflow the queue. So such a call, a *burst*, takes only the rows that fit. When none fit, the writer waits for room: at
  * most as long as single calls would have taken, and never over 10 s. Then the rows go one by one.
  */
-import { sizeOf } from '../../contract/ceilings.js'
-import { sleep } from '../../contract/clock.js'
-import type { NewMessage } from '../../contract/driver.js'
+
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { sleep } from '../../contract/runtime/clock.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
 import type { AnyQueue } from '../../engine/store/open-queue.js'
 import { BurstRoom } from './burst-room.js'
 

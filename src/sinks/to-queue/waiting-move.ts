@@ -1,12 +1,12 @@
 /**
  * Moves a delivery for a `toQueue` with `waitForRoom`. While a target is full, the delivery keeps its claim and blocks its lane.
  */
-import type { Settlement } from '../../contract/delivery.js'
-import type { CarriedMessage } from '../../contract/driver.js'
-import type { ForwardTarget } from '../../contract/queue.js'
+import type { Settlement } from '../../contract/api/delivery.js'
+import type { ForwardTarget } from '../../contract/api/queue.js'
+import type { CarriedMessage } from '../../contract/driver/driver.js'
 import { ACK, type Command } from '../../engine/claim/commands.js'
-import type { DeliveryHandle } from '../../engine/claim/delivery.js'
 import { endedWithClaim, isEndedWithClaim } from '../../engine/claim/end-signal.js'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
 import { type StoreCopy, storeAlone } from '../../engine/letters/copies.js'
 import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/letters/forward.js'
 import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.js'

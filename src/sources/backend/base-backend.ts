@@ -15,14 +15,21 @@
  */
 
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'
-import { sizeOf } from '../../contract/ceilings.js'
-import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriver } from '../../contract/driver.js'
-import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
-import { isTopic } from '../../contract/names.js'
-import { printAs } from '../../contract/printing.js'
-import { warningText } from '../../contract/safe-text.js'
-import type { StoreSpace } from '../../contract/space.js'
-import type { WarningCode } from '../../contract/warning-codes.js'
+import type {
+  Backend,
+  BackendOwner,
+  DriverFeatures,
+  Hint,
+  NewMessage,
+  QueueDriver,
+} from '../../contract/driver/driver.js'
+import type { StoreSpace } from '../../contract/driver/space.js'
+import { ClosedError, describeValue, LimitError } from '../../contract/errors/errors.js'
+import type { WarningCode } from '../../contract/monitoring/warning-codes.js'
+import { isTopic } from '../../contract/reserved/names.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
+import { printAs } from '../../contract/text/printing.js'
+import { warningText } from '../../contract/text/safe-text.js'
 import { type TidiedDriver, Tidying } from './tidying.js'
 
 export abstract class BaseBackend implements Backend {

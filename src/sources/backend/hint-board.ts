@@ -1,6 +1,6 @@
 import { Subject } from 'rxjs'
-import type { Hint } from '../../contract/driver.js'
-import { ANY_ID } from '../../contract/hints.js'
+import type { Hint } from '../../contract/driver/driver.js'
+import { ANY_ID } from '../../contract/driver/hints.js'
 import type { Changes } from '../lifecycle/changes.js'
 import { NEVER } from '../lifecycle/message.js'
 

@@ -1,7 +1,7 @@
 /**
  * The error and the warning for the format of an older release. `src/upgrade` converts such a store.
  */
-import { StoreVersionError } from '../../contract/errors.js'
+import { StoreVersionError } from '../../contract/errors/errors.js'
 import type { BaseDriver } from './base-backend.js'
 
 const HOW_TO_UPGRADE =

@@ -1,6 +1,6 @@
-import { type Caller, current } from '../../contract/caller.js'
-import { type RequestToken, tokenExpired } from '../../contract/driver.js'
-import { BackendUnavailableError } from '../../contract/errors.js'
+import { type Caller, current } from '../../contract/driver/caller.js'
+import { type RequestToken, tokenExpired } from '../../contract/driver/driver.js'
+import { BackendUnavailableError } from '../../contract/errors/errors.js'
 
 interface Execution {
   reply?: Promise<unknown>

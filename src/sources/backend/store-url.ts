@@ -6,10 +6,10 @@
  */
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
-import type { ServerAddress } from '../../contract/driver.js'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { HIDDEN } from '../../contract/safe-text.js'
-import type { Warn } from '../../contract/warning-codes.js'
+import type { ServerAddress } from '../../contract/driver/driver.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import type { Warn } from '../../contract/monitoring/warning-codes.js'
+import { HIDDEN } from '../../contract/text/safe-text.js'
 
 export interface Host {
   /** A name or an address. An IPv6 address has no brackets. */

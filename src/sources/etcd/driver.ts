@@ -2,10 +2,10 @@
  * The verbs in which etcd differs from the other stores whose rules run in this process.
  */
 
-import type { BookReply, BookRequest } from '../../contract/bookings.js'
-import type { Clock } from '../../contract/clock.js'
-import type { Renewal, RenewResult } from '../../contract/driver.js'
-import type { SharedSettings } from '../../contract/settings.js'
+import type { BookReply, BookRequest } from '../../contract/driver/bookings.js'
+import type { Renewal, RenewResult } from '../../contract/driver/driver.js'
+import type { Clock } from '../../contract/runtime/clock.js'
+import type { SharedSettings } from '../../contract/settings/settings.js'
 import { type OperationRunner, StoreDriver } from '../backend/store-driver.js'
 import type { EtcdClient } from './client/client.js'
 import { withWayOut } from './setting-limits.js'

@@ -8,8 +8,8 @@
  * Events are lost while the watch is down. So consumers read the queue each time that it starts.
  */
 import { Observable, type Subscriber } from 'rxjs'
-import { type Clock, every, type Timer } from '../../contract/clock.js'
-import type { Hint, LeaseState } from '../../contract/driver.js'
+import type { Hint, LeaseState } from '../../contract/driver/driver.js'
+import { type Clock, every, type Timer } from '../../contract/runtime/clock.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { sharedNow } from '../backend/store-clock.js'
 import { ClaimOrder } from './claim-order.js'

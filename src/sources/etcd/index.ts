@@ -3,8 +3,9 @@
  *
  * Read `store.ts` first. It shows how a request becomes a transaction, and names the other files.
  */
-import { REAL_CLOCK } from '../../contract/clock.js'
-import type { Backend } from '../../contract/driver.js'
+
+import type { Backend } from '../../contract/driver/driver.js'
+import { REAL_CLOCK } from '../../contract/runtime/clock.js'
 import { EtcdBackend } from './backend.js'
 import { clientFactory, type EtcdTarget, firstAddressOf } from './target.js'
 

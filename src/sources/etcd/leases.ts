@@ -5,8 +5,9 @@
  * was sent. Claims share a lease, so a new one gets only the rest of its term. A worn lease is renewed first, which keeps
  * that rest long.
  */
-import { type Clock, every, type Timer } from '../../contract/clock.js'
-import type { LeaseState } from '../../contract/driver.js'
+
+import type { LeaseState } from '../../contract/driver/driver.js'
+import { type Clock, every, type Timer } from '../../contract/runtime/clock.js'
 import { sharedTimeOf } from '../backend/store-clock.js'
 import type { EtcdClient } from './client/client.js'
 

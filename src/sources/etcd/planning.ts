@@ -1,7 +1,7 @@
 /**
  * Decides which of the waiting operations go into the next transaction.
  */
-import type { Caller } from '../../contract/caller.js'
+import type { Caller } from '../../contract/driver/caller.js'
 import type { Operation } from '../backend/store-driver.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import { EtcdQueue } from './etcd-queue.js'

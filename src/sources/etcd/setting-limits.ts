@@ -2,9 +2,9 @@
  * Refuses the settings that etcd cannot store in one transaction. The head has all counts, so a refusal needs no further read.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { drainFirst, hasKeyQueues } from '../../contract/checks.js'
-import { LimitError, UnsupportedError } from '../../contract/errors.js'
-import type { Rate, SharedSettings } from '../../contract/settings.js'
+import { LimitError, UnsupportedError } from '../../contract/errors/errors.js'
+import type { Rate, SharedSettings } from '../../contract/settings/settings.js'
+import { drainFirst, hasKeyQueues } from '../../contract/settings/settings-checks.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 
 /**

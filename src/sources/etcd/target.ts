@@ -3,9 +3,9 @@
  */
 import { isUtf8 } from 'node:buffer'
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
-import type { Clock } from '../../contract/clock.js'
-import type { ServerAddress } from '../../contract/driver.js'
-import { InvalidOptionError } from '../../contract/errors.js'
+import type { ServerAddress } from '../../contract/driver/driver.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import type { Clock } from '../../contract/runtime/clock.js'
 import { clientPackage } from '../backend/client-package.js'
 import {
   badTarget,

@@ -14,7 +14,7 @@
  * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
  * head decides. A process far from etcd needs longer than the others, so each entry says how long to wait for it.
  */
-import type { Clock, Timer } from '../../contract/clock.js'
+import type { Clock, Timer } from '../../contract/runtime/clock.js'
 import type { Get, KeyValue, Op } from './client/client.js'
 import { endOf, type Keys } from './records.js'
 

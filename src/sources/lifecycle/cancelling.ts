@@ -1,7 +1,7 @@
 /**
  * Cancels a message on a condition, or together with its claim.
  */
-import type { Cancel, CancelReply } from '../../contract/driver.js'
+import type { Cancel, CancelReply } from '../../contract/driver/driver.js'
 import { cancel } from './administration.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import type { QueueStore } from './queue-store.js'

@@ -10,9 +10,9 @@ import type {
   ImportBatch,
   NewMessage,
   Paged,
-} from '../../contract/driver.js'
-import type { AllFields } from '../../contract/options.js'
-import { newSecret } from '../../contract/secret.js'
+} from '../../contract/driver/driver.js'
+import { newSecret } from '../../contract/runtime/secret.js'
+import type { AllFields } from '../../contract/validation/check-options.js'
 import type { Counters } from './counters.js'
 import { planFollowUpCheck } from './follow-ups.js'
 import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER, newMessage } from './message.js'

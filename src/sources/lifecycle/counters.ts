@@ -1,4 +1,4 @@
-import type { Losses, Retention } from '../../contract/driver.js'
+import type { Losses, Retention } from '../../contract/driver/driver.js'
 import type { Message } from './message.js'
 
 /** The counters that only grow, from the creation of the queue. */

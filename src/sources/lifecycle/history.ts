@@ -5,16 +5,16 @@
  * a worker of an earlier release can ignore it.
  */
 
-import { sizeOf } from '../../contract/ceilings.js'
 import {
   ERRORS_KEPT,
   type HistoryPage,
   type PagedHistory,
   type SharedSettings,
   type StoredFinished,
-} from '../../contract/driver.js'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { isRequest } from '../../contract/names.js'
+} from '../../contract/driver/driver.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { isRequest } from '../../contract/reserved/names.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
 import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeErrors } from './message.js'
 
 /** The finished messages of one queue. */

@@ -3,7 +3,7 @@
  *
  * No store finds delayed, claimed or dead messages by their key. Such an index would slow down each message for a rare request.
  */
-import type { ChangedPage, Page, PurgePage } from '../../contract/driver.js'
+import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.js'
 import { startOf } from './administration.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { type Message, NEVER } from './message.js'

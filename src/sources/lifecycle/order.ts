@@ -9,7 +9,7 @@
  *
  * The sort key never changes while a message waits, so no timer has to raise a priority.
  */
-import { type Ageing, MAX_PRIORITY } from '../../contract/settings.js'
+import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.js'
 import type { Message } from './message.js'
 
 /** The rank of all messages that age. */

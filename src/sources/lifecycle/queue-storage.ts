@@ -2,9 +2,10 @@
  * How one queue is read and stored during one atomic operation. A backend implements the abstract members, and overrides the others
  * where its store differs. `QueueStore` makes the moves between the states of them.
  */
-import { withDefaults } from '../../contract/retries.js'
-import type { SharedSettings } from '../../contract/settings.js'
-import type { RetryCount, RetryState } from '../../contract/waiting-retries.js'
+
+import type { RetryCount, RetryState } from '../../contract/driver/waiting-retries.js'
+import { withDefaults } from '../../contract/settings/retries.js'
+import type { SharedSettings } from '../../contract/settings/settings.js'
 import type { Counters } from './counters.js'
 import { newGate, type QueueGate } from './gate.js'
 import type { HistoryStore } from './history.js'

@@ -4,8 +4,8 @@
  * The same operation deletes the letter, so a letter returns once. A letter in another store is out of reach, and its
  * sender deletes it afterwards. The queue keeps a receipt for such a letter, by which it recognises a repeat.
  */
-import type { ReturningLetter, TakeBackResult } from '../../contract/driver.js'
-import { LimitError, QueueFullError } from '../../contract/errors.js'
+import type { ReturningLetter, TakeBackResult } from '../../contract/driver/driver.js'
+import { LimitError, QueueFullError } from '../../contract/errors/errors.js'
 import { enqueueInFreeRoom } from './enqueueing.js'
 import { NO_BYTES, newMessage } from './message.js'
 import type { QueueStore } from './queue-store.js'

@@ -4,8 +4,8 @@
  * With `perKey.maxLength` each key has a limit of its own, and a message pushes out only messages of its own key, also at the limits
  * of the whole queue. The length of a key is that of its key queue, plus its messages that wait for their first try.
  */
-import { QueueFullError } from '../../contract/errors.js'
-import type { SharedSettings } from '../../contract/settings.js'
+import { QueueFullError } from '../../contract/errors/errors.js'
+import type { SharedSettings } from '../../contract/settings/settings.js'
 import { NO_KEY } from './key-queues.js'
 import type { Message } from './message.js'
 import type { QueueStore } from './queue-store.js'

@@ -1,7 +1,7 @@
 /**
  * The shared limits of one backend in memory.
  */
-import type { BookReply, BookRequest } from '../../contract/bookings.js'
+import type { BookReply, BookRequest } from '../../contract/driver/bookings.js'
 import { type Booked, book, EXPIRED_PER_REQUEST, isRead } from '../lifecycle/bookings.js'
 
 export class MemoryBookings {

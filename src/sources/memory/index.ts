@@ -2,9 +2,9 @@
  * The memory backend: queues that live as long as the backend object, in this process.
  */
 import type { SchedulerLike } from 'rxjs'
-import { defaultScheduler } from '../../contract/default-scheduler.js'
-import type { Backend } from '../../contract/driver.js'
-import { checkOptions, has } from '../../contract/options.js'
+import type { Backend } from '../../contract/driver/driver.js'
+import { defaultScheduler } from '../../contract/runtime/default-scheduler.js'
+import { checkOptions, has } from '../../contract/validation/check-options.js'
 import { MemoryBackend } from './backend.js'
 
 /** Options of {@link memoryBackend}. */

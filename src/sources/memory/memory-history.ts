@@ -1,8 +1,9 @@
 /**
  * The history of one queue in memory. Each message links to the one before it with the same id, and with the same key.
  */
-import { sizeOf } from '../../contract/ceilings.js'
-import type { StoredFinished } from '../../contract/driver.js'
+
+import type { StoredFinished } from '../../contract/driver/driver.js'
+import { sizeOf } from '../../contract/settings/ceilings.js'
 import type { HistoryFilter, HistoryStore } from '../lifecycle/history.js'
 import { type CountedRange, type Measure, MeasuredHistory } from '../lifecycle/measured-history.js'
 import { sizeOfLog } from '../lifecycle/message.js'

@@ -1,4 +1,4 @@
-import type { KeyLimits, KeyLimitsEntry } from '../../contract/driver.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../contract/driver/driver.js'
 import { SortedList } from '../backend/sorted-list.js'
 import type { KeyLimitStore } from '../lifecycle/key-limits.js'
 

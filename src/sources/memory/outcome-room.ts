@@ -1,7 +1,7 @@
 /**
  * Shares a third of the heap among the outcomes of all queues in memory. The twin is `Outcomes.make_room` on Redis.
  */
-import { maxHeapBytes } from '../../contract/heap.js'
+import { maxHeapBytes } from '../../contract/runtime/heap.js'
 import { FREE_SHARE } from '../lifecycle/counters.js'
 import type { Message } from '../lifecycle/message.js'
 

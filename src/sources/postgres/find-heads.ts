@@ -1,7 +1,7 @@
 /**
  * The verb `findHeads` in SQL. The shared lifecycle would fetch each row that it searches.
  */
-import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver.js'
+import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.js'
 import { startOf } from '../lifecycle/administration.js'
 import type { Database } from './connection/database.js'
 import { fromText, toText } from './working-set/rows.js'

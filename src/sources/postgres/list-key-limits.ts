@@ -1,7 +1,7 @@
 /**
  * Lists the limits of single keys. `millrace copy` uses this list, so it is a read-only statement, as those of `copying.ts` are.
  */
-import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver.js'
+import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.js'
 import { pageOfKeyLimits } from '../lifecycle/key-limits.js'
 import type { Database } from './connection/database.js'
 import { FIRST_KEY_LIMITS_REVISION } from './sql/schema.js'

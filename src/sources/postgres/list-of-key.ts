@@ -1,7 +1,7 @@
 /**
  * The verb `listOfKey`. A plain statement finds the ids, so it also works in a schema that lacks the index of delayed messages.
  */
-import type { KeyPage, Paged, StoredMessage } from '../../contract/driver.js'
+import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.js'
 import { cutPage, startOf, storedMessage } from '../lifecycle/administration.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import type { Database } from './connection/database.js'

@@ -3,7 +3,7 @@
  *
  * A plain statement finds the ids, so a listing needs no migration.
  */
-import type { Paged, StoredDeadLetter } from '../../contract/driver.js'
+import type { Paged, StoredDeadLetter } from '../../contract/driver/driver.js'
 import { pageOfDeadLetters } from '../lifecycle/administration.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import type { Database } from './connection/database.js'

@@ -1,7 +1,7 @@
 /**
  * The verbs `retries` and `countRetries`. Plain statements find the rows, so both also work in a schema that lacks the index.
  */
-import type { Paged, StoredMessage } from '../../contract/driver.js'
+import type { Paged, StoredMessage } from '../../contract/driver/driver.js'
 import {
   boundedCount,
   MAX_COUNTED_RETRIES,
@@ -10,7 +10,7 @@ import {
   type RetryPage,
   type RetryState,
   type SeenRetry,
-} from '../../contract/waiting-retries.js'
+} from '../../contract/driver/waiting-retries.js'
 import { startOf } from '../lifecycle/administration.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import { findRetry, pageOfRetries } from '../lifecycle/retries.js'

@@ -7,7 +7,7 @@
  *
  * The set lies in a slot of its own in a cluster, so the script cannot write it.
  */
-import { BackendError } from '../../contract/errors.js'
+import { BackendError } from '../../contract/errors/errors.js'
 import type { Argument, RedisClient } from './client.js'
 import type { Connection } from './connection/connection.js'
 import {

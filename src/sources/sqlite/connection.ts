@@ -1,7 +1,7 @@
 /**
  * Opens the database of a backend at first use, with the settings that keep messages through a crash.
  */
-import type { Warn } from '../../contract/warning-codes.js'
+import type { Warn } from '../../contract/monitoring/warning-codes.js'
 import {
   BUILT_IN,
   installedSqlite,

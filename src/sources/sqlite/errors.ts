@@ -3,7 +3,7 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors.js'
+import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors/errors.js'
 import { diskOf, ReserveError } from './file/disk.js'
 
 const NO_ROOM = 'has no room left on its disk'

@@ -12,7 +12,7 @@
 import { performance } from 'node:perf_hooks'
 import { clearInterval, setInterval } from 'node:timers'
 import { defer, finalize, type Observable } from 'rxjs'
-import type { Hint } from '../../contract/driver.js'
+import type { Hint } from '../../contract/driver/driver.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.js'
 import { NEVER } from '../lifecycle/message.js'

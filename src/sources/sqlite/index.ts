@@ -15,8 +15,8 @@
  *   file/               notices a lost file or log, and keeps the log short
  *   database.ts         hides the differences between better-sqlite3 and `node:sqlite`
  */
-import type { Backend } from '../../contract/driver.js'
-import { checkOptions, duration, oneOf } from '../../contract/options.js'
+import type { Backend } from '../../contract/driver/driver.js'
+import { checkOptions, duration, oneOf } from '../../contract/validation/check-options.js'
 import { warnOfTarget } from '../backend/store-url.js'
 import { SqliteBackend } from './backend.js'
 import { type Durability, targetOf } from './connection.js'

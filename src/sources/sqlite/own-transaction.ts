@@ -1,8 +1,8 @@
 /**
  * Enqueues, acks and cancels on a connection of the caller, inside its transaction.
  */
-import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver.js'
-import { InvalidOptionError } from '../../contract/errors.js'
+import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver/driver.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
 import type { Operation } from '../backend/store-driver.js'
 import { badTarget } from '../backend/store-url.js'
 import { proposeSettings, readPayload } from '../lifecycle/administration.js'

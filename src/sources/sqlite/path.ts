@@ -7,8 +7,8 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { shellWord } from '../../contract/safe-text.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { shellWord } from '../../contract/text/safe-text.js'
 import { badTarget, decoded, schemeOf, storeOf, unwrapped, withHome, wrongKind } from '../backend/store-url.js'
 import { isOpenDatabase, type SqliteDatabase } from './database.js'
 

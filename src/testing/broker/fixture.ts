@@ -2,7 +2,7 @@
 import { ok } from 'node:assert'
 import { checkMessages } from '../../broker/answers.js'
 import type { Broker, BrokerMessage } from '../../broker/broker.js'
-import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
+import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.js'
 
 /** A message as a producer in any language may send it. */
 export interface OddMessage {

@@ -1,9 +1,10 @@
 /**
  * One attempt of a closure or of a task's handler, with its points: before it, around each of its effects, and after it.
  */
-import { inBackground } from '../../contract/background.js'
-import type { Clock } from '../../contract/clock.js'
-import { partsOfStep } from '../../contract/names.js'
+
+import { partsOfStep } from '../../contract/reserved/names.js'
+import { inBackground } from '../../contract/runtime/background.js'
+import type { Clock } from '../../contract/runtime/clock.js'
 import type { Mistake } from './findings.js'
 import type { Way } from './plan.js'
 

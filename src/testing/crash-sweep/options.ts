@@ -1,10 +1,17 @@
 /**
  * The options of a crash sweep, and the helpers that its callbacks get.
  */
-import type { Delivery } from '../../contract/delivery.js'
-import { InvalidOptionError } from '../../contract/errors.js'
-import { callable, checkOptions, integer, type Rule, type Rules, record } from '../../contract/options.js'
-import type { QueueOptions } from '../../contract/queue.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import type { QueueOptions } from '../../contract/api/queue.js'
+import { InvalidOptionError } from '../../contract/errors/errors.js'
+import {
+  callable,
+  checkOptions,
+  integer,
+  type Rule,
+  type Rules,
+  record,
+} from '../../contract/validation/check-options.js'
 import type { ConsumeOptions } from '../../sinks/consume.js'
 import type { Run, RunStatus, Task, Workflow, WorkflowOptions, WorkflowWorkOptions } from '../../workflow/index.js'
 import { parsePlan } from './plan.js'

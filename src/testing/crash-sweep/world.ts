@@ -2,9 +2,9 @@
  * The parts of a case that outlive its workers: the time, the store, the effects, and the points that the run has passed.
  */
 import type { SchedulerAction, Subscription } from 'rxjs'
-import { inBackground } from '../../contract/background.js'
-import { clockOf, sleep } from '../../contract/clock.js'
-import { duration } from '../../contract/options.js'
+import { inBackground } from '../../contract/runtime/background.js'
+import { clockOf, sleep } from '../../contract/runtime/clock.js'
+import { duration } from '../../contract/validation/check-options.js'
 import { MemoryBackend } from '../../sources/memory/backend.js'
 import { readCallSite } from '../../workflow/replay/stack.js'
 import { VirtualTime } from '../virtual-time.js'

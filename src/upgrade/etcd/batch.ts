@@ -1,8 +1,8 @@
 /**
  * The writes of one transaction of an upgrade: messages in today's format, and the head that counts them.
  */
-import { isRequest } from '../../contract/names.js'
-import { DEFAULT_SETTINGS } from '../../contract/settings.js'
+import { isRequest } from '../../contract/reserved/names.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings/settings.js'
 import { Messages } from '../../sources/etcd/keyspace/messages.js'
 import { Known, Plan } from '../../sources/etcd/plan.js'
 import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.js'

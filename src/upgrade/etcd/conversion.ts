@@ -13,8 +13,8 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { UnsupportedError } from '../../contract/errors.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import { UnsupportedError } from '../../contract/errors/errors.js'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings/settings.js'
 import type { EtcdClient, KeyValue, Op } from '../../sources/etcd/client/client.js'
 import {
   decode,

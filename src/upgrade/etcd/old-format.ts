@@ -8,7 +8,7 @@
  *
  * `t/`, `y/` and `p/` only help to find these. Today's format uses the same letters, but its values begin with a zero byte.
  */
-import type { SharedSettings } from '../../contract/settings.js'
+import type { SharedSettings } from '../../contract/settings/settings.js'
 import type { KeyValue } from '../../sources/etcd/client/client.js'
 import type { Keys } from '../../sources/etcd/records.js'
 import {

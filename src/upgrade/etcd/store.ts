@@ -6,7 +6,7 @@
  *   old-format.ts   reads the old format
  *   reading.ts      reads keys and ranges
  */
-import { isRequest } from '../../contract/names.js'
+import { isRequest } from '../../contract/reserved/names.js'
 import type { EtcdBackend } from '../../sources/etcd/backend.js'
 import type { EtcdClient } from '../../sources/etcd/client/client.js'
 import { hasOldFormat } from '../../sources/etcd/keyspace/format.js'

@@ -1,7 +1,7 @@
 /**
  * Finds the queues of format 1 on a Redis server, and calls `convert.lua` for each until it is done.
  */
-import { BackendError, describeValue } from '../../contract/errors.js'
+import { BackendError, describeValue } from '../../contract/errors/errors.js'
 import type { RedisBackend } from '../../sources/redis/backend.js'
 import { refusalIn } from '../../sources/redis/calls/refusals.js'
 import { Script } from '../../sources/redis/calls/script.js'

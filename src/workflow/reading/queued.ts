@@ -1,7 +1,7 @@
 /**
  * Says why a run is queued.
  */
-import type { Explanation } from '../../contract/driver.js'
+import type { Explanation } from '../../contract/driver/driver.js'
 import type { Host } from '../stored/host.js'
 import { hasBegun, isQueued, type RunRecord } from '../stored/record.js'
 

@@ -2,9 +2,9 @@
  * Finds what holds up the steps of a run in other queues and workflows. A record shows only that such a step is open. So this reads the
  * oldest open message or child run of each step, and the head of its queue if that message waits in line.
  */
-import { json } from '../../contract/codec.js'
-import type { Backend, QueueStats, StoredMessage } from '../../contract/driver.js'
-import type { WholeDriver } from '../../contract/whole-driver.js'
+import { json } from '../../contract/codecs/codec.js'
+import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.js'
+import type { WholeDriver } from '../../contract/driver/whole-driver.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
 import { outageOf } from '../../engine/store/stored-wait.js'
 import type { ListedRun } from '../listing/list-reader.js'

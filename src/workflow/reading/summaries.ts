@@ -1,7 +1,7 @@
 /**
  * Lists runs as `workflow.list` and the dashboard show them.
  */
-import type { Codec } from '../../contract/codec.js'
+import type { Codec } from '../../contract/codecs/codec.js'
 import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '../listing/list-reader.js'
 import { listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.js'
 import { type RunSummary, summaryOf } from './status.js'

@@ -1,7 +1,7 @@
 /**
  * The answers of `run.changed`. The history records the first answer for each name, and that answer holds for the whole run.
  */
-import { describeValue } from '../../contract/errors.js'
+import { describeValue } from '../../contract/errors/errors.js'
 import { type Changed, NEVER } from '../stored/events.js'
 import type { History } from '../stored/history.js'
 

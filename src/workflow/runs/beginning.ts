@@ -1,8 +1,8 @@
 /**
  * Takes a run from its first record to its begin. In between it may wait for its delay and its turn: see `places.ts`.
  */
-import type { Delivery } from '../../contract/delivery.js'
-import type { Claim } from '../../contract/driver.js'
+import type { Delivery } from '../../contract/api/delivery.js'
+import type { Claim } from '../../contract/driver/driver.js'
 import type { Activation } from '../activation/activation.js'
 import { markEndOfWait } from '../steps/waits.js'
 import type { Host } from '../stored/host.js'

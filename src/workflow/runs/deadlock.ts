@@ -4,8 +4,8 @@
  * A run waits for its children, and a queued run waits for the runs whose places hold it back. The search follows both, through
  * all workflows.
  */
-import { json } from '../../contract/codec.js'
-import type { WholeDriver } from '../../contract/whole-driver.js'
+import { json } from '../../contract/codecs/codec.js'
+import type { WholeDriver } from '../../contract/driver/whole-driver.js'
 import type { Activation } from '../activation/activation.js'
 import { oldestOpen } from '../steps/checks.js'
 import { Ids, type Read, type RunRecord } from '../stored/record.js'

@@ -1,7 +1,7 @@
 /**
  * Decides whether the code of this worker can take a run on, and whether a cancelled run may end without such code.
  */
-import { describeValue } from '../../contract/errors.js'
+import { describeValue } from '../../contract/errors/errors.js'
 import type { Replay } from '../replay/replay.js'
 import type { History } from '../stored/history.js'
 import { isCancelledByPerson, type RunRecord } from '../stored/record.js'

@@ -8,9 +8,9 @@
  * The run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So a crash
  * between the two never lets a run work without a place. `lending.ts` decides when a run steps aside.
  */
-import type { CarriedMessage } from '../../contract/driver.js'
-import { partsOfStep, WORKFLOW } from '../../contract/names.js'
-import { newSecret } from '../../contract/secret.js'
+import type { CarriedMessage } from '../../contract/driver/driver.js'
+import { partsOfStep, WORKFLOW } from '../../contract/reserved/names.js'
+import { newSecret } from '../../contract/runtime/secret.js'
 import type { Activation } from '../activation/activation.js'
 import type { WorkerCallOptions } from '../records.js'
 import type { Call } from '../replay/calls.js'

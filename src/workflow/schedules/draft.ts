@@ -1,10 +1,11 @@
 /**
  * The checked arguments of `set`, and what the store gets of them.
  */
-import type { NewMessage } from '../../contract/driver.js'
-import { LimitError } from '../../contract/errors.js'
-import { WORKFLOW } from '../../contract/names.js'
-import type { Entry } from '../../contract/queue.js'
+
+import type { Entry } from '../../contract/api/queue.js'
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { LimitError } from '../../contract/errors/errors.js'
+import { WORKFLOW } from '../../contract/reserved/names.js'
 import { MAX_RECORD_BYTES, pack, type Recipient, type Records, recipientOf, tooLarge } from '../records.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import type { Definition, Schedule } from './store.js'

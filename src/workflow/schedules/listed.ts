@@ -1,7 +1,7 @@
 /**
  * A schedule as the application sees it.
  */
-import type { Backend } from '../../contract/driver.js'
+import type { Backend } from '../../contract/driver/driver.js'
 import type { ScheduleOptions } from './options.js'
 import type { Schedule } from './store.js'
 import { findOverlap } from './target.js'

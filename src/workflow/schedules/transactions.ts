@@ -4,8 +4,8 @@
  * A transaction cannot wait for a worker that holds the timer. So it ends that claim, and the store refuses the worker's ack.
  * The slots of that ack are still due, and the new timer has them.
  */
-import type { Cancel, NewMessage, SqlTransaction, StoredPayloads } from '../../contract/driver.js'
-import { changesIn, changesWithin, notAtOnce } from '../../engine/claim/own-transaction.js'
+import type { Cancel, NewMessage, SqlTransaction, StoredPayloads } from '../../contract/driver/driver.js'
+import { changesIn, changesWithin, notAtOnce } from '../../engine/delivery/own-transaction.js'
 import { inOrder } from '../../queue/enqueue-within.js'
 import type { Draft } from './draft.js'
 import { idsOf, type ScheduleStore } from './store.js'

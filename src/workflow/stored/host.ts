@@ -1,9 +1,9 @@
 /**
  * The surroundings of an activation: its workflow, and its claim.
  */
-import type { Codec } from '../../contract/codec.js'
-import { DeliveryHandle } from '../../engine/claim/delivery.js'
-import { Passage } from '../../engine/claim/passage.js'
+import type { Codec } from '../../contract/codecs/codec.js'
+import { DeliveryHandle } from '../../engine/delivery/delivery.js'
+import { Passage } from '../../engine/delivery/passage.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
 import type { Turns } from '../turns.js'

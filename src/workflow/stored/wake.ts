@@ -1,8 +1,8 @@
 /**
  * The message with which an operator ends the wait of a closure.
  */
-import type { NewMessage } from '../../contract/driver.js'
-import { escapePart, RUN } from '../../contract/names.js'
+import type { NewMessage } from '../../contract/driver/driver.js'
+import { escapePart, RUN } from '../../contract/reserved/names.js'
 import { messageForRun } from './record.js'
 import { postponementOf, type Step } from './step.js'
 

@@ -19,7 +19,7 @@ import {
 } from 'millrace'
 import * as rx from 'rxjs'
 import { afterEach, aroundEach, expect, it } from 'vitest'
-import { inBackground } from '../../../src/contract/background.js'
+import { inBackground } from '../../../src/contract/runtime/background.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { memoryQueue } from '../../support/queues.js'
 

@@ -1,7 +1,7 @@
 import type { MillraceWarning } from 'millrace'
 import type { BackendOwner } from 'millrace/driver'
 import { expectTypeOf, it } from 'vitest'
-import type { Warn } from '../../../src/contract/warning-codes.js'
+import type { Warn } from '../../../src/contract/monitoring/warning-codes.js'
 import type { Reporter } from '../../../src/engine/observe/reporter.js'
 
 declare const warning: MillraceWarning

@@ -3,7 +3,7 @@ import { batch, broadcast, drain, type FlowReport, mapPayload, merge, mergeMap, 
 import * as rx from 'rxjs'
 import { aroundEach, expect, it } from 'vitest'
 import { put, skipping } from '../../../conformance/consumers/full-keys.js'
-import { MAX_SKIP_KEYS } from '../../../src/contract/ceilings.js'
+import { MAX_SKIP_KEYS } from '../../../src/contract/settings/ceilings.js'
 import { FullKeys } from '../../../src/engine/source/full-keys.js'
 import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
 import { stopAt, upTo, wait } from '../../support/pipelines.js'

@@ -5,7 +5,7 @@
  * late only now and then. So one punctual try is enough.
  */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
 import { POLL_MS } from '../../../src/engine/store/hints.js'
 import { intercepted } from '../../support/intercepted.js'
 import { elapse, timed } from '../../support/real-time.js'

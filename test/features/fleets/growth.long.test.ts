@@ -9,7 +9,7 @@
  * fleet passes as soon as a few of its rounds have kept each bound.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { SETTINGS } from '../../../src/contract/settings.js'
+import { SETTINGS } from '../../../src/contract/settings/settings.js'
 import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { STORES } from '../../support/store-outages/stores.js'

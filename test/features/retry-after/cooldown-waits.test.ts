@@ -3,7 +3,7 @@
 import { type Delivery, drain, mergeMap, pipe, RetryAfter, retryInPlace } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { CooldownWaits } from '../../../src/engine/failure/cooldowns/cooldown-waits.js'
+import { CooldownWaits } from '../../../src/engine/recovery/cooldowns/cooldown-waits.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { quiet, wait } from '../../support/pipelines.js'
 

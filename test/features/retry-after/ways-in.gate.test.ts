@@ -2,7 +2,7 @@
 import { batch, filter, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { bookKeyOf } from '../../../src/contract/bookings.js'
+import { bookKeyOf } from '../../../src/contract/driver/bookings.js'
 import { onDriver } from '../../../src/diagnosis/open.js'
 import { numbers, stopAt, wait } from '../../support/pipelines.js'
 import { untilAborted } from '../../support/stages/calls.js'

@@ -1,6 +1,6 @@
 /** A message that has expired in an outage arrives with a `ttlMs` of 0, often in one call with the requests behind it. */
 import { afterAll, describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS, type NewMessage } from '../../../src/contract/driver.js'
+import { DEFAULT_SETTINGS, type NewMessage } from '../../../src/contract/driver/driver.js'
 import { STORES, type StoreName } from '../../support/differential/stores.js'
 import { DriverClient } from '../../support/driver-client.js'
 

@@ -1,6 +1,6 @@
 /** The monitor shows the failures of a queue whose dead letters lie in another queue. */
 import { expect, it } from 'vitest'
-import { headersOfOrigin } from '../../../src/contract/origin.js'
+import { headersOfOrigin } from '../../../src/contract/reserved/origin.js'
 import { MINUTE_MS, watchMemory } from '../../support/http/monitor/rig.js'
 
 const letterOf = (queue: string, more = {}) => ({

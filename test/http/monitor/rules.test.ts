@@ -13,7 +13,7 @@ it('uses only the names, labels and codes that the server has', async () => {
   expect(namesIn(rules, /(?<![:\w])millrace_\w+/g)).toEqual(['millrace_attempts_total', ...served])
   for (const label of ['state="ready"', 'state="claimed"', 'outcome="acked"', 'outcome="forwarded"'])
     expect(text).toContain(label)
-  const codes = namesIn(textOf('src/contract/finding.ts'), /(?<=^ {2}\| ')[a-z-]+/gm)
+  const codes = namesIn(textOf('src/contract/monitoring/finding.ts'), /(?<=^ {2}\| ')[a-z-]+/gm)
   expect(
     [...namesIn(rules, /(?<=code=")[^"]+/g), 'catching-up', 'limited', 'may-evict', 'not-durable', 'unchecked'].sort(),
   ).toEqual(codes)

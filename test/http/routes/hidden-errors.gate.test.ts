@@ -19,7 +19,7 @@ import {
 } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { withoutQuotes } from '../../../src/contract/hidden-quotes.js'
+import { withoutQuotes } from '../../../src/contract/text/hidden-quotes.js'
 import { workOn } from '../../support/diagnosis/shop.js'
 import { bury, operatorOf, storeOf } from '../../support/http/routes/operator.js'
 import { queueOn } from '../../support/queues.js'

@@ -3,7 +3,7 @@ import { batch, drain, mapBatch, mapPayload, mergeMap, retryInPlace, retryLater,
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { GroupSize } from '../../../src/engine/failure/batches/group-size.js'
+import { GroupSize } from '../../../src/engine/recovery/batches/group-size.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
 import { recorder } from '../../support/stages/calls.js'
 import { has, playCrashes, type Rows, refusing } from './plays.js'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { FALLBACKS } from '../../../src/contract/whole-driver.js'
+import { FALLBACKS } from '../../../src/contract/driver/whole-driver.js'
 import { ROOT } from '../../support/test-files.js'
 import { codeIn } from './files.js'
 

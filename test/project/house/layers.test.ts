@@ -25,9 +25,9 @@ it('the table of layers names only paths that exist', () => {
 })
 
 it.each([
-  ['contract/driver.ts', "import { Queue } from '../queue.js'"],
+  ['contract/driver/driver.ts', "import { Queue } from '../queue.js'"],
   ['engine/store/hints.ts', "import { HeldClaim } from '../claim/held-claim.js'"],
-  ['engine/failure/decide.ts', "import { x } from '../claim/delivery.js'"],
+  ['engine/delivery/failure/decide.ts', "import { x } from '../claim/delivery.js'"],
   ['workflow/stored/record.ts', "import type { x } from '../runs/handler.js'"],
   ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.js'"],
   ['operators/batch.ts', "import { x } from '../steering/retry-step.js'"],

@@ -100,7 +100,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     from: 471,
   },
   'prefetch-in-pause': {
-    file: 'src/engine/step/lanes/recheck.ts',
+    file: 'src/engine/lanes/recheck.ts',
     changes: { 'haveChanged || pauses?.isQueuePaused': 'haveChanged' },
     rule: 'a prefetched message does not start in a pause that has lasted a second',
     from: 12,
@@ -191,7 +191,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   },
   'shared-context': {
     family: 'programs',
-    file: 'src/contract/background.ts',
+    file: 'src/contract/runtime/background.ts',
     changes: { "new AsyncResource('millrace.work').runInAsyncScope(work)": 'work()' },
     rule: 'code runs in its own async context',
   },

@@ -2,7 +2,7 @@
 import { consume, Queue } from 'millrace'
 import { expect, it, vi } from 'vitest'
 import { enqueueMany } from '../../../conformance/steps.js'
-import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
 import { pause } from '../../support/real-time.js'
 import { KINDS, startStores } from '../../support/releases/stores/stores.js'
 

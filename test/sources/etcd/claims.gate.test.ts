@@ -1,6 +1,6 @@
 /** The token, the end and the size of claims, which a process keeps in one record and on one lease. */
 import { describe, expect, it } from 'vitest'
-import type { Claim, RenewResult } from '../../../src/contract/driver.js'
+import type { Claim, RenewResult } from '../../../src/contract/driver/driver.js'
 import type { DriverClient } from '../../support/driver-client.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { isTxn } from '../../support/sources/etcd/rig.js'

@@ -1,7 +1,7 @@
 /** A cluster of three members. One dies, freezes or is cut off while consumers wait and work. */
 import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
 import { CALL_BOUND_MS } from '../../../src/engine/store/store-call.js'
 import { sharedNow } from '../../../src/sources/backend/store-clock.js'
 import { eventsOf } from '../../support/events.js'

@@ -1,7 +1,7 @@
 /** Requests that are too large for etcd: the client refuses one that cannot be split, and splits the others. */
 import { bytes, LimitError, MillraceError, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver.js'
+import type { Claim } from '../../../src/contract/driver/driver.js'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'

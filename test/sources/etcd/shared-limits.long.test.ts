@@ -1,6 +1,6 @@
 /** A shared limit on a real server. Each process has its own clock, and only the test moves the time. */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
 import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { clientFactory } from '../../../src/sources/etcd/target.js'
 import { upTo } from '../../support/pipelines.js'

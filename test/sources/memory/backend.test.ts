@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Hint, QueueDriver } from '../../../src/contract/driver.js'
-import { ClosedError, InvalidOptionError } from '../../../src/contract/errors.js'
+import type { Hint, QueueDriver } from '../../../src/contract/driver/driver.js'
+import { ClosedError, InvalidOptionError } from '../../../src/contract/errors/errors.js'
 import { memoryBackend } from '../../../src/sources/memory/index.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { LIMITS, message, Rig } from '../../support/sources/memory/harness.js'

@@ -3,7 +3,7 @@
  */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Claim, PerKey, PurgeState, Rate, SettleCommand } from '../../../src/contract/driver.js'
+import type { Claim, PerKey, PurgeState, Rate, SettleCommand } from '../../../src/contract/driver/driver.js'
 import { purge, setPaused } from '../../../src/sources/lifecycle/administration.js'
 import { claim } from '../../../src/sources/lifecycle/claiming.js'
 import { planEnqueue } from '../../../src/sources/lifecycle/enqueueing.js'

@@ -2,7 +2,7 @@
 import { postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/driver.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'

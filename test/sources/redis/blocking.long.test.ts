@@ -1,7 +1,7 @@
 /** The server does nothing else while the script runs. So no request may work through all that a queue has stored. */
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.js'
 import {
   backendOn,
   Client,

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Ageing, Paged } from '../../../src/contract/driver.js'
+import type { Ageing, Paged } from '../../../src/contract/driver/driver.js'
 import { conserved } from '../../../src/testing/conserved.js'
 import { scaled } from '../../support/scale.js'
 import { infoOf, numberIn } from '../../support/servers/redis-info.js'

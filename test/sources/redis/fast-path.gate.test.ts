@@ -1,7 +1,7 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { range } from '../../../conformance/wait.js'
-import { DEFAULT_SETTINGS, type NewMessage, type SettleCommand } from '../../../src/contract/driver.js'
+import { DEFAULT_SETTINGS, type NewMessage, type SettleCommand } from '../../../src/contract/driver/driver.js'
 import * as requests from '../../../src/sources/redis/calls/requests.js'
 import { infoOf } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'

@@ -3,7 +3,7 @@
 import type { Queue } from 'millrace'
 import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Claim } from '../../../src/contract/driver.js'
+import type { Claim } from '../../../src/contract/driver/driver.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import {
   allKeys,

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { backendOn, Client } from '../../support/sources/redis/harness.js'
 import { ignoreStalls } from '../../support/steady-clock.js'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { BackendError, LimitError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver.js'
+import type { Claim } from '../../../src/contract/driver/driver.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from '../../support/sources/sqlite/rig.js'
 import { stepClock } from './clocks.js'
 

@@ -1,6 +1,6 @@
 /** Neighbouring rows are claimed and acked by one statement. The result must be that of one statement for each. */
 import { describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver.js'
+import type { Claim } from '../../../src/contract/driver/driver.js'
 import {
   backendOn,
   Client,

@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { requestId } from '../../../src/contract/names.js'
+import { requestId } from '../../../src/contract/reserved/names.js'
 import { pathOf } from '../../../src/sources/sqlite/database.js'
 import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from '../../support/sources/sqlite/rig.js'
 import { until } from '../../support/wait.js'

@@ -1,7 +1,7 @@
 /** A waiting consumer gets hints: at once from its own process, and soon from another backend. */
 import type { Backend } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import type { Hint } from '../../../src/contract/driver.js'
+import type { Hint } from '../../../src/contract/driver/driver.js'
 import { backendOn, Client, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
 import { tick, until } from '../../support/wait.js'
 import { stepClock } from './clocks.js'

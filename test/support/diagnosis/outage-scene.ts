@@ -2,7 +2,7 @@
 import { flatMapPayload, mapPayload, mergeMap, outlastOutages, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { onTestFinished, vi } from 'vitest'
-import { clockOf } from '../../../src/contract/clock.js'
+import { clockOf } from '../../../src/contract/runtime/clock.js'
 import { loadDiagnosis } from '../../../src/diagnose.js'
 import { adviseOnMessage } from '../../../src/diagnosis/advice.js'
 import { onFakeClock, pass } from '../fake-clock.js'

@@ -10,8 +10,8 @@ import {
   type NewMessage,
   type SettleCommand,
   type SharedSettings,
-} from '../../../src/contract/driver.js'
-import { followUpId } from '../../../src/contract/names.js'
+} from '../../../src/contract/driver/driver.js'
+import { followUpId } from '../../../src/contract/reserved/names.js'
 import { IDS, type Player, TOPIC } from './player.real-time.js'
 
 export interface Step {

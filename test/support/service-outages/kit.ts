@@ -2,7 +2,7 @@
 import { mapPayload, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { symptomOf } from '../../../src/engine/failure/symptoms/symptoms.js'
+import { symptomOf } from '../../../src/engine/recovery/symptoms/symptoms.js'
 import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.js'
 import { untilAborted } from '../stages/calls.js'
 

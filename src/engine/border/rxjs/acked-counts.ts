@@ -1,9 +1,9 @@
 /** Counts the acked messages that have gone into an RxJS operator and have not come out, as under `autoAck` in a `delay`. */
 
 import { AckedBuffer } from '../../claim/acked-buffer.js'
-import type { Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 import type { SettledWork } from '../../claim/settled-work.js'
+import type { Deliveries } from '../../delivery/delivery.js'
 import type { Box } from './box.js'
 
 export class AckedCounts {

@@ -4,8 +4,8 @@
  */
 
 import type { Reader } from '../../async/reader.js'
-import type { Deliveries } from '../../claim/delivery.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
+import type { Deliveries } from '../../delivery/delivery.js'
 import type { Box } from './box.js'
 import type { Offers } from './offers.js'
 

@@ -10,7 +10,7 @@
  */
 
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
-import { captureContext } from '../../../contract/background.js'
+import { captureContext } from '../../../contract/runtime/background.js'
 import type { BaseFlow } from '../flow.js'
 import { Ambient } from './ambient.js'
 import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.js'

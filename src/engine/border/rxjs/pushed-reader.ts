@@ -6,7 +6,7 @@
 import { isObservable, Subscriber, Subscription } from 'rxjs'
 import { Channel } from '../../async/channel.js'
 import type { Reader, Result } from '../../async/reader.js'
-import { deliveriesOf, refuseOtherCopy } from '../../claim/delivery.js'
+import { deliveriesOf, refuseOtherCopy } from '../../delivery/delivery.js'
 import type { Outlet } from '../../source/border.js'
 import { releaseNewestFirst } from '../../source/inbox.js'
 import type { Scope } from '../../source/scope.js'

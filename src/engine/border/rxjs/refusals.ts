@@ -1,5 +1,5 @@
 /** Ends a chain that subscribes again and again to a flow that is closed for good. */
-import type { Clock } from '../../../contract/clock.js'
+import type { Clock } from '../../../contract/runtime/clock.js'
 import type { Scope, ScopeOptions } from '../../source/scope.js'
 import { chainOf, type Link } from './links.js'
 

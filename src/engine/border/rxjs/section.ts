@@ -8,8 +8,8 @@
 
 import { isAbortError } from 'abort-controller-x'
 import type { Subscription } from 'rxjs'
-import { CancelledError } from '../../../contract/errors.js'
-import type { Deliveries } from '../../claim/delivery.js'
+import { CancelledError } from '../../../contract/errors/errors.js'
+import type { Deliveries } from '../../delivery/delivery.js'
 import type { Outlet, Verdict } from '../../source/border.js'
 import type { Scope } from '../../source/scope.js'
 import { Tail, warnOfCut } from '../../source/tail.js'

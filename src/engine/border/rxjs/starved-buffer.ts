@@ -2,8 +2,9 @@
  * Ends a flow whose RxJS operator waits for more messages than it will get, as `bufferCount` and `toArray` do. Decision 0056 says why
  * the source does not send more.
  */
-import type { Timer } from '../../../contract/clock.js'
-import { PipelineError } from '../../../contract/errors.js'
+
+import { PipelineError } from '../../../contract/errors/errors.js'
+import type { Timer } from '../../../contract/runtime/clock.js'
 import type { HeldClaim } from '../../claim/held-claim.js'
 
 const STARVED =

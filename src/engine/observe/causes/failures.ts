@@ -1,7 +1,7 @@
 /** The warnings of attempts and calls that have failed. */
-import { LeaseLostError } from '../../../contract/errors.js'
-import type { Failure } from '../../../contract/events.js'
-import { describeName, stepTitle } from '../../../contract/safe-text.js'
+import { LeaseLostError } from '../../../contract/errors/errors.js'
+import type { Failure } from '../../../contract/monitoring/events.js'
+import { describeName, stepTitle } from '../../../contract/text/safe-text.js'
 import type { Causes, OfError, OfMessage } from './cause.js'
 import { describePlace, describeReason, describeWork } from './describe.js'
 

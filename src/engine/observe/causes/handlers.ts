@@ -1,5 +1,5 @@
 /** The warnings of what a handler or a stage does with its message. */
-import { describeName, stepTitle } from '../../../contract/safe-text.js'
+import { describeName, stepTitle } from '../../../contract/text/safe-text.js'
 import type { Causes, OfMessage } from './cause.js'
 import { describeWork } from './describe.js'
 

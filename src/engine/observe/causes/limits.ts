@@ -1,6 +1,6 @@
 /** The warnings of keys and of rate limits. */
-import { ClosedError } from '../../../contract/errors.js'
-import { describeName } from '../../../contract/safe-text.js'
+import { ClosedError } from '../../../contract/errors/errors.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import type { Causes, OfError, OfMessage } from './cause.js'
 import { describeReason } from './describe.js'
 

@@ -1,6 +1,6 @@
 /** The warnings of how a pipeline is built, read and stopped. */
-import type { PrefetchObstacle } from '../../../contract/events.js'
-import { describeName } from '../../../contract/safe-text.js'
+import type { PrefetchObstacle } from '../../../contract/monitoring/events.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import type { Causes, OfError, OfMessage } from './cause.js'
 import { describeReason } from './describe.js'
 

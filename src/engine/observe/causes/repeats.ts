@@ -1,5 +1,5 @@
 /** The warnings of a release that throws finished work away. `claim/repeats.ts` detects them. */
-import { describeName } from '../../../contract/safe-text.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import type { Causes, OfMessage } from './cause.js'
 
 export const REPEATS = {

@@ -1,5 +1,5 @@
 /** The warnings of `flatMapPayload` and `mapParts`. */
-import { describeName } from '../../../contract/safe-text.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import type { Causes, OfMessage } from './cause.js'
 
 export const SPLITS = {

@@ -1,6 +1,6 @@
 /** The warnings of a store or a broker, and of what it holds. They show no payload, because a payload may be secret. */
-import { describeValue } from '../../../contract/errors.js'
-import { describeName } from '../../../contract/safe-text.js'
+import { describeValue } from '../../../contract/errors/errors.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import type { Causes, OfError, OfMessage } from './cause.js'
 import { describeReason } from './describe.js'
 

@@ -8,11 +8,12 @@
  * To record each payload would cost too much, so a step guesses which records it needs. A wrong guess costs a release,
  * and the step then records more.
  */
-import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../claim/delivery.js'
+
 import type { HeldClaim } from '../../claim/held-claim.js'
-import { cursorKeepsParts, wouldRepeatParts } from '../../claim/lost-work.js'
 import { PartClaim } from '../../claim/part-claim.js'
-import type { Repeat } from '../../failure/failed-call.js'
+import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../delivery/delivery.js'
+import { cursorKeepsParts, wouldRepeatParts } from '../../delivery/lost-work.js'
+import type { Repeat } from '../../recovery/failed-call.js'
 import type { Step } from '../step.js'
 import { hasFields } from './fields.js'
 import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'

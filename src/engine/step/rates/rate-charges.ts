@@ -5,9 +5,9 @@
  * repeated. So each value carries a charge, which the next step pays right before each call.
  */
 
-import type { Deliveries, DeliveryHandle } from '../../claim/delivery.js'
-import type { RateCharge } from '../../claim/passage.js'
-import { waitInLane } from '../../failure/cooldowns/wait.js'
+import type { Deliveries, DeliveryHandle } from '../../delivery/delivery.js'
+import type { RateCharge } from '../../delivery/passage.js'
+import { waitInLane } from '../../recovery/cooldowns/wait.js'
 import type { Step } from '../step.js'
 import { type RateGate, RatePayment } from './rate-window.js'
 

@@ -15,13 +15,13 @@
  *   metrics.ts           the same in the text format of Prometheus
  */
 
-import { type Clock, clockOf } from '../../../contract/clock.js'
-import type { Backend } from '../../../contract/driver.js'
-import { ClosedError } from '../../../contract/errors.js'
-import type { Finding } from '../../../contract/finding.js'
-import { isGroup, partsOfGroup } from '../../../contract/names.js'
-import { describeName } from '../../../contract/safe-text.js'
-import type { RetryCount } from '../../../contract/waiting-retries.js'
+import type { Backend } from '../../../contract/driver/driver.js'
+import type { RetryCount } from '../../../contract/driver/waiting-retries.js'
+import { ClosedError } from '../../../contract/errors/errors.js'
+import type { Finding } from '../../../contract/monitoring/finding.js'
+import { isGroup, partsOfGroup } from '../../../contract/reserved/names.js'
+import { type Clock, clockOf } from '../../../contract/runtime/clock.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import { Holders } from '../../../diagnosis/dead/homes.js'
 import type { Load } from '../../../diagnosis/load.js'
 import { describeSafely, Refusal } from '../../errors.js'

@@ -5,10 +5,10 @@
  * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
  */
 
-import { inBackground } from '../../../contract/background.js'
-import { type Clock, clockOf, type Timer } from '../../../contract/clock.js'
-import type { Backend } from '../../../contract/driver.js'
-import { BackendUnavailableError } from '../../../contract/errors.js'
+import type { Backend } from '../../../contract/driver/driver.js'
+import { BackendUnavailableError } from '../../../contract/errors/errors.js'
+import { inBackground } from '../../../contract/runtime/background.js'
+import { type Clock, clockOf, type Timer } from '../../../contract/runtime/clock.js'
 import { onDriver } from '../../../diagnosis/open.js'
 import { withWatchdog } from './watchdog.js'
 

@@ -5,10 +5,10 @@
  * a thousand troubled queues do not hold up the answer.
  */
 
-import { type Clock, waitAtMost } from '../../../contract/clock.js'
-import type { Backend, QueueDriver } from '../../../contract/driver.js'
-import { BackendUnavailableError } from '../../../contract/errors.js'
-import { WORKFLOW } from '../../../contract/names.js'
+import type { Backend, QueueDriver } from '../../../contract/driver/driver.js'
+import { BackendUnavailableError } from '../../../contract/errors/errors.js'
+import { WORKFLOW } from '../../../contract/reserved/names.js'
+import { type Clock, waitAtMost } from '../../../contract/runtime/clock.js'
 import { StoreReader } from '../../../diagnosis/store/reader.js'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
 import { type Watchdog, withWatchdog } from './watchdog.js'

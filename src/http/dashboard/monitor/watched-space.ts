@@ -1,9 +1,10 @@
 /**
  * The findings of the whole store. To name what fills a store takes reads of all its queues, so a poll waits only a moment for them.
  */
-import { type Clock, waitAtMost } from '../../../contract/clock.js'
-import type { Backend } from '../../../contract/driver.js'
-import type { Finding } from '../../../contract/finding.js'
+
+import type { Backend } from '../../../contract/driver/driver.js'
+import type { Finding } from '../../../contract/monitoring/finding.js'
+import { type Clock, waitAtMost } from '../../../contract/runtime/clock.js'
 import { diagnoseStore } from '../../../diagnosis/store/findings.js'
 import { partlyRead } from '../../../diagnosis/unchecked.js'
 

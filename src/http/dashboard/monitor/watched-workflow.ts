@@ -1,9 +1,9 @@
 /**
  * One workflow under watch. Its diagnosis reads a sample of the runs, so it serves for several polls.
  */
-import type { Backend } from '../../../contract/driver.js'
-import type { WorkflowFinding } from '../../../contract/finding.js'
-import { WORKFLOW } from '../../../contract/names.js'
+import type { Backend } from '../../../contract/driver/driver.js'
+import type { WorkflowFinding } from '../../../contract/monitoring/finding.js'
+import { WORKFLOW } from '../../../contract/reserved/names.js'
 import { onRecords } from '../../../diagnosis/open.js'
 import { unreadable } from '../../../diagnosis/unchecked.js'
 import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'

@@ -1,7 +1,7 @@
 /**
  * Groups the dead letters of a queue by their error: its own, and those that other queues have routed to it.
  */
-import type { StoredDeadLetter } from '../../../contract/driver.js'
+import type { StoredDeadLetter } from '../../../contract/driver/driver.js'
 import { RoutedGroups } from '../../../diagnosis/dead/groups.js'
 import type { ErrorGroups } from '../../../diagnosis/error-groups.js'
 import type { ErrorFilter } from '../../../diagnosis/matching.js'

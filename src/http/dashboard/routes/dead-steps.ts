@@ -1,8 +1,8 @@
 /**
  * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a scan.
  */
-import { InvalidOptionError } from '../../../contract/errors.js'
-import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
+import { InvalidOptionError } from '../../../contract/errors/errors.js'
+import { duration, integer, name, type Rule, type Rules } from '../../../contract/validation/check-options.js'
 import type { DeadLetterVerb, ScanPosition } from '../../../queue/dead-scan.js'
 import { stepThroughDead } from '../../../steering/dead-steps.js'
 import type { DeadSelection, DeadStep } from '../answers.js'

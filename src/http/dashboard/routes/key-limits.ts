@@ -1,7 +1,7 @@
 /**
  * Lists the keys of a queue or a workflow that have limits of their own.
  */
-import { TURNS } from '../../../contract/names.js'
+import { TURNS } from '../../../contract/reserved/names.js'
 import { onDriver } from '../../../diagnosis/open.js'
 import type { KeyLimitsPage } from '../answers.js'
 import type { RouteContext } from '../route.js'

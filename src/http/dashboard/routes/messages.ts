@@ -1,9 +1,10 @@
 /**
  * Shows the messages of a queue: a page of them, and one by its id.
  */
-import type { QueueStats } from '../../../contract/driver.js'
-import { describeValue } from '../../../contract/errors.js'
-import type { Enqueued } from '../../../contract/queue.js'
+
+import type { Enqueued } from '../../../contract/api/queue.js'
+import type { QueueStats } from '../../../contract/driver/driver.js'
+import { describeValue } from '../../../contract/errors/errors.js'
 import { adviseOnMessage } from '../../../diagnosis/advice.js'
 import { isMovedInStore } from '../../../diagnosis/dead/routed.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'

@@ -2,8 +2,8 @@
  * The routes `count-dead`, `requeue-dead` and `purge-dead`. With `from` they work on the letters that have moved to another
  * queue, and with `payload` they repair one letter. `dead-steps.ts` does the rest.
  */
-import { Encoded, textOf } from '../../../contract/codec.js'
-import { describeValue } from '../../../contract/errors.js'
+import { Encoded, textOf } from '../../../contract/codecs/codec.js'
+import { describeValue } from '../../../contract/errors/errors.js'
 import { encodePayload, repairOwn } from '../../../queue/repair.js'
 import type { RoutedLetter } from '../../../queue/routed-letters.js'
 import { SendBack } from '../../../queue/send-back.js'

@@ -3,9 +3,10 @@
  *
  * A change names each retry with its `dueAt`, and takes no cursor. A retry that fails again could come once more behind any cursor.
  */
-import { InvalidOptionError } from '../../../contract/errors.js'
-import { duration, integer, name, type Rule } from '../../../contract/options.js'
-import type { RetryEnd } from '../../../contract/waiting-retries.js'
+
+import type { RetryEnd } from '../../../contract/driver/waiting-retries.js'
+import { InvalidOptionError } from '../../../contract/errors/errors.js'
+import { duration, integer, name, type Rule } from '../../../contract/validation/check-options.js'
 import { readLetterLimit } from '../../../steering/confirmed-retries.js'
 import { chooseRetries, endChosenRetries } from '../../../steering/retries.js'
 import type { Scan } from '../../../steering/scan.js'

@@ -1,9 +1,10 @@
 /**
  * Lists the schedules of a store, pauses and resumes one, and runs one now.
  */
-import { describeValue, InvalidOptionError } from '../../../contract/errors.js'
-import { SCHEDULES } from '../../../contract/names.js'
-import type { Enqueued } from '../../../contract/queue.js'
+
+import type { Enqueued } from '../../../contract/api/queue.js'
+import { describeValue, InvalidOptionError } from '../../../contract/errors/errors.js'
+import { SCHEDULES } from '../../../contract/reserved/names.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
 import { Refusal } from '../../errors.js'

@@ -1,7 +1,7 @@
 /**
  * Searches the messages of a queue, one bounded step with each request. The cursor holds all state of a search.
  */
-import { originOf } from '../../../contract/origin.js'
+import { originOf } from '../../../contract/reserved/origin.js'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
 import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import { mentions } from '../../../queue/mentions.js'

@@ -5,7 +5,7 @@
  * The dashboard polls each view, so a quick one follows the store. A kept answer is marked as stale when the store's counts have changed.
  */
 import { abortable } from 'abort-controller-x'
-import type { QueueStats } from '../../../contract/driver.js'
+import type { QueueStats } from '../../../contract/driver/driver.js'
 import { onDriver } from '../../../diagnosis/open.js'
 import { Refusal } from '../../errors.js'
 import type { Kept } from '../answers.js'

@@ -3,7 +3,7 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
-import { asBuffer, storedJson } from '../../../contract/codec.js'
+import { asBuffer, storedJson } from '../../../contract/codecs/codec.js'
 import { originIn } from '../../../diagnosis/dead/routed.js'
 import { headlineOf } from '../../../diagnosis/errors.js'
 import type { SeenClaim } from '../../../diagnosis/evidence.js'

@@ -1,9 +1,9 @@
 /** One message: why it is where it is, its errors, its payload, its result, its log and its headers. */
 
 import { useRef, useState } from 'preact/hooks'
-import type { LogLine } from '../../../contract/driver.js'
-import { FOLLOW_UP, STEP } from '../../../contract/names.js'
-import { isPartsProgress } from '../../../contract/parts-progress.js'
+import type { LogLine } from '../../../contract/driver/driver.js'
+import { FOLLOW_UP, STEP } from '../../../contract/reserved/names.js'
+import { isPartsProgress } from '../../../contract/reserved/parts-progress.js'
 import { adviseOnGoneLetter } from '../../../diagnosis/dead/advice.js'
 import { seenOf } from '../../../diagnosis/seen.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'

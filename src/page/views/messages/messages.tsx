@@ -1,8 +1,8 @@
 /** The messages of a queue: by state and page, or as a search has found them. */
 import { Fragment } from 'preact'
 import { useState } from 'preact/hooks'
-import type { QueueStats } from '../../../contract/driver.js'
-import type { RetryCount } from '../../../contract/waiting-retries.js'
+import type { QueueStats } from '../../../contract/driver/driver.js'
+import type { RetryCount } from '../../../contract/driver/waiting-retries.js'
 import type { MessagePage, MessageState } from '../../../http/dashboard/answers.js'
 import { LinkButton, SearchField, Tabs } from '../../parts/controls.js'
 import { Card } from '../../parts/layout.js'

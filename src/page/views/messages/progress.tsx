@@ -1,6 +1,6 @@
 /** How far the work on a message is. */
-import { isPartsProgress } from '../../../contract/parts-progress.js'
-import { escaped } from '../../../contract/safe-text.js'
+import { isPartsProgress } from '../../../contract/reserved/parts-progress.js'
+import { escaped } from '../../../contract/text/safe-text.js'
 import type { Content, Message } from '../../../http/dashboard/answers.js'
 import { None } from '../../parts/text.js'
 import { shareOf } from '../../text/progress.js'

@@ -1,6 +1,6 @@
 /** The messages that wait for a retry, grouped by their last error. */
 import { useEffect, useLayoutEffect } from 'preact/hooks'
-import type { RetryCount } from '../../../contract/waiting-retries.js'
+import type { RetryCount } from '../../../contract/driver/waiting-retries.js'
 import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.js'
 import { confirmRetries } from '../../dialogs/confirm.js'
 import { Action } from '../../parts/controls.js'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { QueueStats } from '../../../contract/driver.js'
+import type { QueueStats } from '../../../contract/driver/driver.js'
 import type { FailingKeyList } from '../../../diagnosis/failing-keys.js'
 import { seenPauses } from '../../../diagnosis/seen.js'
 import { describeKeyList } from '../../../diagnosis/words.js'

@@ -1,6 +1,6 @@
 /** One queue: its findings, counters, pipelines, charts, claims, settings and messages. */
 
-import { isGroup } from '../../../contract/names.js'
+import { isGroup } from '../../../contract/reserved/names.js'
 import { bannersOf } from '../../../diagnosis/banners.js'
 import { seenPauses } from '../../../diagnosis/seen.js'
 import type { QueueHistory } from '../../../http/dashboard/answers.js'

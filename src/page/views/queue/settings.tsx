@@ -1,4 +1,4 @@
-import type { SharedSettings } from '../../../contract/driver.js'
+import type { SharedSettings } from '../../../contract/driver/driver.js'
 import { Card, Facts } from '../../parts/layout.js'
 import { count, counted, exactDuration, size } from '../../text/format.js'
 

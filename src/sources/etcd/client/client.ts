@@ -11,7 +11,7 @@
  *   proto-files.ts  lets the package load in a bundle
  */
 import type { Etcd3, ICompare, IKeyValue, IOptions, IRequestOp } from 'etcd3'
-import type { Clock } from '../../../contract/clock.js'
+import type { Clock } from '../../../contract/runtime/clock.js'
 import { Cluster } from './cluster.js'
 import type { CallOptions } from './member.js'
 import { flattened, nested } from './nesting.js'

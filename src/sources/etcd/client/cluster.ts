@@ -5,7 +5,7 @@
  * in every few calls.
  */
 import type { Etcd3, IOptions } from 'etcd3'
-import type { Clock } from '../../../contract/clock.js'
+import type { Clock } from '../../../contract/runtime/clock.js'
 import { asBackendError, isLasting, isTimeout, isUnconnected } from './errors.js'
 import { Member, type Send } from './member.js'
 import { optionsOfMembers } from './options.js'

@@ -5,7 +5,7 @@
  *
  * The head counts these records, so a queue without any never looks for one.
  */
-import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.js'
 import type { Counters } from '../../lifecycle/counters.js'
 import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
 import type { Plan } from '../plan.js'

@@ -6,7 +6,7 @@
  *
  * The digest of a key has a fixed length and no slash, so the rows of two keys never mix.
  */
-import { bookKeyOf } from '../../../contract/bookings.js'
+import { bookKeyOf } from '../../../contract/driver/bookings.js'
 import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.js'
 import type { Message } from '../../lifecycle/message.js'
 import { AGEING_RANK, positionIn } from '../../lifecycle/order.js'

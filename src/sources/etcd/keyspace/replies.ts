@@ -1,4 +1,4 @@
-import { timeoutOf } from '../../../contract/names.js'
+import { timeoutOf } from '../../../contract/reserved/names.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
 import type { QueueStore } from '../../lifecycle/queue-store.js'
 import type { Plan } from '../plan.js'

@@ -2,9 +2,9 @@
  * One shared limit. Each of its keys is one record, which a process changes by a compare and a put. `lifecycle/bookings.ts` has the rule,
  * and `clocks.ts` the time.
  */
-import type { BookReply, BookRequest } from '../../../contract/bookings.js'
-import { type Clock, sleep } from '../../../contract/clock.js'
-import { BackendUnavailableError } from '../../../contract/errors.js'
+import type { BookReply, BookRequest } from '../../../contract/driver/bookings.js'
+import { BackendUnavailableError } from '../../../contract/errors/errors.js'
+import { type Clock, sleep } from '../../../contract/runtime/clock.js'
 import { sharedNow } from '../../backend/store-clock.js'
 import { type Booked, book, isRead } from '../../lifecycle/bookings.js'
 import type { EtcdClient, KeyValue } from '../client/client.js'

@@ -8,7 +8,7 @@
  * Turns only spread the calls, and all processes move the same instant. So turns follow the fastest clock.
  */
 import { randomBytes } from 'node:crypto'
-import type { Permit } from '../../../contract/bookings.js'
+import type { Permit } from '../../../contract/driver/bookings.js'
 import { jumpedMs } from '../../backend/store-clock.js'
 import type { Booked, Bookings } from '../../lifecycle/bookings.js'
 

@@ -6,9 +6,9 @@
  */
 
 import type { Client, Pool, PoolClient } from 'pg'
-import type { Timer } from '../../../contract/clock.js'
-import { ClosedError } from '../../../contract/errors.js'
-import type { Warn } from '../../../contract/warning-codes.js'
+import { ClosedError } from '../../../contract/errors/errors.js'
+import type { Warn } from '../../../contract/monitoring/warning-codes.js'
+import type { Timer } from '../../../contract/runtime/clock.js'
 import { asConnectError } from './errors.js'
 import { endStalledSessions, isInTransaction } from './leftovers.js'
 import { Session, type SessionContext } from './session.js'

@@ -2,7 +2,7 @@
  * Compares the size of the database with the setting `millrace.max_size`. No query can see the free space of the server's disk,
  * so only the operator knows the limit.
  */
-import type { StoreSpace } from '../../../contract/space.js'
+import type { StoreSpace } from '../../../contract/driver/space.js'
 import type { Database } from './database.js'
 
 /** Without the setting, this does not measure the database. */

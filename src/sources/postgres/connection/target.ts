@@ -3,8 +3,8 @@
  */
 import { Socket } from 'node:net'
 import type { Client, ClientConfig, Pool } from 'pg'
-import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
-import type { ServerAddress } from '../../../contract/driver.js'
+import type { ServerAddress } from '../../../contract/driver/driver.js'
+import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.js'
 import { NEEDS_GLOBALS, withCommonJsGlobals } from '../../backend/client-package.js'
 import { badTarget } from '../../backend/store-url.js'
 import { flawOfTlsFiles } from '../../backend/tls-files.js'

@@ -3,9 +3,10 @@
  *
  * In the pool or at a lock, the last calls of a burst could not tell a busy server from a silent one, and would time out.
  */
-import { REAL_CLOCK } from '../../../contract/clock.js'
-import { BackendUnavailableError } from '../../../contract/errors.js'
-import { topicOf } from '../../../contract/names.js'
+
+import { BackendUnavailableError } from '../../../contract/errors/errors.js'
+import { topicOf } from '../../../contract/reserved/names.js'
+import { REAL_CLOCK } from '../../../contract/runtime/clock.js'
 
 /** A few calls wait in the pool itself, whose error names the cause if the pool has no connection to give. */
 const CALLS_PER_CONNECTION = 4

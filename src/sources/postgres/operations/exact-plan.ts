@@ -1,8 +1,9 @@
 /**
  * Plans an exact call: applies the inbox of each queue to its snapshot, and then runs the operations.
  */
-import { limitsDeadLetters } from '../../../contract/checks.js'
-import { isGroup } from '../../../contract/names.js'
+
+import { isGroup } from '../../../contract/reserved/names.js'
+import { limitsDeadLetters } from '../../../contract/settings/settings-checks.js'
 import { takeOver } from '../transactions/entries.js'
 import { type ExactHost, ExactSet } from '../working-set/exact-set.js'
 import type { Row } from '../working-set/rows.js'

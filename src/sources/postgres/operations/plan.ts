@@ -4,7 +4,7 @@
  * If an operation reads a row that the process has not loaded, the plan has *missed*, and its answers are void. The executor then
  * loads the missed rows and makes a new plan.
  */
-import type { Caller } from '../../../contract/caller.js'
+import type { Caller } from '../../../contract/driver/caller.js'
 import type { Operation, OperationKind } from '../../backend/store-driver.js'
 import { type Snapshot, type Snapshots, Wants } from '../working-set/snapshot.js'
 import { NO_STATE } from '../working-set/state.js'

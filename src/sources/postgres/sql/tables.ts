@@ -4,8 +4,9 @@
  * An old snapshot keeps each dead row in its indexes. So no frequent search begins at the start of an index: the state of the
  * queue says where the first live entry can be.
  */
-import { WORKFLOW } from '../../../contract/names.js'
-import { CRASH_REASONS } from '../../../contract/waiting-retries.js'
+
+import { CRASH_REASONS } from '../../../contract/driver/waiting-retries.js'
+import { WORKFLOW } from '../../../contract/reserved/names.js'
 
 /** The counters of the lifecycle that a quick call adds to, in groups that usually change together. */
 export const COUNTER_GROUPS = [

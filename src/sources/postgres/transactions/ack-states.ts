@@ -1,7 +1,7 @@
 /**
  * Reads how the transactions of some acks have ended, with one statement.
  */
-import type { PendingAck, SqlTransaction } from '../../../contract/driver.js'
+import type { PendingAck, SqlTransaction } from '../../../contract/driver/driver.js'
 import type { Database } from '../connection/database.js'
 import { textFrom } from '../connection/format.js'
 import { forEachRow, SERVER_START } from './writer.js'

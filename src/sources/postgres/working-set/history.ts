@@ -1,4 +1,4 @@
-import type { StoredFinished } from '../../../contract/driver.js'
+import type { StoredFinished } from '../../../contract/driver/driver.js'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
 import { type Encode, type Fields, fromBase64, fromText, toText } from './rows.js'
 import type { ListName, LoadedList, Wants } from './snapshot.js'

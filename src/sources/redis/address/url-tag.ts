@@ -4,8 +4,8 @@
  * Such a queue is refused, because its messages would stay behind. To use its keys would be a guess: they may as well
  * belong to another application, from which the tag should keep this one apart.
  */
-import { BackendError } from '../../../contract/errors.js'
-import { describeName } from '../../../contract/safe-text.js'
+import { BackendError } from '../../../contract/errors/errors.js'
+import { describeName } from '../../../contract/text/safe-text.js'
 import { type Durability, RedisBackend } from '../backend.js'
 import { Script } from '../calls/script.js'
 import type { Target } from '../connection/target.js'

@@ -1,7 +1,7 @@
 /**
  * The request that lists the messages of one key. `lua/store/key-listing.lua` is the other end.
  */
-import type { KeyPage, PagedOfKey } from '../../../contract/driver.js'
+import type { KeyPage, PagedOfKey } from '../../../contract/driver/driver.js'
 import { pageIn, storedMessage } from './listings.js'
 import { list } from './requests.js'
 import { fieldsIn, numberIn, type Reply, textIn } from './wire.js'

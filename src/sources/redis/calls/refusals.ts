@@ -1,7 +1,7 @@
 /**
  * Turns the refusals of the script into errors.
  */
-import { drainFirst, keyWithoutKeyQueue } from '../../../contract/checks.js'
+
 import {
   BackendError,
   BackendUnavailableError,
@@ -12,7 +12,8 @@ import {
   StoreVersionError,
   TokenExpiredError,
   UnsupportedError,
-} from '../../../contract/errors.js'
+} from '../../../contract/errors/errors.js'
+import { drainFirst, keyWithoutKeyQueue } from '../../../contract/settings/settings-checks.js'
 import { oldFormatError } from '../../backend/old-format.js'
 import { asBackendError } from '../errors.js'
 import { KEY_AGEING_VERSION, OLD_VERSION, VERSION } from '../keys.js'

@@ -1,7 +1,14 @@
 /**
  * The operations of `lua/lifecycle/retries.lua`.
  */
-import type { Paged, RetryCount, RetryEnd, RetryPage, SeenRetry, StoredMessage } from '../../../contract/driver.js'
+import type {
+  Paged,
+  RetryCount,
+  RetryEnd,
+  RetryPage,
+  SeenRetry,
+  StoredMessage,
+} from '../../../contract/driver/driver.js'
 import type { ScriptOperation } from './batcher.js'
 import { pageIn, storedMessage } from './listings.js'
 import { generalOperation, list } from './requests.js'

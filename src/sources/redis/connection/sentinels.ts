@@ -10,7 +10,7 @@
  */
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
-import { type Clock, sleep } from '../../../contract/clock.js'
+import { type Clock, sleep } from '../../../contract/runtime/clock.js'
 import { hangUp, type RedisClient } from '../client.js'
 import { isReplyError } from '../errors.js'
 import type { Timeouts } from './client-options.js'

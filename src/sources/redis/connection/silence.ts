@@ -6,7 +6,7 @@
  *
  * The timer of this watch keeps the process alive while a reply is pending. The sockets do not.
  */
-import { Alarm, type Clock } from '../../../contract/clock.js'
+import { Alarm, type Clock } from '../../../contract/runtime/clock.js'
 import type { Argument, RedisClient } from '../client.js'
 
 /** How long a connection may be silent while replies are pending. Doubles with each cut in a row. */

@@ -1,7 +1,7 @@
 /**
  * Reads how near the server is to the end of its memory, and whether its data outlasts a crash and an eviction.
  */
-import type { StoreSpace } from '../../../contract/space.js'
+import type { StoreSpace } from '../../../contract/driver/space.js'
 import type { RedisClient } from '../client.js'
 import { evictionIn } from './eviction.js'
 import { infoOf } from './server-check.js'

@@ -4,10 +4,10 @@
  * Each is a fresh copy. So a password that the caller has changed in the options counts from the next connection on.
  */
 import type { ClusterNode, RedisOptions } from 'ioredis'
-import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
-import type { ServerAddress } from '../../../contract/driver.js'
-import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors.js'
-import { HIDDEN } from '../../../contract/safe-text.js'
+import type { ServerAddress } from '../../../contract/driver/driver.js'
+import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors/errors.js'
+import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.js'
+import { HIDDEN } from '../../../contract/text/safe-text.js'
 import { clientPackage } from '../../backend/client-package.js'
 import { serverAddressIn } from '../../backend/store-url.js'
 import type { Address } from '../address/address.js'

@@ -8,7 +8,7 @@
 
 import { fstatSync, lstatSync, readdirSync, rmSync, type Stats, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError } from '../../../contract/errors.js'
+import { BackendError } from '../../../contract/errors/errors.js'
 import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.js'
 import { passing } from '../errors.js'
 import { FolderStamp } from './folder-stamp.js'

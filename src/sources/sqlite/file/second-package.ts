@@ -7,7 +7,7 @@
  */
 import { closeSync, openSync, realpathSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError } from '../../../contract/errors.js'
+import { BackendError } from '../../../contract/errors/errors.js'
 import { descriptorsOf, fileAt } from './open-files.js'
 
 /** The path for which this thread has opened each such descriptor. */

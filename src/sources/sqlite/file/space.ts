@@ -1,7 +1,7 @@
 /**
  * Reads how much more the database can take: until its disk is full, or until it has `max_page_count` pages.
  */
-import type { StoreSpace } from '../../../contract/space.js'
+import type { StoreSpace } from '../../../contract/driver/space.js'
 import { prepare, type SqliteDatabase } from '../database.js'
 import { diskOf } from './disk.js'
 

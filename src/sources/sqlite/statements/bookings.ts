@@ -1,7 +1,7 @@
 /**
  * The verb `book`: one row for each key of a shared limit.
  */
-import type { BookReply, BookRequest } from '../../../contract/bookings.js'
+import type { BookReply, BookRequest } from '../../../contract/driver/bookings.js'
 import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.js'
 import type { SqliteQueue } from './sqlite-queue.js'
 

@@ -1,7 +1,7 @@
 /**
  * The history of one queue during one transaction. Each statement takes one seek in an index.
  */
-import type { StoredFinished } from '../../../contract/driver.js'
+import type { StoredFinished } from '../../../contract/driver/driver.js'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
 import { type CountedRange, type Measure, MeasuredHistory } from '../../lifecycle/measured-history.js'
 import { NO_BYTES } from '../../lifecycle/message.js'

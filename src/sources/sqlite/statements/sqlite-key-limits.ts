@@ -1,4 +1,4 @@
-import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.js'
 import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
 import type { Statements } from '../database.js'
 import type { QueueRow } from './queue-row.js'

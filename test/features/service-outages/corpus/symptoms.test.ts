@@ -1,7 +1,7 @@
 /** What Millrace reads from each recorded error. */
 import { describe, expect, it } from 'vitest'
-import { namesAddress } from '../../../../src/engine/failure/symptoms/addresses.js'
-import { symptomOf } from '../../../../src/engine/failure/symptoms/symptoms.js'
+import { namesAddress } from '../../../../src/engine/recovery/symptoms/addresses.js'
+import { symptomOf } from '../../../../src/engine/recovery/symptoms/symptoms.js'
 import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.js'
 
 const titleOf = ({ client, what }: Entry) => `${client}: ${what}`

@@ -15,7 +15,10 @@ it('in 12 plays with a broken host, a bad deploy or failing tenants, no good job
 })
 
 it('with five attempts, the same plays make dead letters of many good jobs', async () => {
-  const fiveAttempts = { file: 'src/contract/settings.ts', changes: { 'maxDeliveries: 25': 'maxDeliveries: 5' } }
+  const fiveAttempts = {
+    file: 'src/contract/settings/settings.ts',
+    changes: { 'maxDeliveries: 25': 'maxDeliveries: 5' },
+  }
   const { counts } = await search({ ...SEEDS, seeds: 3 }, { ...fiveAttempts, rule: 'each good job gets done' })
   expect(counts['of them dead']).toBeGreaterThan(50)
 })

@@ -10,13 +10,13 @@ export const OUTAGE_FAULTS = {
   },
   'each-error-is-an-outage': {
     family,
-    file: 'src/engine/failure/outages/outages.ts',
+    file: 'src/engine/recovery/outages/outages.ts',
     changes: { 'symptomOf(error, payload) ??': "symptomOf(error, payload) ?? 'unclear' ??" },
     rule: 'ordinary poison dies as fast as without the option',
   },
   'rare-probes': {
     family,
-    file: 'src/engine/failure/outages/waits.ts',
+    file: 'src/engine/recovery/outages/waits.ts',
     changes: {
       'Math.min(MAX_PROBE_WAIT_MS, Math.max(FIRST_WAIT_MS, 2 * Math.sqrt(FIRST_WAIT_MS * failingMs)))':
         'FIRST_WAIT_MS + failingMs',

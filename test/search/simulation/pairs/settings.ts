@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { bytes, type QueueOptions } from 'millrace'
 import type { SharedSettings } from 'millrace/driver'
-import type { SettingName } from '../../../../src/contract/settings.js'
+import type { SettingName } from '../../../../src/contract/settings/settings.js'
 import { DAY, MINUTE, SECOND } from '../units.js'
 import { byKey, callsOf, endOf, type Facts, isDone, type Message } from './facts.js'
 import * as check from './meanings.js'

@@ -19,14 +19,14 @@ export const PIPELINE_FAULTS = {
   },
   'router-without-bound': {
     family,
-    file: 'src/engine/step/stages/router.ts',
+    file: 'src/engine/stages/router.ts',
     changes: { 'room += inlet?.room ?? 0': 'room += Math.max(0, inlet?.room ?? 0)' },
     rule: 'a flow claims no more than its capacity',
     from: 4,
   },
   'stage-out-of-order': {
     family,
-    file: 'src/engine/step/stages/stage.ts',
+    file: 'src/engine/stages/stage.ts',
     changes: { 'if (this.#ordered) this.#lastTurn =': 'if (!this.#ordered) this.#lastTurn =' },
     rule: 'an ordered stage keeps the order',
     from: 77,
@@ -54,7 +54,7 @@ export const PIPELINE_FAULTS = {
   },
   'part-does-not-wait': {
     family,
-    file: 'src/engine/failure/cooldowns/step-cooldowns.ts',
+    file: 'src/engine/recovery/cooldowns/step-cooldowns.ts',
     changes: { 'if (!stay || !mayRepeat()) return undefined': 'return undefined' },
     rule: 'no finished part repeats without a fault or a stop',
     from: 34,
@@ -98,7 +98,7 @@ export const PIPELINE_FAULTS = {
   },
   'held-up-counts-as-work': {
     family: 'chains',
-    file: 'src/engine/observe/reports/readings.ts',
+    file: 'src/engine/reports/readings.ts',
     changes: { 'step.working * fill + step.limited': 'step.working * fill + step.limited + step.heldUp' },
     rule: 'a report names the slowest step',
   },
@@ -138,7 +138,7 @@ export const PIPELINE_FAULTS = {
   },
   'bulkhead-without-look-ahead': {
     family: 'isolation',
-    file: 'src/engine/step/shares/look-ahead.ts',
+    file: 'src/engine/lanes/shares/look-ahead.ts',
     changes: { 'this.#messages - lookAhead': 'this.#messages' },
     rule: 'a troubled key delays no other',
   },

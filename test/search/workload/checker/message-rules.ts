@@ -2,7 +2,7 @@
 
 import type { QueueStats } from 'millrace'
 import type { SettleCommand, SettleResult } from 'millrace/driver'
-import { isRequest } from '../../../../src/contract/names.js'
+import { isRequest } from '../../../../src/contract/reserved/names.js'
 import { conserved } from '../../../../src/testing/conserved.js'
 import {
   argumentOf,

@@ -1,5 +1,5 @@
 import type { Backend } from 'millrace'
-import { DEFAULT_SETTINGS, type Hint } from '../../../../src/contract/driver.js'
+import { DEFAULT_SETTINGS, type Hint } from '../../../../src/contract/driver/driver.js'
 import { DriverClient } from '../../../support/driver-client.js'
 import { until } from '../../../support/wait.js'
 

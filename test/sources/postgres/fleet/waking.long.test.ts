@@ -1,5 +1,5 @@
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../../src/contract/runtime/clock.js'
 import { Session } from '../../../../src/sources/postgres/connection/session.js'
 import { NOTICES_APART_MS } from '../../../../src/sources/postgres/hints.js'
 import { DriverClient } from '../../../support/driver-client.js'

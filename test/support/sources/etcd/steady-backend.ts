@@ -1,6 +1,6 @@
 import type { Backend } from 'millrace'
 import type { EtcdOptions } from 'millrace/etcd'
-import { REAL_CLOCK } from '../../../../src/contract/clock.js'
+import { REAL_CLOCK } from '../../../../src/contract/runtime/clock.js'
 import { EtcdBackend } from '../../../../src/sources/etcd/backend.js'
 import { clientFactory, firstAddressOf } from '../../../../src/sources/etcd/target.js'
 

@@ -10,7 +10,7 @@ import type {
   SettleCommand,
   SettleResult,
   SettleState,
-} from '../../../../src/contract/driver.js'
+} from '../../../../src/contract/driver/driver.js'
 import { memoryBackend } from '../../../../src/sources/memory/index.js'
 
 /** A clock that only the test advances. */

@@ -3,7 +3,7 @@ import { type Backend, type ConsumeOptions, merge, mergeMap, pipe, type Queue, t
 import type { RedisTarget } from 'millrace/redis'
 import { BehaviorSubject, tap } from 'rxjs'
 import { expect, it, onTestFinished } from 'vitest'
-import type { ClaimReply, Hint } from '../../../../src/contract/driver.js'
+import type { ClaimReply, Hint } from '../../../../src/contract/driver/driver.js'
 import { DriverClient } from '../../driver-client.js'
 import { withoutPoll } from '../../rig.js'
 import type { RedisServer } from '../../servers/redis-server.js'

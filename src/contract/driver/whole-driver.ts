@@ -1,0 +1,170 @@
+/**
+ * Opens a driver, and fills each optional verb that it lacks with a fallback or a refusal. So the code above a driver calls each verb in
+ * one way.
+ */
+
+import { UnsupportedError } from '../errors/errors.js'
+import type { Backend, BackendOwner, Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from './driver.js'
+import { MAX_SEARCHED_FOR_RETRIES, RETRY_STATES, type RetryPage, waitsForRetry } from './waiting-retries.js'
+
+type OptionalVerb = Exclude<
+  { [Name in keyof QueueDriver]-?: undefined extends QueueDriver[Name] ? Name : never }[keyof QueueDriver],
+  'ownTransaction' | 'asyncTransactions'
+>
+type OptionalVerbs = Required<Pick<QueueDriver, OptionalVerb>>
+
+const ORIGIN = Symbol('origin')
+
+export type WholeDriver = QueueDriver &
+  OptionalVerbs & { readonly [ORIGIN]: { readonly backend: string; readonly own: QueueDriver } }
+
+export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
+  // The answers of a store that keeps none of these things.
+  inspect: async () => undefined,
+  read: async (ids) => ids.map(() => undefined),
+  listOfKey: async () => 'unindexed',
+  lastDeadLetters: async () => [],
+  finished: async () => ({ items: [], total: 0 }),
+  trimHistory: async () => false,
+  trimDeadLetters: async () => false,
+  usedBytes: async () => 0,
+  lengthOfKey: async () => 0,
+  keyLimits: async () => undefined,
+  listKeyLimits: async () => ({ items: [] }),
+  pausedKeys: async () => [],
+  failingKeys: async () => ({ keys: 0, ready: 0, waiting: 0, items: [] }),
+  endOutageWaits: async () => ({ count: 0 }),
+  groups: async () => [],
+  removeGroup: async () => false,
+  stopWaiting: () => {},
+  leave: async () => {},
+  othersKeepTime: () => false,
+  foreseeRetry: (_token, delayMs) => ({ next: 'retry', delayMs }),
+
+  // Other verbs can do this work, at a higher cost or with fewer checks.
+  async retries(page) {
+    const all = await this.list(page.state, page)
+    return { ...all, items: all.items.filter(waitsForRetry).map((retry) => ({ dueAt: retry.enqueuedAt, ...retry })) }
+  },
+  async countRetries() {
+    const page = { limit: MAX_SEARCHED_FOR_RETRIES, withoutPayloads: true }
+    const pages = await Promise.all(RETRY_STATES.map((state) => this.retries({ ...page, state })))
+    return {
+      count: pages.flatMap(({ items }) => items).length,
+      isPartial: pages.some(({ next }) => next !== undefined),
+    }
+  },
+  async findHeads(state, { without, ...page }) {
+    const listed = await listInRange(this, state, page)
+    const heads = listed.items.flatMap(({ id, key }) => (id === key ? id : []))
+    const others = heads.length > 0 ? await this.read(heads.map((id) => without + id)) : []
+    return { ...listed, items: heads.filter((_, index) => !others[index]), lastId: listed.items.at(-1)?.id }
+  },
+  async resumeUnlessPausedAgain(key) {
+    await this.resume(key)
+    return true
+  },
+
+  // No answer would be true.
+  retry: refusal('retry'),
+  cancelIfUnchanged: refusal('cancelIfUnchanged'),
+  endRetries: refusal('endRetries'),
+  takeBack: refusal('takeBack'),
+  newestDeadLetters: refusal('newestDeadLetters'),
+  purgeKey: refusal('purgeKey'),
+  findPauses: refusal('findPauses'),
+  remove: refusal('remove'),
+  book: refusal('shared limits'),
+  exportQueue: refusal('copy'),
+  exportMessages: refusal('copy'),
+  importMessages: refusal('copy'),
+  // A wrapper may pass on all features of its backend, but only the verbs that it knows.
+  setKeyLimits: refusal('keyLimits', 'setKeyLimits: its driver, or a wrapper, lacks that method'),
+}
+
+function refusal(feature: string, what = feature): (this: WholeDriver) => Promise<never> {
+  return async function () {
+    const { backend } = this[ORIGIN]
+    throw new UnsupportedError(backend, feature, `the ${backend} backend does not support ${what}`)
+  }
+}
+
+/** Never changes the backend's own driver, which may be frozen. Looks each verb up at its call, so a spy may come later. */
+export function openDriver(backend: Backend, queue: string, owner?: BackendOwner): WholeDriver {
+  const own: QueueDriver = backend.open(queue, owner ?? { close: () => own.close() })
+  return new Proxy<WholeDriver>(
+    { ...own, ...FALLBACKS, [ORIGIN]: { backend: backend.name, own } },
+    {
+      get(filled, key) {
+        const member = Reflect.get(own, key)
+        // A method may use private fields of its driver.
+        return typeof member === 'function' ? member.bind(own) : (member ?? Reflect.get(filled, key))
+      },
+    },
+  )
+}
+
+/** Whether a fallback or a refusal answers this verb. Only for a caller whose other work depends on that. */
+export function lacksVerb(driver: WholeDriver, verb: OptionalVerb): boolean {
+  return !driver[ORIGIN].own[verb]
+}
+
+/** Refuses a feature before its first step, which might change something. `feature` is what the user has written. */
+export function requireVerb(driver: WholeDriver, verb: OptionalVerb, feature: string = verb, message?: string): void {
+  if (lacksVerb(driver, verb)) throw new UnsupportedError(driver[ORIGIN].backend, feature, message)
+}
+
+/** A driver may ignore the range of a page. */
+export async function listInRange(
+  driver: WholeDriver,
+  state: StoredMessage['state'],
+  page: Page,
+): Promise<Paged<StoredMessage>> {
+  const { dueFrom = 0, dueBefore = Number.POSITIVE_INFINITY } = page
+  const listed = await driver.list(state, page)
+  const items = listed.items.filter(({ dueAt = dueFrom }) => dueAt >= dueFrom && dueAt < dueBefore)
+  return listed.items.some(({ dueAt = 0 }) => dueAt >= dueBefore) ? { items } : { ...listed, items }
+}
+
+/** The newest dead letters, or the oldest if the driver cannot list those. The newest of the sample comes first. */
+export async function sampleDeadLetters(driver: WholeDriver, limit: number): Promise<readonly StoredDeadLetter[]> {
+  return lacksVerb(driver, 'lastDeadLetters')
+    ? (await driver.deadLetters({ limit })).items.toReversed()
+    : driver.lastDeadLetters(limit)
+}
+
+/** Begins the cursor of a listing that has passed the delayed retries. */
+const AMONG_READY = 'ready/'
+
+/** Reads a page of retries: first the delayed ones, and then those that are due. */
+export async function readRetries(
+  driver: WholeDriver,
+  { after, ...page }: Omit<RetryPage, 'state'>,
+): Promise<Paged<StoredMessage>> {
+  const isAmongReady = after?.startsWith(AMONG_READY)
+  const delayed = isAmongReady
+    ? { items: [] }
+    : await driver.retries({ ...page, state: 'delayed', ...(after !== undefined && { after }) })
+  if (delayed.next !== undefined) return delayed
+  const limit = page.limit - delayed.items.length
+  if (limit === 0) return { items: delayed.items, next: AMONG_READY }
+  const position = isAmongReady && after?.slice(AMONG_READY.length)
+  const { items, next } = await driver.retries({
+    ...page,
+    state: 'ready',
+    limit,
+    ...(position && { after: position }),
+  })
+  return { items: [...delayed.items, ...items], ...(next !== undefined && { next: AMONG_READY + next }) }
+}
+
+/** Resolves to whether it has resumed. Without `pausesTotal`, it ends any pause. */
+export async function endSeenPause(
+  driver: WholeDriver,
+  key: string | undefined,
+  pausesTotal?: number,
+): Promise<boolean> {
+  if (pausesTotal !== undefined) return driver.resumeUnlessPausedAgain(key, pausesTotal)
+  await driver.resume(key)
+  return true
+}

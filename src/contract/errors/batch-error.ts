@@ -1,0 +1,64 @@
+import type { Delivery } from '../api/delivery.js'
+import { keepNames, MillraceError, matchByCode } from './error-base.js'
+import { InvalidOptionError } from './errors.js'
+
+const MISPLACED = 'BatchError finds no list named failed. The call is new BatchError(error, { failed })'
+
+/**
+ * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again
+ * with smaller batches to find the failed messages.
+ *
+ * Each message of `failed` counts an attempt. The failure policies and `onFailure` get `cause` as its error, and a circuit breaker counts
+ * the whole batch as one failure. The handler then runs again with the other messages. If their work is done already, do not throw: call
+ * `delivery.fail(error)` for each failed message, and return.
+ *
+ * @example
+ * ```ts
+ * throw new BatchError(error) // the database is down: all have failed
+ * throw new BatchError(error, { failed: deliveries.filter(isRefused) }) // these rows have rolled the transaction back
+ * ```
+ */
+export class BatchError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_BATCH'
+  /** Private, so that a logger does not print the payloads. */
+  readonly #failed: readonly Delivery<unknown>[] | undefined
+
+  constructor(cause: unknown, options: { readonly failed?: readonly Delivery<unknown>[] } = {}) {
+    const { failed } = options
+    if (failed !== undefined && !areDeliveries(failed))
+      throw new InvalidOptionError('BatchError.failed', failed, 'an array of deliveries')
+    if (failed === undefined && hasMisplacedList(cause, options))
+      throw new InvalidOptionError('BatchError.failed', undefined, '', MISPLACED)
+    super(`${failed?.length ?? 'all'} of the messages of a batch have failed`, { cause })
+    this.#failed = failed
+  }
+
+  /** The deliveries that have failed. `undefined`: all of the batch. */
+  get failed(): readonly Delivery<unknown>[] | undefined {
+    return this.#failed
+  }
+}
+
+keepNames({ BatchError })
+matchByCode({ BatchError })
+
+export function isBatchError(error: unknown): error is BatchError {
+  try {
+    return error instanceof BatchError
+  } catch {
+    // A handler can throw a proxy that refuses `instanceof`.
+    return false
+  }
+}
+
+export function areDeliveries(list: unknown): list is readonly Delivery<unknown>[] {
+  return Array.isArray(list) && list.every((each) => typeof each?.fail === 'function')
+}
+
+/** A list that stands in the wrong place would count as "all have failed", and good messages would become dead letters. */
+function hasMisplacedList(cause: unknown, options: object): boolean {
+  const isList = (value: unknown): boolean => areDeliveries(value) && value.length > 0
+  if (Array.isArray(options) || options instanceof Set || isList([options])) return true
+  const failedOfCause = cause?.constructor === Object && (cause as { failed?: unknown }).failed
+  return [cause, failedOfCause, ...Object.values(options)].some(isList)
+}

@@ -1,0 +1,451 @@
+/**
+ * Every error that Millrace raises, one class for each condition.
+ *
+ * Compare the `code`, which is stable across versions. Messages are for people and may change. `cause` is the error that led
+ * to this one, if there is one. The error of a stop or an abort has the platform's own name: `name === 'AbortError'`.
+ *
+ * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
+ */
+
+import { WORKFLOW } from '../reserved/names.js'
+import { describeName, safeValue } from '../text/safe-text.js'
+import { describeValue, keepNames, MillraceError, matchByCode } from './error-base.js'
+import {
+  DEFAULT_WAIT_MS,
+  inPlaceOf,
+  type TemporalDuration,
+  type TemporalInstant,
+  waitMsOf,
+  withGuessedWait,
+} from './retry-after.js'
+
+export { describeValue, MillraceError }
+
+/** An argument or an option has a wrong value. No request was sent. */
+export class InvalidOptionError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_INVALID_OPTION'
+
+  /** The wrong value, or a stand-in if it holds a password. */
+  readonly value: unknown
+
+  constructor(
+    readonly field: string,
+    value: unknown,
+    /** The expected kind of value, such as `'a string'`. */
+    readonly expected: string,
+    message?: string,
+  ) {
+    const shown = safeValue(field, value)
+    const isMissing = value === undefined && expected.startsWith('given')
+    const found = isMissing ? '' : `, not ${describeValue(typeof value === 'object' ? value : shown)}`
+    super(message ?? `${field} must be ${expected}${found}`)
+    this.value = shown
+    keepFromLogs(this, 'expected')
+  }
+}
+
+/** A payload or a result cannot be stored as it is. `field` is the path to the offending value. */
+export class PayloadError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_PAYLOAD'
+  readonly field: string
+  readonly value: unknown
+  /** The words that follow `field` in the message. Absent if the message is your own. */
+  readonly problem: string | undefined
+
+  /** Refuses a payload with your own error message, as a middleware may. `field` is then `'payload'`. */
+  constructor(message: string, options?: ErrorOptions)
+  constructor(field: string, value: unknown, problem: string, options?: ErrorOptions)
+  constructor(first: string, second?: unknown, problem?: string, options?: ErrorOptions) {
+    const hasField = problem !== undefined
+    super(hasField ? `${first} ${problem}` : first, hasField ? options : (second as ErrorOptions | undefined))
+    this.field = hasField ? first : 'payload'
+    this.value = hasField ? second : undefined
+    this.problem = problem
+    keepFromLogs(this, 'value', 'problem')
+  }
+}
+
+/** A payload does not fit the schema of the queue. `issues` are what the schema reported. */
+export class SchemaError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_SCHEMA'
+
+  constructor(
+    readonly field: string,
+    readonly value: unknown,
+    readonly issues: readonly SchemaIssue[],
+  ) {
+    super(`${field} does not fit the schema: ${issues.map(describeIssue).join('; ')}`)
+    // The issues of some libraries hold the input.
+    keepFromLogs(this, 'value', 'issues')
+  }
+}
+
+/** `console.log` and `JSON.stringify` then skip these fields, which may hold a whole payload. */
+function keepFromLogs<E extends Error>(error: E, ...fields: (keyof E)[]): void {
+  for (const field of fields) Object.defineProperty(error, field, { enumerable: false })
+}
+
+/** One problem that a schema reported, in the form of Standard Schema. */
+export interface SchemaIssue {
+  readonly message: string
+  readonly path?: ReadonlyArray<PropertyKey | { readonly key: PropertyKey }> | undefined
+}
+
+/** The bytes of a stored message cannot be decoded as a payload of its queue. The message becomes a dead letter. */
+export class DecodeError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_DECODE'
+}
+
+/** A message or a batch is larger than the backend or the queue allows. Nothing was stored. */
+export class LimitError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_LIMIT'
+
+  constructor(
+    readonly limit: string,
+    readonly maximum: number,
+    readonly value: number,
+    message?: string,
+  ) {
+    const advice = LIMIT_ADVICE[limit] ?? 'send less at once, or store large payloads elsewhere'
+    super(message ?? `${limit} is ${maximum}, but this request has ${value}: ${advice}`)
+  }
+}
+
+const STORE_ELSEWHERE = 'store the data elsewhere and pass its address'
+
+const LIMIT_ADVICE: Readonly<Record<string, string>> = {
+  maxPayloadBytes: `${STORE_ELSEWHERE}. A Queue also takes a higher limits.maxPayloadBytes`,
+  maxBytes: `${STORE_ELSEWHERE}, or raise the queue's limits.maxBytes`,
+  maxResultBytes: STORE_ELSEWHERE,
+  maxBodyBytes: "send a smaller body, or raise the server's maxBodyBytes",
+  maxHeaderBytes: 'move large values from the headers into the payload',
+  maxProgressBytes: 'report only how far the work is, and not its data',
+  maxCursorBytes: 'keep only a position in the cursor, and not the data',
+  maxGroups: 'remove unused groups',
+  maxResults: 'raise that option of mapParts, or end its inner pipeline with a handler, which keeps no results',
+  maxSteps: 'go on with `return run.restart(input)`, or put many inputs into one run.map',
+  maxUndos: 'let one undo cover several steps, or move steps into child runs',
+  maxValues: 'the run has not taken its earlier values. Check their names, or send this value later',
+  maxHistoryBytes: 'go on with `return run.restart(input)`, or store large results elsewhere',
+  maxStreamBytes: 'emit less, or go on with `return run.restart(input)`',
+}
+
+/** The queue has no room for the message. Nothing was stored. */
+export class QueueFullError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_QUEUE_FULL'
+
+  constructor(
+    readonly queue: string,
+    readonly limit: 'maxLength' | 'maxBytes',
+    readonly maximum: number,
+    /** The key that has reached `perKey.maxLength`. `undefined` if the limit is one of the whole queue. */
+    readonly key?: string,
+  ) {
+    super(describeFullQueue({ queue, limit, maximum, key }, 'Enqueue again later'))
+  }
+}
+
+export function describeFullQueue(
+  { queue, limit, maximum, key }: Pick<QueueFullError, 'queue' | 'limit' | 'maximum'> & { key?: string | undefined },
+  advice: string,
+): string {
+  const cause = key === undefined ? `is full: ${limit}` : `is full for the key ${describeName(key)}: perKey.${limit}`
+  return `queue ${describeName(queue)} ${cause} is ${maximum}. ${advice}, or raise the limit with queue.configure()`
+}
+
+/** `remove()` has found messages in a queue, or runs in a workflow. */
+export class NotEmptyError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_NOT_EMPTY'
+
+  constructor(
+    readonly queue: string,
+    /** They came during the removal, so `force` does not help. */
+    readonly isInUse = false,
+  ) {
+    const subject = queue.startsWith(WORKFLOW)
+      ? `workflow ${describeName(queue.slice(WORKFLOW.length))} holds runs`
+      : `queue ${describeName(queue)} holds messages`
+    super(
+      subject +
+        (isInUse ? ' that came during its removal. Stop its producers first' : '. The option force deletes them too'),
+    )
+  }
+}
+
+/** This process has opened a queue with another `codec` or another `ephemeral` than the stored one. */
+export class SettingsConflictError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_SETTINGS_CONFLICT'
+
+  constructor(
+    readonly queue: string,
+    readonly field: string,
+    readonly value: unknown,
+    readonly stored: unknown,
+  ) {
+    super(
+      `queue ${describeName(queue)}: ${field} is ${describeValue(value)} here, but ${describeValue(stored)} in the store. ` +
+        (field === 'codec'
+          ? 'Pass the stored codec, or choose another name'
+          : 'Leave it out to use the stored value, or give the queue another name'),
+    )
+  }
+}
+
+/** The operators of a pipeline are in an order that cannot work. Thrown when the pipeline is built. */
+export class PipelineError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_PIPELINE'
+}
+
+/** A middleware has misused `next`. The message names its index in the list, and the mistake. */
+export class MiddlewareError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_MIDDLEWARE'
+}
+
+/** You used a queue, a source or a backend that was closed. */
+export class ClosedError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_CLOSED'
+
+  constructor(
+    readonly what: string,
+    detail?: string,
+  ) {
+    super(`${what} is closed${detail ? `: ${detail}` : ''}`)
+  }
+}
+
+/** The backend cannot do this. `feature` names what it lacks. */
+export class UnsupportedError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_UNSUPPORTED'
+
+  constructor(
+    readonly backend: string,
+    readonly feature: string,
+    message = `the ${backend} backend does not support ${feature}`,
+  ) {
+    super(message)
+  }
+}
+
+/**
+ * The backend could not be reached, or did not respond in time. Millrace has retried the request until then. The backend may or may not
+ * have executed it.
+ */
+export class BackendUnavailableError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_BACKEND_UNAVAILABLE'
+}
+
+/** The backend refused a request: its disk is full or read-only, say. A retry will not help. */
+export class BackendError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_BACKEND'
+}
+
+/** The store was written by another version of Millrace, which this one cannot read. Nothing in it was changed. */
+export class StoreVersionError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_STORE_VERSION'
+
+  constructor(
+    /** The path or address of the store. */
+    readonly store: string,
+    /** The version of its format. */
+    readonly version: number,
+    /** The version that this library reads. */
+    readonly supported: number,
+    advice?: string,
+  ) {
+    const problem = `${store} has a format of version ${version}. This version of Millrace reads version ${supported} only`
+    super(advice === undefined ? problem : `${problem}. ${advice}`)
+  }
+}
+
+/** The backend has discarded the response to a retried request, and has not executed the request again. */
+export class TokenExpiredError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_TOKEN_EXPIRED'
+}
+
+/** The backend did not confirm a settlement in time. The settlement may or may not have taken effect. */
+export class SettlementUnknownError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_SETTLEMENT_UNKNOWN'
+}
+
+/** What a consumer was doing when it was stopped. `'unfinished'`: a sink rejects, because a signal has come before the `until` of a source. */
+export type CancelPhase = 'idle' | 'claiming' | 'handling' | 'unfinished'
+
+const UNFINISHED = 'a stop may have left the work unfinished. Run it again to continue'
+
+/** A consumer was stopped, or a call was aborted. `name` is `'AbortError'`, and `cause` is the reason of the signal that aborted. */
+export class CancelledError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_CANCELLED'
+
+  constructor(
+    readonly phase: CancelPhase,
+    options?: ErrorOptions,
+  ) {
+    super(phase === 'unfinished' ? UNFINISHED : `cancelled while ${phase === 'idle' ? 'waiting' : phase}`, options)
+    this.name = 'AbortError'
+  }
+}
+
+const LEASE_LOST = {
+  expired: 'it was not renewed in time',
+  taken: 'a retry took the message away, it was purged, or another consumer claimed it',
+  capped: 'its handler ran for maxLeaseMs without calling delivery.progress()',
+}
+
+/** The consumer has lost its claim on a message. The settlements of that delivery resolve to `'stale'`. */
+export class LeaseLostError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_LEASE_LOST'
+
+  constructor(
+    readonly id: string,
+    readonly why: 'expired' | 'taken' | 'capped',
+  ) {
+    super(`lost the lease of message ${describeName(id)}: ${LEASE_LOST[why]}`)
+  }
+}
+
+/** A handler ran longer than its `timeoutMs`. The attempt has failed. */
+export class HandlerTimeoutError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_HANDLER_TIMEOUT'
+
+  constructor(
+    readonly timeoutMs: number,
+    options?: ErrorOptions,
+  ) {
+    super(`the handler ran longer than ${timeoutMs} ms`, options)
+  }
+}
+
+/**
+ * Throw this in a handler when a service rate-limits you, as with HTTP 429. No attempt is counted, and no failure policy applies. The
+ * message goes back to its position, and a cooldown begins: for `ms` milliseconds no process claims from the queue. With `perKey`, only the
+ * messages of the same key wait.
+ *
+ * `wait` is milliseconds, a `Date`, a duration or an instant of `Temporal`, or a header such as `Retry-After` with its raw value: seconds, a date, an epoch time, or a duration
+ * such as `1m30s`. If a header repeats, the longest wait counts. Without a readable header the wait is a second, and grows while every call
+ * of the step is rate-limited.
+ *
+ * On a broker without `key`, only this message waits.
+ * A part waits in its lane instead if releasing its message would discard finished work. The other lanes of its step then wait too. Without
+ * keys, an async split or a stage upstream of the split counts as finished work.
+ *
+ * A refused batch pauses the keys of all its members, so give `batch` the option `by: (d) => d.key`.
+ *
+ * @example
+ * ```ts
+ * const response = await fetch(url, { signal: delivery.signal })
+ * if (response.status === 429) throw new RetryAfter(response.headers.get('retry-after'))
+ * ```
+ */
+export class RetryAfter extends MillraceError {
+  readonly code = 'ERR_MILLRACE_RETRY_AFTER'
+  readonly ms: number
+  /**
+   * `true`: the message waits in its lane, and then only this call runs again. The queue does not cool down, so each other process hits the
+   * rate limit separately. After `maxLeaseMs` of waiting, the message goes back to the queue. `false`: it goes back at once, and repeats
+   * its finished parts.
+   *
+   * Default: a part waits, unless its split is resumable and the wait exceeds 5 s. A message that keeps being redelivered without success
+   * waits too.
+   */
+  declare readonly inPlace?: boolean
+
+  constructor(
+    wait: number | Date | TemporalDuration | TemporalInstant | string | readonly string[] | null | undefined,
+    options?: ErrorOptions & { readonly inPlace?: boolean },
+  ) {
+    const namedMs = waitMsOf(wait)
+    const ms = namedMs ?? DEFAULT_WAIT_MS
+    if (!Number.isFinite(ms) || ms < 0)
+      throw new InvalidOptionError('RetryAfter.ms', ms, 'a finite number of milliseconds, 0 or more')
+    super(`the work can go on in ${ms} ms`, options)
+    this.ms = ms
+    if (namedMs === undefined) withGuessedWait.add(this)
+    Object.assign(this, inPlaceOf(options))
+  }
+}
+
+/**
+ * A loop was left, or an `await using` scope ended, before its delivery was settled. Or the transaction of an `ackWithin` was rolled
+ * back, and no other settlement followed. The attempt has failed.
+ */
+export class UnsettledError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_UNSETTLED'
+
+  constructor(
+    readonly id: string,
+    detail = 'call delivery.ack() when its work is done, or delivery.release() to give it back',
+  ) {
+    super(`message ${describeName(id)} was left unsettled: ${detail}`)
+  }
+}
+
+/** Somebody called `queue.cancel(id)` while a consumer held the message, or its requester has stopped waiting. */
+export class MessageCancelledError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_MESSAGE_CANCELLED'
+
+  constructor(readonly id: string) {
+    super(`message ${describeName(id)} was cancelled`)
+    this.name = 'AbortError'
+  }
+}
+
+/** No reply to a request came within `timeoutMs`. A handler may have begun, or even finished. */
+export class RequestTimeoutError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_REQUEST_TIMEOUT'
+
+  constructor(
+    readonly queue: string,
+    readonly timeoutMs: number,
+  ) {
+    super(
+      `queue ${describeName(queue)} gave no reply within ${timeoutMs} ms: no consumer is free, the queue is paused or limited, or the handler needs longer`,
+    )
+  }
+}
+
+/**
+ * A request has ended without a result. If its handler threw, `message` is the message of that error, and `reason` also includes the
+ * error's name.
+ */
+export class RequestFailedError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_REQUEST_FAILED'
+
+  constructor(readonly reason: string) {
+    super(reason.replace(/^\w*Error: /, ''))
+  }
+}
+
+const CLASSES = {
+  InvalidOptionError,
+  PayloadError,
+  SchemaError,
+  DecodeError,
+  LimitError,
+  QueueFullError,
+  NotEmptyError,
+  SettingsConflictError,
+  PipelineError,
+  MiddlewareError,
+  ClosedError,
+  UnsupportedError,
+  BackendUnavailableError,
+  BackendError,
+  StoreVersionError,
+  TokenExpiredError,
+  SettlementUnknownError,
+  CancelledError,
+  LeaseLostError,
+  HandlerTimeoutError,
+  RetryAfter,
+  UnsettledError,
+  MessageCancelledError,
+  RequestTimeoutError,
+  RequestFailedError,
+}
+keepNames(CLASSES)
+matchByCode(CLASSES)
+
+function describeIssue(issue: SchemaIssue): string {
+  const path = issue.path?.map((segment) => String(typeof segment === 'object' ? segment.key : segment)).join('.')
+  return path === undefined || path === '' ? issue.message : `${path}: ${issue.message}`
+}

@@ -1,9 +1,0 @@
-import { PayloadError } from './errors.js'
-
-// `JSON.stringify` overflows the stack at about 4,100.
-/** The nesting depth of objects and arrays in a JSON value. Deeper nesting causes a `PayloadError`. @limit A message */
-export const MAX_DEPTH = 5_000
-
-export function tooDeep(field: string, value: unknown): PayloadError {
-  return new PayloadError(field, value, `has more than ${MAX_DEPTH} levels of objects and arrays`)
-}

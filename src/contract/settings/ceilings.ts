@@ -1,0 +1,45 @@
+/**
+ * The limits that no option changes. They hold for new values only, so stored ones still open.
+ */
+import type { NewMessage } from '../driver/driver.js'
+import { LimitError } from '../errors/errors.js'
+
+export const CEILINGS = {
+  /** The total size of one message's header names and values. Larger headers cause a `LimitError`. @limit A message */
+  maxHeaderBytes: 64 * 1024,
+  /**
+   * The size of a progress value, which is sent with each lease renewal. The worker drops a larger one, and warns.
+   * @limit A message
+   */
+  maxProgressBytes: 64 * 1024,
+  /** The size of a cursor. For a larger one, `advance()` throws a `LimitError`. @limit A message */
+  maxCursorBytes: 64 * 1024,
+  /**
+   * The size of a result. For a larger one, `ack()` rejects with a `LimitError`. If a handler returns it, the message is done, and its
+   * outcome has a `resultError`. On etcd, the result must also fit one transaction.
+   * @limit A message
+   */
+  maxResultBytes: 16 * 1024 * 1024,
+  /**
+   * The number of groups of one topic. A publish stores a copy in each, in one atomic operation. One more causes a `LimitError`.
+   * @limit A queue
+   */
+  maxGroups: 10_000,
+} as const
+
+/** The number of lines in a message's log. A further line drops the oldest. @limit A message */
+export const LOG_LINES_KEPT = 100
+
+export function checkCeiling(limit: keyof typeof CEILINGS, value: number): void {
+  if (value > CEILINGS[limit]) throw new LimitError(limit, CEILINGS[limit], value)
+}
+
+/** The size of a message as `maxBytes` and `maxBatchBytes` count it: its payload and its headers. */
+export function sizeOf({ bytes, headers }: Pick<NewMessage, 'bytes' | 'headers'>): number {
+  let size = bytes.byteLength
+  for (const name in headers) size += Buffer.byteLength(name) + Buffer.byteLength(headers[name] as string)
+  return size
+}
+
+/** The keys that one claim skips. The store steps over each of them in every claim, so a longer list would slow the other keys down. */
+export const MAX_SKIP_KEYS = 256

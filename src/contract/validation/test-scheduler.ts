@@ -1,0 +1,12 @@
+/** Refuses RxJS's `TestScheduler`, in which no promise settles, so that no flow can emit. */
+import { asyncScheduler } from 'rxjs'
+import { PipelineError } from '../errors/errors.js'
+import { defaultScheduler } from '../runtime/default-scheduler.js'
+
+/** Detects the `TestScheduler` by its clock, which starts at 0 instead of today's date. */
+export function refuseTestScheduler(): void {
+  if (defaultScheduler() || asyncScheduler.now() >= Date.now() / 2) return
+  throw new PipelineError(
+    'a flow emits nothing in TestScheduler.run(), because promises do not settle there. Use marbles() of millrace/testing',
+  )
+}

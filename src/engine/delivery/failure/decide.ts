@@ -1,0 +1,156 @@
+/**
+ * Decides what happens to a message after its call has failed. `settle.ts` carries the decision out.
+ *
+ * The failure policies decide in a fixed order, wherever they stand in the pipeline: first `deadLetter({ when })` and a
+ * `NonRetryableError`, then `retryInPlace`, `outlastOutages` and `retryLater`. Without policies, the message is tried again after a growing
+ * delay. A `RetryAfter` is not a failure, so `../../recovery/cooldowns/rules.ts` decides on it. A request is not tried later: its requester gets the error.
+ */
+
+import type { Backoff } from '../../../contract/api/handler.js'
+import type { ForwardTarget } from '../../../contract/api/queue.js'
+import { CancelledError, InvalidOptionError, MessageCancelledError } from '../../../contract/errors/errors.js'
+import { isRequest } from '../../../contract/reserved/names.js'
+import { isolate } from '../../../contract/runtime/background.js'
+import { BRIEF, NonRetryableError } from '../../../contract/settings/retries.js'
+import { fitBackoff, getsNoRetry, retriesOfClaim } from '../../claim/attempts.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { AnyDelivery } from '../delivery.js'
+import type { Decision } from './policies.js'
+
+/**
+ * Asks the failure policies what happens to a failed delivery. `run` counts the handler's calls under this claim.
+ * Without `run`, the handler is not retried in place.
+ */
+export async function decide(
+  delivery: AnyDelivery,
+  error: unknown,
+  run?: number,
+  step = delivery.held.step,
+): Promise<Decision> {
+  const { held, policies } = delivery
+  if (isCancelled(held)) return { kind: 'release' }
+
+  // The first policy that applies decides.
+  for (const { when, to = queueForAll(delivery) } of policies.deadLetters ?? [])
+    if (await callPolicy(delivery, () => when(error, delivery))) return { kind: 'dead-letter', to, isBlamed: true }
+  if (isNonRetryable(error)) return { kind: 'dead-letter', to: queueForFinal(delivery), isBlamed: true }
+  for (const circuit of policies.circuits ?? []) circuit.onFailure(delivery, error)
+
+  const { times = 0, baseMs = 0, ...backoff } = policies.inPlace ?? {}
+  if (run !== undefined && run <= times && held.isHeld && !held.isStopping)
+    return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.queue.clock.random()) }
+
+  if (isRequest(delivery.id)) return { kind: 'dead-letter', to: undefined }
+  const wait = policies.outages?.waitWithoutAttempt(delivery, error, step)
+  return wait || decideOnAttempt(delivery, error)
+}
+
+/** Decides on a failure that costs an attempt. After the last of its `maxDeliveries`, the store makes the dead letter. */
+async function decideOnAttempt(delivery: AnyDelivery, error: unknown): Promise<Decision> {
+  const { held } = delivery
+  const to = queueForExhausted(delivery)
+  await held.queue.refreshSettings(held.signal)
+  if (to && hasNoAttemptLeft(delivery)) return { kind: 'dead-letter', to }
+  const retry = { kind: 'requeue', delayMs: await retryDelayMs(delivery, error) } as const
+  return !hasNoAttemptLeft(delivery) && isLastAttempt(delivery, retry) ? { kind: 'dead-letter', to } : retry
+}
+
+async function retryDelayMs(delivery: AnyDelivery, error: unknown): Promise<number> {
+  const { attempt, policies } = delivery
+  const { later = {} } = policies
+  const { delayMs: given } = later
+  if (typeof given !== 'function') return given ?? backoffAfter(delivery, later)
+  const delayMs = await callPolicy(delivery, async () => checkedDelayMs(await given(attempt, error, delivery)))
+  return delayMs ?? backoffAfter(delivery)
+}
+
+export function requeueDelayMs(held: HeldClaim, attempt: number, backoff: Backoff = {}): number {
+  return backoffMs(backoff, attempt, held.queue.clock.random(), retriesOfClaim(held))
+}
+
+/** The wait after the failure of this delivery. The last waits shrink to fit its deadline. */
+export function backoffAfter({ attempt, held, root }: AnyDelivery, backoff?: Backoff): number {
+  return fitBackoff(root, attempt, requeueDelayMs(held, attempt, backoff))
+}
+
+/** Computes the delay after an attempt. The first attempt is 1. */
+export function backoffMs(backoff: Backoff, attempt: number, random: number, { maxDelayMs } = BRIEF): number {
+  const { baseMs = 1_000, factor = 2, maxMs = Math.max(baseMs, maxDelayMs), jitter = 0.2 } = backoff
+  return Math.min(baseMs * factor ** (attempt - 1), maxMs) * (1 - jitter * random)
+}
+
+/**
+ * Returns the delay that a user's retry function has given, or `undefined` if it has given none. Throws for any other
+ * answer, such as NaN, which would otherwise use up all attempts at once.
+ */
+export function checkedDelayMs(answer: unknown): number | undefined {
+  if (answer === undefined || answer === null) return undefined
+  if (typeof answer === 'number' && answer < Number.POSITIVE_INFINITY) return Math.max(0, answer)
+  throw new InvalidOptionError('the result of retry', answer, 'a number of milliseconds')
+}
+
+export function isLastAttempt({ attempt, root }: AnyDelivery, { delayMs }: { readonly delayMs: number }): boolean {
+  return getsNoRetry(root, attempt, delayMs)
+}
+
+/** Whether a counted failure would now make a dead letter, even with the shortest wait that the backoff can draw. */
+export function failsForGood(delivery: AnyDelivery): boolean {
+  const { id, attempt, root, policies } = delivery
+  if (isRequest(id) || hasNoAttemptLeft(delivery)) return true
+  const { delayMs, ...backoff } = policies.later ?? {}
+  if (delayMs !== undefined) return getsNoRetry(root, attempt, typeof delayMs === 'number' ? delayMs : 0)
+  return getsNoRetry(root, attempt, fitBackoff(root, attempt, backoffMs(backoff, attempt, 1, retriesOfClaim(root))))
+}
+
+/** A broker may have a limit of its own. */
+export function hasNoAttemptLeft({ attempt, held }: Pick<AnyDelivery, 'attempt' | 'held'>): boolean {
+  return attempt >= Math.min(retriesOfClaim(held).attempts, held.claim.lastAttempt ?? Number.POSITIVE_INFINITY)
+}
+
+/** A request leaves no dead letter. */
+export function queueForFinal(delivery: AnyDelivery): ForwardTarget<never> | undefined {
+  return isRequest(delivery.id) ? undefined : queueForExhausted(delivery)
+}
+
+export function queueForExhausted(delivery: AnyDelivery): ForwardTarget<never> | undefined {
+  return delivery.policies.exhaustedTo ?? queueForAll(delivery)
+}
+
+/**
+ * The queue of a `deadLetter({ to, all: true })`, also one that the delivery has not passed yet. At a broker's last delivery, each
+ * route counts as such. A request leaves no dead letter.
+ */
+export function queueForAll({ id, held, policies }: AnyDelivery): ForwardTarget<never> | undefined {
+  const route = held.options.deadLetterRoute
+  const to = policies.allTo ?? (route?.all || held.claim.isLastDelivery ? route?.to : undefined)
+  return to && !isRequest(id) ? to : undefined
+}
+
+/**
+ * Says whether a stop or a cancel has aborted the claim. A handler that then rejects has not failed, whatever its
+ * error, because an aborted client may throw anything.
+ */
+function isCancelled({ abortReason }: HeldClaim): boolean {
+  return abortReason instanceof CancelledError || abortReason instanceof MessageCancelledError
+}
+
+/** A handler may throw anything, also a proxy that throws at each access. */
+function isNonRetryable(error: unknown): boolean {
+  try {
+    return error instanceof NonRetryableError
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Calls a function of a policy. If it throws, the next policy decides, because the message must be settled in any case.
+ */
+async function callPolicy<R>({ held }: AnyDelivery, policy: () => R | PromiseLike<R>): Promise<R | undefined> {
+  try {
+    return await isolate(policy)
+  } catch (error) {
+    held.reporter.onCallbackError(error)
+    return undefined
+  }
+}

@@ -1,0 +1,95 @@
+/**
+ * The failure policies that operators add to a delivery, and the decisions that follow from them. `decide.ts` asks the policies.
+ */
+
+import type { Delivery } from '../../../contract/api/delivery.js'
+import type { Backoff, RetryOptions } from '../../../contract/api/handler.js'
+import type { ForwardTarget } from '../../../contract/api/queue.js'
+import type { NewOutage } from '../../../contract/driver/stored-outages.js'
+import type { Command } from '../../claim/commands.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { Outages } from '../../recovery/outages/outages.js'
+import type { Service } from '../../recovery/outages/service.js'
+import type { StepOutages } from '../../recovery/outages/step-outages.js'
+import type { AnyDelivery } from '../delivery.js'
+
+export interface DeadLetterRule {
+  readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>
+  readonly to: ForwardTarget<never> | undefined
+}
+
+export interface CircuitPolicy {
+  /** Counts a failure towards opening the circuit. Not called if a `deadLetter({ when })` blames the message. */
+  onFailure(delivery: AnyDelivery, error: unknown): void
+  /**
+   * Records a successful call of a step, or of an async function without lanes. Call this method before the claim
+   * counts that success.
+   */
+  onPassed(held: HeldClaim, members?: number): void
+  /** Whether no handler may begin to work on this message now. */
+  holdsBack(held: HeldClaim): boolean
+}
+
+/** The failure policies that a delivery has passed. If a policy occurs twice, the one nearer to the handler counts. */
+export interface Policies {
+  /**
+   * Decides where the message waits after a `RetryAfter`, and returns `undefined` for any other error. The source gives
+   * this policy to each delivery.
+   */
+  onRefused?(delivery: AnyDelivery, error: unknown): Decision | undefined
+  /** The rules of `deadLetter({ when })`. The rule nearest to the handler comes first. */
+  readonly deadLetters?: readonly DeadLetterRule[]
+  readonly inPlace?: (Backoff & { readonly times: number }) | undefined
+  readonly later?: RetryOptions
+  /** The options of a `retryLater` with `attempts` or `forMs`. A nearer one without them does not replace these. */
+  readonly limits?: RetryOptions
+  readonly circuits?: readonly CircuitPolicy[]
+  readonly outages?: Outages | undefined
+  /** The queue that gets messages without an attempt left. */
+  readonly exhaustedTo?: ForwardTarget<never>
+  /** The queue that gets all dead letters for which no other policy names one. */
+  readonly allTo?: ForwardTarget<never>
+}
+
+/**
+ * Merges the policies upstream and downstream of a stage, for the failures of that stage. The upstream policies win.
+ */
+export function joinPolicies(before: Policies, behind: Policies): Policies {
+  const deadLetters = [...(before.deadLetters ?? []), ...(behind.deadLetters ?? [])]
+  return { ...behind, ...before, deadLetters, circuits: [...(before.circuits ?? []), ...(behind.circuits ?? [])] }
+}
+
+export type Decision =
+  /**
+   * Gives the message back without a failed attempt. After a `RetryAfter`, `command` does that, and the queue waits for
+   * `cooldownMs`.
+   */
+  | { readonly kind: 'release'; readonly command?: Command; readonly cooldownMs?: number }
+  /**
+   * Retries after `delayMs`: `'again'` under the same claim, and `'requeue'` through the store. With `outage`, the
+   * failure counts no attempt.
+   */
+  | { readonly kind: 'again' | 'requeue'; readonly delayMs: number; readonly outage?: OutageDelay['outage'] }
+  /**
+   * Gives the message up. `isBlamed` means that a policy has found the message at fault, whatever attempts it has left.
+   * `expiry` is the reason of a message whose `ttlMs` or `forMs` ends before its next call.
+   */
+  | {
+      readonly kind: 'dead-letter'
+      readonly to: ForwardTarget<never> | undefined
+      readonly isBlamed?: boolean
+      readonly expiry?: string
+    }
+
+/** A delay that costs no attempt, with the step and the service for which its message waits. */
+export interface OutageDelay {
+  readonly outages: StepOutages
+  readonly service: Service
+  readonly kind: 'requeue'
+  readonly delayMs: number
+  readonly outage: { readonly since: number; readonly stored: NewOutage }
+}
+
+export function isOutage(decision: Decision): decision is OutageDelay {
+  return 'outage' in decision
+}

@@ -1,0 +1,228 @@
+/** Carries a decision of `decide.ts` out: requeues the message, releases it, or makes it a dead letter. */
+import type { RequeueOptions, Settlement } from '../../../contract/api/delivery.js'
+import type { ForwardTarget } from '../../../contract/api/queue.js'
+import { wantsReport } from '../../../contract/reserved/names.js'
+import { BRIEF } from '../../../contract/settings/retries.js'
+import { outlastCodecOutage } from '../../claim/ack-with.js'
+import { type Command, RELEASE } from '../../claim/commands.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import { PartClaim, type PartEnd, type Verdict } from '../../claim/part-claim.js'
+import { failedPartOf, withPlace } from '../../claim/place.js'
+import { failureBy } from '../../claim/report.js'
+import { type Death, moveCommand } from '../../letters/forward.js'
+import { describeReason, topOfStack } from '../../observe/causes/describe.js'
+import type { AnyDelivery } from '../delivery.js'
+import {
+  backoffAfter,
+  decide,
+  hasNoAttemptLeft,
+  isLastAttempt,
+  queueForAll,
+  queueForExhausted,
+  queueForFinal,
+  requeueDelayMs,
+} from './decide.js'
+import { endIfExpiring } from './expiry.js'
+import { beginReport, report } from './failed-event.js'
+import { type Decision, isOutage, type OutageDelay, type Policies } from './policies.js'
+
+export type Settle = (delivery: AnyDelivery) => Promise<unknown>
+
+export const release: Settle = ({ held }) => held.settle(RELEASE)
+
+/** Reports a failure and settles the message as `decision` says. Default: as the policies decide now. */
+export function fail(delivery: AnyDelivery, error: unknown, given?: Decision): Promise<Settlement> {
+  const { held, policies } = delivery
+  const decision = given ?? policies.onRefused?.(delivery, error)
+
+  if (held instanceof PartClaim)
+    return held.settleParent(async () => {
+      const decided = decision ?? (await decide(delivery, error))
+      return endOfPart(held, error, decided, verdictOf(delivery, error, decided), policies)
+    })
+
+  // The other queue may refuse a move, so its failure is reported when the outcome is known.
+  let reportMove: ((outcome: Decision) => void) | undefined
+  let decided: Decision
+  const settling = held.settleAfter(async () => {
+    decided = endIfExpiring(delivery, error, decision ?? (await decide(delivery, error)))
+    // A message that has waited for a probe has had no call.
+    const cause = decided.kind === 'dead-letter' && decided.expiry ? (error ?? new Error(decided.expiry)) : error
+    if (decided.kind === 'dead-letter' && decided.to) reportMove = beginReport(delivery, cause)
+    else report(delivery, cause, decided)
+    return withStack(delivery, await commandFor(delivery, error, decided), error)
+  })
+  return settling.then(
+    (settlement) => {
+      reportMove?.(decided)
+      return settlement
+    },
+    (refusal) => {
+      if (!reportMove) throw refusal
+      // An expired message must not run again.
+      const reason = decided.kind === 'dead-letter' && decided.expiry
+      const command = reason ? ({ kind: 'dead-letter', reason } as const) : failedAttempt(held, error)
+      reportMove(
+        'delayMs' in command ? { kind: 'requeue', delayMs: command.delayMs } : { kind: 'dead-letter', to: undefined },
+      )
+      if (!held.isHeld) throw refusal
+      // The queue for dead letters is full or down. The message stays, with the error that explains its failure.
+      held.reporter.onError(refusal)
+      return held.settle(withStack(delivery, command, error))
+    },
+  )
+}
+
+async function commandFor(delivery: AnyDelivery, error: unknown, decision: Decision): Promise<Command> {
+  const reason = ('expiry' in decision && decision.expiry) || withPlace(delivery.held, describeReason(error))
+  if (decision.kind === 'release') return decision.command ?? RELEASE
+  if (isOutage(decision)) return outageCommand(decision)
+  if (decision.kind !== 'dead-letter') return { kind: 'requeue', delayMs: decision.delayMs, countAttempt: true, reason }
+  return decision.to ? move(delivery, decision.to, { reason }) : { kind: 'dead-letter', reason }
+}
+
+export function outageCommand({ delayMs, outage }: OutageDelay): Command {
+  return { kind: 'requeue', delayMs, countAttempt: false, isWait: true, isOutage: true, outage: outage.stored }
+}
+
+function move(delivery: AnyDelivery, to: ForwardTarget<never>, death: Death): Promise<Command> {
+  return outlastCodecOutage(delivery.held, () => moveCommand(delivery, to, death, to === queueForAll(delivery)))
+}
+
+/**
+ * Adds the top of the error's stack to a command that makes a dead letter. V8 formats a stack only when it is read. The
+ * step of a workflow leaves no dead letter, and gets a report with the error's name and code instead.
+ */
+function withStack(delivery: AnyDelivery, command: Command, error: unknown): Command {
+  if (command.kind === 'release' || command.isOutage) return command
+  if (error !== undefined && wantsReport(delivery.held.claim)) return { ...command, report: failureBy(error) }
+  if (command.kind === 'ack') return command
+  const stack = command.kind === 'dead-letter' || isLastAttempt(delivery, command) ? topOfStack(error) : ''
+  return stack ? { ...command, stack } : command
+}
+
+/**
+ * Turns the decision on a failed part into a settlement of the whole message. So the message reports one failure,
+ * however many parts have failed.
+ */
+function verdictOf(part: AnyDelivery, error: unknown, decision: Decision): Verdict {
+  const cooldownMs = decision.kind === 'release' ? decision.cooldownMs : undefined
+  const isRelease = decision.kind === 'release' && cooldownMs === undefined
+  const as = decision.kind === 'dead-letter' ? 'dead-lettered' : isRelease ? 'released' : 'requeued'
+  return { as, cooldownMs, settle: (parent) => fail(part.withClaim(parent, part.payload), error, decision) }
+}
+
+/** Decides how a failed part ends. The `setAside` of its split judges the part, and without one, `verdict` holds. */
+function endOfPart(
+  part: PartClaim,
+  error: unknown,
+  decision: Decision,
+  verdict: Verdict,
+  policies?: Policies,
+): PartEnd | Promise<PartEnd> {
+  if (!part.aside || !part.isHeld || decision.kind === 'release' || isOutage(decision)) return verdict
+
+  const isDead = decision.kind === 'dead-letter'
+  const failed = failedPartOf(part) as PartClaim
+  const [{ call }, isSingledOut] = [failed, policies?.outages?.hasSingledOut(failed) ?? false]
+  // Use the attempt of the claim, because the progress of a resumable split resets the attempt of the delivery.
+  const isLastAttempt = isDead || hasNoAttemptLeft({ attempt: part.claim.attempt, held: part })
+
+  return part.aside.judge({
+    part,
+    call,
+    error,
+    verdict,
+    isLastAttempt,
+    isSingledOut,
+    isBlamed: isDead && decision.isBlamed === true,
+  })
+}
+
+/**
+ * Returns a verdict that makes the whole message a dead letter, for a failure that each further attempt would repeat.
+ * The verdict bypasses the `setAside` of any outer split.
+ */
+export function fatalVerdict(delivery: AnyDelivery, error: Error): Verdict {
+  const verdict = verdictOf(delivery, error, { kind: 'dead-letter', to: queueForExhausted(delivery) })
+  const settle = (parent: HeldClaim): Promise<Settlement> =>
+    parent instanceof PartClaim
+      ? parent.settleParent(async () => fatalVerdict(delivery, error))
+      : verdict.settle(parent)
+  return { ...verdict, settle }
+}
+
+/** Returns the command that counts an attempt without asking the policies. */
+export function failedAttempt(held: HeldClaim, error: unknown): Command & { readonly delayMs: number } {
+  const delayMs = requeueDelayMs(held, held.claim.attempt)
+  return { kind: 'requeue', delayMs, countAttempt: true, reason: withPlace(held, describeReason(error)) }
+}
+
+/**
+ * Carries out `delivery.requeue()`. From the fifth attempt on it waits by default, or a loop would spend two days of attempts in a moment.
+ * A retry function is not asked, because it expects an error.
+ */
+export function requeue(delivery: AnyDelivery, options: RequeueOptions): Promise<Settlement> {
+  const { attempt, held, policies } = delivery
+  const { reason, countAttempt = true } = options
+  const { later = {} } = policies
+  const waitMs = (): number => (typeof later.delayMs === 'number' ? later.delayMs : backoffAfter(delivery, later))
+  const { delayMs = countAttempt && attempt >= BRIEF.attempts ? waitMs() : 0 } = options
+  const described = reason !== undefined && { reason: describeReason(reason) }
+  const command = { kind: 'requeue', delayMs: Math.max(0, delayMs), countAttempt, ...described } as const
+  const to = countAttempt && (hasNoAttemptLeft(delivery) || isLastAttempt(delivery, command)) && queueForFinal(delivery)
+  if (to) return makeDeadLetter(delivery, reason ?? 'no attempt left', { to })
+  return held.settle(withStack(delivery, command, reason))
+}
+
+/** Puts a message back whose settlement the store has refused. */
+export async function requeueRefused(held: HeldClaim, refusal: unknown): Promise<void> {
+  if (!held.isHeld) return
+  held.reporter.onError(refusal)
+  try {
+    await held.settle(failedAttempt(held, refusal))
+  } catch {
+    // Lets the lease end, which counts the attempt. A release counts none, and would repeat the work for ever.
+    held.lose('expired')
+  }
+}
+
+/**
+ * Makes a dead letter without asking the policies whether to retry. If the queue for all dead letters refuses it, it
+ * stays here.
+ */
+export function makeDeadLetter(
+  delivery: AnyDelivery,
+  cause: unknown,
+  { isBlamed = false, to = queueForAll(delivery) } = {},
+): Promise<Settlement> {
+  const { held } = delivery
+
+  if (held instanceof PartClaim) {
+    const settle = (parent: HeldClaim) =>
+      makeDeadLetter(delivery.withClaim(parent, delivery.payload), cause, { isBlamed, to })
+    const decision = { kind: 'dead-letter', to: undefined, isBlamed } as const
+    return held.settleParent(async () => endOfPart(held, cause, decision, { as: 'dead-lettered', settle }))
+  }
+
+  return moveOrKeep(delivery, to, { reason: withPlace(held, describeReason(cause)) }, cause)
+}
+
+/** Moves a whole message to the queue `to`. Without that queue, or if it refuses, the dead letter stays here. */
+export function moveOrKeep(
+  delivery: AnyDelivery,
+  to: ForwardTarget<never> | undefined,
+  death: Death,
+  cause?: unknown,
+): Promise<Settlement> {
+  const { held } = delivery
+  const keep = () => held.settle(withStack(delivery, { kind: 'dead-letter', ...death }, cause))
+  if (!to) return keep()
+
+  const moving = held.settleAfter(async () => withStack(delivery, await move(delivery, to, death), cause))
+  return moving.catch((refusal) => {
+    if (!held.isHeld) throw refusal
+    held.reporter.onError(refusal)
+    return keep()
+  })
+}

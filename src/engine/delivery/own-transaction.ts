@@ -1,0 +1,134 @@
+/**
+ * Enqueues and acks inside the caller's own transaction.
+ */
+
+import type { Settlement } from '../../contract/api/delivery.js'
+import type { Enqueued, Entry } from '../../contract/api/queue.js'
+import type {
+  AsyncTransactions,
+  NewMessage,
+  OwnTransaction,
+  PendingAck,
+  QueueDriver,
+  SettleCommand,
+  SqlTransaction,
+} from '../../contract/driver/driver.js'
+import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors/errors.js'
+import { AckWatch } from '../claim/ack-watch.js'
+import { ackCommand } from '../claim/ack-with.js'
+import { ACK, forClaim, withNotes } from '../claim/commands.js'
+import type { StoreClaim } from '../claim/store-claim.js'
+import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
+import { prepare } from '../store/messages.js'
+import type { AnyQueue, OpenQueue } from '../store/open-queue.js'
+import { encodeResultBy } from '../store/stored-result.js'
+import type { AnyDelivery } from './delivery.js'
+import { fail } from './failure/settle.js'
+
+export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  if (!queue.isReady) queue.adoptSettings(verbs.settings(connection, queue.proposedSettings))
+  const message = prepare(queue, entry)
+  if (message instanceof Promise) {
+    message.catch(() => {})
+    throw notAtOnce(queue.options)
+  }
+  const store = (messages: NewMessage[]): Enqueued => {
+    const [status = 'enqueued'] = verbs.enqueue(connection, messages)
+    return { id: message.id, status }
+  }
+  if (!queue.hooks.enqueue) return store([message])
+  return passAtOnce(queue, entry, (passed) => store(withHeaders([message], passed)))
+}
+
+export function ackIn(held: StoreClaim, connection: object, value: unknown): Settlement {
+  const { claim, queue } = held
+  const result = value === undefined ? undefined : encodeResultBy(queue, value)
+  if (result instanceof Promise) {
+    result.catch(() => {})
+    throw new InvalidOptionError('QueueOptions.resultCodec', queue.codecOfResults, 'a codec that encodes at once')
+  }
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim)
+  return held.settleInTransaction(() => verbs.settle(connection, withNotes(command, held.lease)))
+}
+
+export async function ackWithin(
+  held: StoreClaim,
+  delivery: AnyDelivery,
+  transaction: SqlTransaction,
+  result: unknown,
+): Promise<Settlement> {
+  const verbs = asyncVerbsOf(held.queue, transaction)
+  const ack = result === undefined ? ACK : ackCommand(held, result)
+  const send = async (): Promise<PendingAck | undefined> => {
+    const command = forClaim(typeof ack === 'function' ? await ack() : ack, held.claim)
+    return verbs.ack(transaction, withNotes(command, held.lease) as SettleCommand & { kind: 'ack' })
+  }
+  const failAttempt = (): Promise<Settlement> =>
+    fail(delivery, new UnsettledError(delivery.id, 'the transaction of its ackWithin() was rolled back'))
+  if (held.ackWatch?.isOpen) await held.ackWatch.checkVia(transaction)
+  return held.settleWithin(() => new AckWatch(held, send(), failAttempt))
+}
+
+export function asyncVerbsOf(
+  { driver, backend }: Pick<AnyQueue, 'driver' | 'backend'>,
+  transaction: SqlTransaction,
+): AsyncTransactions {
+  if (!driver.asyncTransactions) throw unsupported(driver, backend.name, 'asyncTransactions')
+  if (typeof transaction?.query === 'function') return driver.asyncTransactions
+  const expected =
+    'a client of pg, or the result of fromDrizzle, fromKnex, fromKysely or fromPrisma of millrace/postgres'
+  throw new InvalidOptionError('transaction', transaction, expected)
+}
+
+/** The verbs of a driver that also cancels inside a transaction. */
+export function changesWithin<T>(queue: OpenQueue<T>, transaction: SqlTransaction): Required<AsyncTransactions> {
+  queue.assertUsable()
+  const verbs = asyncVerbsOf(queue, transaction)
+  if (!verbs.cancel) throw new UnsupportedError(queue.backend.name, 'cancels in a transaction')
+  return verbs as Required<AsyncTransactions>
+}
+
+/** The same for a synchronous transaction. Also agrees on the settings of the queue in it. */
+export function changesIn<T>(queue: OpenQueue<T>, connection: object): Required<OwnTransaction> {
+  queue.assertUsable()
+  const verbs = verbsOf(queue.driver, queue.backend.name, connection)
+  if (!verbs.cancel) throw new UnsupportedError(queue.backend.name, 'cancels in a transaction')
+  if (!queue.isReady) queue.adoptSettings(verbs.settings(connection, queue.proposedSettings))
+  return verbs as Required<OwnTransaction>
+}
+
+/** Names the methods of the other kind of transaction, if the backend has that kind. */
+function unsupported(driver: QueueDriver, backend: string, feature: string): UnsupportedError {
+  const others = driver.ownTransaction
+    ? 'enqueueIn() and ackIn(), and the other methods that end in In'
+    : driver.asyncTransactions && 'enqueueWithin() and ackWithin(), and the other methods that end in Within'
+  return new UnsupportedError(
+    backend,
+    feature,
+    others && `the ${backend} backend does not support ${feature}: it has ${others}`,
+  )
+}
+
+export function notAtOnce({
+  schema,
+  codec,
+}: {
+  readonly schema?: unknown
+  readonly codec?: unknown
+}): InvalidOptionError {
+  if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
+  return new InvalidOptionError(
+    'QueueOptions.schema',
+    schema,
+    `a schema that validates at once${codec ? ', as must the codec' : ''}`,
+  )
+}
+
+function verbsOf(driver: QueueDriver, backend: string, connection: object): OwnTransaction {
+  if (driver.ownTransaction === undefined) throw unsupported(driver, backend, 'ownTransactions')
+  if (typeof connection !== 'object' || connection === null)
+    throw new InvalidOptionError('connection', connection, 'a connection of the backend')
+  return driver.ownTransaction
+}

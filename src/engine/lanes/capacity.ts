@@ -1,0 +1,124 @@
+/**
+ * Counts the values that a dispatcher has requested and holds. The capacity is the number of lanes plus the prefetch.
+ *
+ * The capacity can shrink while a call of `next()` waits, and the dispatcher cannot take that call back. So this class is also a
+ * throttle: the consumers ask it before each claim, and claim nothing for the surplus calls.
+ */
+
+import { BehaviorSubject } from 'rxjs'
+import type { HeldClaim } from '../claim/held-claim.js'
+import type { DeliveryHandle } from '../delivery/delivery.js'
+import type { Reporter } from '../observe/reporter.js'
+import { isSuspect } from '../source/quarantine.js'
+import type { Scope } from '../source/scope.js'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../source/throttles.js'
+import type { Prefetch } from './prefetch.js'
+
+/**
+ * Whether a batch with this member lets the next one fill while the lanes are busy. Otherwise a stage or a `rateLimit` before it would
+ * stand still. With `autoAck`, a crash would lose the members that wait.
+ */
+export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
+  return held.stagesPassed > 0 || (passage.charges !== undefined && !held.options.autoAck)
+}
+
+export class Capacity implements ClaimThrottle {
+  readonly allowsSecondClaim = true
+  readonly lanes = new BehaviorSubject(0)
+  /** The values are batches. The next ones fill while the lanes are busy, and `batch` bounds them. */
+  letsBatchesFill = false
+  /** Tells a `batch` before the lanes that one of them has become free. */
+  #onFreeLane: (() => void) | undefined
+  #requested = 0
+  #occupied = 0
+  readonly #blocked = new BlockedClaimants()
+  /** The consumers that ask this throttle. Each consumer has its own reporter, which stands for it here. */
+  readonly #consumers = new WeakSet<Reporter>()
+
+  constructor(
+    readonly prefetch: Prefetch,
+    readonly onSuspect: (granted: readonly HeldClaim[]) => void,
+  ) {}
+
+  /** How many more values fit. Negative if the capacity has shrunk below the number of held values. */
+  get free(): number {
+    const lanes = this.lanes.value
+    return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#occupied
+  }
+
+  get #hasFreeLane(): boolean {
+    return this.#occupied < this.lanes.value
+  }
+
+  get isIdle(): boolean {
+    return this.#requested + this.#occupied === 0
+  }
+
+  /** With zero lanes, one call of `next()` stays open all the same. Otherwise the dispatcher would miss the end of the source. */
+  get needsRequest(): boolean {
+    return this.#requested < this.free || this.isIdle
+  }
+
+  /** Returns the scope in which the dispatcher reads its source. */
+  attachTo(scope: Scope): Scope {
+    const { demand } = scope
+    const needsFullBatches = (): boolean => this.letsBatchesFill && !this.#hasFreeLane
+    const onFreeLane = (listener: () => void): void => {
+      this.#onFreeLane = listener
+    }
+    const letBatchesFill = (): void => {
+      this.letsBatchesFill = true
+    }
+    const step = demand.step && { ...demand.step, letBatchesFill, needsFullBatches, onFreeLane }
+    return scope.with({ demand: { ...demand, step } }).throttledBy(this)
+  }
+
+  onRequest(): void {
+    this.#requested += 1
+  }
+
+  onResult(): void {
+    this.#requested -= 1
+  }
+
+  occupy(): void {
+    this.#occupied += 1
+  }
+
+  vacate(): void {
+    this.#occupied -= 1
+  }
+
+  /**
+   * Whether the consumer of a message asks this throttle. A consumer before a `share` does not, and would claim a released message
+   * again at once.
+   */
+  throttles({ reporter }: HeldClaim): boolean {
+    return this.#consumers.has(reporter)
+  }
+
+  resumeClaims(): void {
+    if (this.letsBatchesFill && this.#hasFreeLane) this.#onFreeLane?.()
+    if (!this.#blocked.isEmpty && (this.free > 0 || this.#isOpen)) this.#blocked.resume()
+  }
+
+  /** If only half of the open calls of `next()` fit, admits half of the `wanted` messages. One call may stand for a whole batch. */
+  admit(claimant: Claimant, wanted: number): number {
+    const { free } = this
+    const share = free <= 0 ? 0 : Math.ceil((wanted * free) / Math.max(free, this.#requested))
+    return this.#blocked.admit(claimant, wanted, this.#isOpen ? wanted : share)
+  }
+
+  onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
+    if (granted[0]) this.#consumers.add(granted[0].reporter)
+    if (granted.some((held) => isSuspect(held) && !held.isStaged)) this.onSuspect(granted)
+  }
+
+  onReserve(): void {
+    this.prefetch.hasReserve = true
+  }
+
+  get #isOpen(): boolean {
+    return this.letsBatchesFill && this.lanes.value > 0
+  }
+}

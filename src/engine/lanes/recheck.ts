@@ -1,0 +1,54 @@
+import { lacksVerb } from '../../contract/driver/whole-driver.js'
+import type { HeldClaim } from '../claim/held-claim.js'
+import type { AnyQueue } from '../store/open-queue.js'
+
+/** A message that has waited longer than this needs the store's confirmation before it starts. */
+export const RECHECK_MS = 1_000
+
+export class Recheck {
+  /** For each queue, the limits under which its messages have begun to wait. */
+  readonly #limits = new WeakMap<AnyQueue, string>()
+
+  onWait({ queue }: HeldClaim): void {
+    if (!this.#limits.has(queue)) this.#limits.set(queue, limitsOf(queue))
+  }
+
+  /** Ends early when all claims are over, for example after a stop. */
+  async findRefused(waiting: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
+    const claims = [...waiting]
+    const over = new AbortController()
+    void abortWhenOver(claims, over)
+    const refused = [...new Set(claims.map(({ queue }) => queue))].map((queue) => {
+      const ofQueue = claims.filter((held) => held.queue === queue)
+      // A store that cannot answer would grant no message either.
+      return this.#findRefusedBy(queue, ofQueue, over.signal).catch(() => ofQueue)
+    })
+    return new Set((await Promise.all(refused).finally(() => claims.splice(0))).flat())
+  }
+
+  async #findRefusedBy(queue: AnyQueue, claims: HeldClaim[], signal: AbortSignal): Promise<HeldClaim[]> {
+    if (lacksVerb(queue.driver, 'findPauses')) return []
+    const keys = [...new Set(claims.flatMap(({ claim }) => claim.key ?? []))]
+    const [pauses] = await Promise.all([
+      queue.request((driver) => driver.findPauses(keys), { signal }),
+      queue.refreshSettings(signal, 0),
+    ])
+    const limits = limitsOf(queue)
+    const haveChanged = limits !== this.#limits.get(queue)
+    this.#limits.set(queue, limits)
+    if (haveChanged || pauses.isQueuePaused) return claims
+    const pausedKeys = new Set<string | undefined>(keys.filter((_, index) => pauses.areKeysPaused[index]))
+    return claims.filter(({ claim }) => pausedKeys.has(claim.key))
+  }
+}
+
+/** Awaits one claim at a time, until the caller empties the list. Otherwise each waiting claim would gain a listener each second. */
+async function abortWhenOver(claims: readonly HeldClaim[], over: AbortController): Promise<void> {
+  for (const held of claims) await held.whenOver()
+  over.abort()
+}
+
+/** The settings that decide whether a message may start. */
+function limitsOf({ settings }: AnyQueue): string {
+  return JSON.stringify([settings?.rate, settings?.limits.maxClaimed, settings?.perKey?.concurrency])
+}

@@ -1,0 +1,147 @@
+/**
+ * Bounds the deliveries that wait for their keys, in count and in bytes.
+ *
+ * A full look-ahead blocks all keys, and one large file would fill it at once. So each split has a window, as each stream of HTTP/2
+ * has: the split pauses while that many of its parts wait, and the other splits go on.
+ */
+
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { AnyDelivery } from '../../delivery/delivery.js'
+import { hasFewAttempts } from '../../source/prefetch-obstacle.js'
+import type { SplitTurns } from '../../source/split-turns.js'
+
+export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
+
+/**
+ * The number of parts that wait for their keys in one step. Above that number, the step requests nothing until some have passed. @limit A
+ * worker
+ */
+export const MAX_WAITING_PARTS = 10_000
+/** Enough to keep a key's lanes busy until the next parts of its split arrive. */
+const WINDOW_PARTS = 64
+const WINDOW_SHARE_OF_BYTES = 1 / 64
+/** Ends the estimate of a payload that refers to much of the heap. */
+const MAX_OBJECTS = 10_000
+
+export interface Bounds {
+  readonly concurrency: number
+  readonly lookAhead: number
+  readonly lookAheadBytes: number
+}
+
+/** The waiting parts of one split, and of all splits inside it. */
+interface Window {
+  parts: number
+  bytes: number
+  /** Set while the split is paused. */
+  resume?: (() => void) | undefined
+}
+
+export class LookAhead {
+  readonly #weights = new Map<AnyDelivery, { readonly bytes: number; readonly isAtRisk: boolean }>()
+  readonly #windows = new Map<HeldClaim, Window>()
+  /** The messages that wait whole, or of which a part waits. */
+  #messages = 0
+  #atRisk = 0
+  #parts = 0
+  #bytes = 0
+
+  constructor(
+    readonly bounds: Bounds,
+    readonly turns: SplitTurns,
+  ) {
+    turns.enable()
+  }
+
+  /** How many deliveries wait beyond the bounds. */
+  get excess(): number {
+    const { lookAhead, lookAheadBytes } = this.bounds
+    if (this.#bytes > lookAheadBytes) return Number.POSITIVE_INFINITY
+    return Math.max(this.#atRisk, this.#messages - lookAhead, this.#parts - MAX_WAITING_PARTS)
+  }
+
+  /** How many more deliveries fit. */
+  get room(): number {
+    return this.excess > 0 ? 0 : Math.min(this.bounds.lookAhead - this.#messages, MAX_WAITING_PARTS - this.#parts)
+  }
+
+  add(delivery: AnyDelivery): void {
+    this.#weights.set(delivery, { bytes: bytesOf(delivery), isAtRisk: isAtRisk(delivery.held) })
+    this.#count(delivery, 1)
+  }
+
+  remove(delivery: AnyDelivery): void {
+    if (!this.#weights.has(delivery)) return
+    this.#count(delivery, -1)
+    this.#weights.delete(delivery)
+  }
+
+  #count(delivery: AnyDelivery, change: 1 | -1): void {
+    const { bytes = 0, isAtRisk = false } = this.#weights.get(delivery) ?? {}
+    const { parent } = delivery.held
+    this.#bytes += change * bytes
+    if (isAtRisk) this.#atRisk += change
+    if (parent) this.#parts += change
+    else this.#messages += change
+    for (let whole = parent; whole; whole = whole.parent) this.#moveWindow(whole, change, bytes)
+  }
+
+  #moveWindow(whole: HeldClaim, change: 1 | -1, bytes: number): void {
+    const window = this.#windows.get(whole) ?? { parts: 0, bytes: 0 }
+    const wasEmpty = window.parts === 0
+    window.parts += change
+    window.bytes += change * bytes
+    if (wasEmpty) this.#windows.set(whole, window)
+    if (window.parts === 0) this.#windows.delete(whole)
+    if (!whole.parent && (wasEmpty || window.parts === 0)) this.#messages += change
+    if (this.#isFull(window)) window.resume ??= this.turns.pause(whole)
+    else {
+      window.resume?.()
+      window.resume = undefined
+    }
+  }
+
+  #isFull({ parts, bytes }: Window): boolean {
+    const { concurrency, lookAheadBytes } = this.bounds
+    return parts >= Math.max(WINDOW_PARTS, concurrency) || bytes > lookAheadBytes * WINDOW_SHARE_OF_BYTES
+  }
+}
+
+/**
+ * Crashes alone could make a dead letter of such a message, so it may not wait in the look-ahead. A message that has used up attempts by its
+ * own failures may. Otherwise the retries of a failing key would block all other keys.
+ */
+function isAtRisk(held: HeldClaim): boolean {
+  return !held.parent && (Boolean(held.claim.lostLeases) || hasFewAttempts(held))
+}
+
+function bytesOf({ held, payload }: AnyDelivery): number {
+  const stored = held.claim.bytes.length
+  if (payload === held.payload) return stored
+  return estimateBytes(payload) + (held.parent ? 0 : stored)
+}
+
+/** JSON would not do: it is slow for an object with a large `Buffer`, and sees nothing of a `Map`. */
+function estimateBytes(payload: unknown): number {
+  const objects = new Set<object>()
+  let bytes = 0
+  const count = (value: unknown): void => {
+    if (typeof value === 'string') bytes += value.length
+    else if (ArrayBuffer.isView(value) || value instanceof ArrayBuffer) bytes += value.byteLength
+    else bytes += 8
+    if (objects.size < MAX_OBJECTS && isData(value)) objects.add(value)
+  }
+  try {
+    count(payload)
+    for (const object of objects)
+      for (const member of object instanceof Map || object instanceof Set ? object.values() : Object.values(object))
+        count(member)
+  } catch {
+    // A getter has thrown, which is no reason to fail the delivery here.
+  }
+  return bytes
+}
+
+function isData(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
+}

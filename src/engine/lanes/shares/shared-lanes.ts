@@ -1,0 +1,103 @@
+/**
+ * Lets the lanes of a stage or a handler read from a `KeyGate`. Each pending `next()` is a free lane.
+ */
+
+import { Channel } from '../../async/channel.js'
+import { type Reader, type Result, stopAndRelease } from '../../async/reader.js'
+import type { BaseFlow } from '../../border/flow.js'
+import type { Deliveries } from '../../delivery/delivery.js'
+import type { Scope } from '../../source/scope.js'
+import type { LaneWorker } from '../dispatcher.js'
+import type { LanePlan, LanePool } from '../lane-pool.js'
+import { KEYS_AT_ONCE, KeyGate } from './key-gate.js'
+
+/** Returns `undefined` for a step that must start its values in their order. */
+export function shareLanes<V>(plan: LanePlan, pool: LanePool<V>): SharedLanes<V> | undefined {
+  const { concurrency, prefetch, isOrdered, takesResults } = plan
+  if (takesResults || isOrdered || concurrency === 1 || (concurrency === undefined && prefetch > 0)) return undefined
+  return new SharedLanes(plan, pool)
+}
+
+export class SharedLanes<V> implements Reader<V> {
+  /** Absent until `read` returns. The operators upstream may ask before that. */
+  gate!: KeyGate<V>
+  readonly #free = new Channel<V>()
+  /** Each `batch` that feeds these lanes. */
+  readonly #onLeft: (() => void)[] = []
+
+  constructor(
+    readonly plan: LanePlan,
+    readonly pool: LanePool<V>,
+  ) {}
+
+  /** How many lanes to run. */
+  get width(): number {
+    return this.plan.concurrency === undefined ? KEYS_AT_ONCE : this.pool.lanes.value
+  }
+
+  /** How many of those lanes the values so far can use. */
+  get usable(): number {
+    return this.gate.shares.hasKeys ? this.width : this.pool.lanes.value
+  }
+
+  get hasWaiting(): boolean {
+    return this.gate?.hasWaiting ?? false
+  }
+
+  get inLanes(): readonly Deliveries[] {
+    return this.gate.loans.inLanes
+  }
+
+  get credit(): number | undefined {
+    return this.gate.source.credit
+  }
+
+  read(flow: BaseFlow<V>, upstream: Scope): Reader<V> {
+    const { name, operator, concurrency, prefetch } = this.plan
+    const { step, meter, lanes } = this.pool
+    this.gate = new KeyGate(flow, upstream, {
+      name: name ?? operator,
+      meter,
+      prefetch,
+      lanes: () => this.width,
+      isOneForEachKey: () => concurrency === undefined,
+      demand: () => this.#free.demand,
+      start: (value) => this.#free.push(value),
+      onLeft: () => {
+        for (const listener of this.#onLeft) listener()
+      },
+      onEnd: (end) => this.#free.end(end),
+    })
+    step.callObservers.push(this.gate)
+    lanes.subscribe((count) => count === 0 && this.gate.onPause())
+    return this
+  }
+
+  wouldHold(key: string): boolean {
+    return this.gate?.wouldHold(key) ?? false
+  }
+
+  onLeft(listener: () => void): void {
+    this.#onLeft.push(listener)
+  }
+
+  /** A value has left without any work. */
+  onDropped(value: V): void {
+    this.gate.enter(value)()
+  }
+
+  /** Wraps the worker of the lanes, to see when each value leaves its lane. */
+  around(worker: LaneWorker<V>): LaneWorker<V> {
+    return (value, onSettling) => this.gate.loans.work(worker, value, onSettling)
+  }
+
+  next(): Promise<Result<V>> {
+    const result = this.#free.next()
+    this.gate.update()
+    return result
+  }
+
+  return(): Promise<unknown> {
+    return stopAndRelease(this.gate.source, () => this.gate.stop())
+  }
+}

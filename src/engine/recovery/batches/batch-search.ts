@@ -1,0 +1,233 @@
+/**
+ * Finds the members at fault in a failed batch, and hands each to the recovery. Decision 0056 has the reasons.
+ *
+ *     the call has                              the search
+ *     met a `RetryAfter`                        lets all members wait
+ *     ended for the abort of one member         repeats the call with the others
+ *     one unsettled member                      hands that member to `../recovery.ts`
+ *     named its bad members                     fails those, and repeats the call with the others
+ *     met a service that is down                lets the members of that service wait
+ *     failed in any other way                   repeats the call in quarters
+ *
+ *   group-size.ts       makes the groups smaller where bad members are dense
+ *   failed-batches.ts   divides a batch before its first call, if members come back from a search
+ */
+import { isBatchError } from '../../../contract/errors/batch-error.js'
+import { cooldownMsOf } from '../../../contract/errors/cooldown.js'
+import { CancelledError } from '../../../contract/errors/errors.js'
+import { without } from '../../async/without.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { decide } from '../../delivery/failure/decide.js'
+import { report } from '../../delivery/failure/failed-event.js'
+import { type Decision, isOutage } from '../../delivery/failure/policies.js'
+import type { Settle } from '../../delivery/failure/settle.js'
+import { fail } from '../../delivery/failure/settle.js'
+import { type Caller, type FailedCall, type Repeat, runAgain, waitForRetry } from '../failed-call.js'
+import type { Outages } from '../outages/outages.js'
+import { GroupSize } from './group-size.js'
+import type { MemberErrors } from './member-errors.js'
+
+/** A call number beyond any `retryInPlace`. The whole batch has had those retries, so its groups get none. */
+const NO_RETRY = Number.POSITIVE_INFINITY
+
+export class BatchSearch {
+  /** A call has met a `RetryAfter`. The other members of the batch go back in the same way. */
+  #goBack: Settle | undefined
+  /** Set while the groups of a failed call run. */
+  #groupSize: GroupSize | undefined
+  #failedCalls = 0
+
+  constructor(readonly caller: Caller) {}
+
+  /** Takes the place of the first call, if that would only repeat an earlier search. */
+  async resume(groups: readonly Deliveries[]): Promise<void> {
+    const { failedBatches } = this.caller.step
+    // A member that has been narrowed down gets no retry in place, which could meet the limit again and again.
+    for (const group of groups)
+      await this.#runGroup(group, group.length === 1 && failedBatches.hasAny(group) ? NO_RETRY : 1)
+    failedBatches.forgetFinished(this.caller.deliveries)
+  }
+
+  /** Resolves when the unsettled members of the call have ended, or have moved on. */
+  async narrowDown(call: FailedCall): Promise<void> {
+    const { unsettled, refusal, error } = call
+    const { failedBatches } = this.caller.step
+    const blamed = blamedBy(call)
+    const isWhole = unsettled.length > 1 && blamed.length === 0
+    this.#failedCalls += 1
+    if (!refusal && isWhole) failedBatches.add(unsettled)
+    else if (!refusal) failedBatches.forget(unsettled)
+
+    if (refusal) await call.waitOut(refusal, () => this.#onGoBack(call))
+    else if (blamed.length === 0 && wasInterrupted(call)) await this.#runAgain(unsettled, call.number)
+    else if (unsettled.length <= 1) await this.#handOver(call)
+    // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
+    else if (isWhole && this.#groupSize) await this.#runInGroups(unsettled, error, this.#groupSize)
+    else await this.#askPolicies(call, blamed)
+    failedBatches.forgetFinished(unsettled)
+  }
+
+  /** The policies decide for each member, but a circuit counts one failure. Members that run again share one call. */
+  async onMemberErrors(errors: MemberErrors, callNumber: number): Promise<void> {
+    const limited = [...errors.keys()].filter((member) => cooldownMsOf(errors.get(member)) !== undefined)
+    const failed = without([...errors.keys()], limited)
+    const delays = new Map<AnyDelivery, number>()
+    const failOne = async (member: AnyDelivery, index: number): Promise<unknown> => {
+      const error = errors.get(member)
+      const decision = await decide(index === 0 ? member : withoutCircuits(member), error, callNumber)
+      if (decision.kind !== 'again') return this.#fail(member, error, decision)
+      report(member, error, decision)
+      return delays.set(member, decision.delayMs)
+    }
+    await Promise.all(failed.map(failOne))
+    if (limited.length > 0)
+      await this.caller.recovery.recover(
+        limited,
+        limited.map((member) => errors.get(member)).reduce(longerWait),
+        callNumber,
+      )
+    const retried = failed.filter((member) => delays.has(member))
+    if (retried.length > 0) await this.#retry(retried, Math.max(...delays.values()), callNumber)
+  }
+
+  #onGoBack({ refusal, end }: FailedCall): void {
+    if (!refusal?.isForLimitOnly) this.#goBack = end
+  }
+
+  #handOver(call: FailedCall): Promise<unknown> {
+    const [member] = call.unsettled
+    if (member) {
+      this.#groupSize?.onBadMember()
+      this.caller.step.failedBatches.onFailedAlone()
+    }
+    return this.caller.recovery.recoverMessage(member ?? (call.members[0] as AnyDelivery), call)
+  }
+
+  /** The policies of one member decide for the whole call. */
+  async #askPolicies(call: FailedCall, blamed: Deliveries): Promise<unknown> {
+    const { unsettled, error, number } = call
+    const first = unsettled[0] as AnyDelivery
+    // The failure of a whole batch says nothing about its first member.
+    const decision = await decide(blamed[0] ?? withoutOutages(first), error, number)
+
+    if (decision.kind === 'again') {
+      for (const member of blamed) report(member, error, decision)
+      reportBatch(without(unsettled, blamed), error, unsettled.length, decision.delayMs)
+      return this.#retry(unsettled, decision.delayMs, number)
+    }
+    if (decision.kind === 'release')
+      return this.caller.settle(unsettled, (member) => fail(member, error, decision), error)
+    const { outages } = first.policies
+    if (unsettled.every(({ policies }) => policies.outages) && outages?.symptomOf(first, error))
+      return this.#onOutage(call, blamed, decision, outages)
+    if (blamed.length === 0) return this.#search(unsettled, error)
+
+    const failOne: Settle = (member) =>
+      member === blamed[0] ? fail(member, error, decision) : fail(withoutCircuits(member), error)
+    await this.caller.settle(blamed, failOne, error)
+    return this.#runAgain(without(unsettled, blamed), number)
+  }
+
+  /** Each service of the batch gets a call of its own. If a single service is surely down, no member is at fault, and all wait. */
+  async #onOutage(
+    { unsettled, error, number }: FailedCall,
+    blamed: Deliveries,
+    decision: Decision,
+    outages: Outages,
+  ): Promise<void> {
+    const first = unsettled[0] as AnyDelivery
+    const groups = outages.byService(unsettled)
+    const isDown = groups.length === 1 && outages.symptomOf(first, error) === 'down' && !('isBlamed' in decision)
+    const failed = blamed.length > 0 || !isDown ? blamed : unsettled
+    const failOne = async (member: AnyDelivery): Promise<unknown> =>
+      this.#fail(member, error, member === blamed[0] ? decision : await decide(withoutCircuits(member), error))
+    await Promise.all(failed.map(failOne))
+    if (failed.length > 0) return this.#runAgain(without(unsettled, failed), number)
+    if (groups.length === 1) return this.#search(groups[0] as Deliveries, error)
+
+    reportBatch([first], error, unsettled.length)
+    for (const group of groups) {
+      const inOrder = unsettled.filter((member) => group.includes(member))
+      await this.#runGroup(inOrder, NO_RETRY)
+      // The `RetryAfter` of one service says nothing about the next.
+      this.#goBack = undefined
+    }
+  }
+
+  async #search(members: Deliveries, error: unknown): Promise<void> {
+    this.#groupSize = new GroupSize(members.length)
+    await this.#runInGroups(members, error, this.#groupSize)
+    this.#groupSize = undefined
+  }
+
+  /** A group that fails comes back here, by way of `narrowDown`. */
+  async #runInGroups(members: Deliveries, error: unknown, size: GroupSize): Promise<void> {
+    // Every group may succeed, and the error must not go unseen then.
+    reportBatch(members.slice(0, 1), error, members.length)
+    for (let at = 0; at < members.length;) {
+      const group = members.slice(at, at + size.after(members.length))
+      const failedBefore = this.#failedCalls
+      await this.#runGroup(group, NO_RETRY)
+      if (this.#failedCalls === failedBefore) size.onGoodMembers(group.length)
+      at += group.length
+    }
+  }
+
+  /** Each call is progress for the whole batch. Otherwise the members that wait for their turn would outlast `maxLeaseMs`. */
+  #runGroup(group: Deliveries, callNumber: number): Promise<unknown> {
+    const now = group[0]?.held.queue.clock.now() ?? 0
+    for (const { root } of this.caller.deliveries) root.lease.keepAlive(now)
+    return this.#runAgain(group, callNumber)
+  }
+
+  async #retry(members: Deliveries, delayMs: number, callNumber: number): Promise<void> {
+    await waitForRetry(this.caller, members, delayMs)
+    await this.#runAgain(members, callNumber + 1, 'asked')
+  }
+
+  async #runAgain(members: Deliveries, callNumber: number, repeat?: Repeat): Promise<void> {
+    await (this.#goBack
+      ? this.caller.settle(members, this.#goBack)
+      : runAgain(this.caller, members, callNumber, repeat))
+  }
+
+  #fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
+    if (isOutage(decision)) this.caller.step.failedBatches.forget([member])
+    return this.caller.recovery.fail(member, error, decision)
+  }
+}
+
+/** The unsettled members that a `BatchError` names. Compares claims, because a function with a time limit gets deliveries of its own. */
+function blamedBy({ thrown, unsettled }: FailedCall): Deliveries {
+  if (!isBatchError(thrown)) return []
+  const claims = new Set(((thrown.failed ?? unsettled) as Deliveries).map(({ held }) => held))
+  return unsettled.filter(({ held }) => claims.has(held))
+}
+
+/** The stop, the cancel or the lost lease of one member can end the call. That is not the fault of the other members. */
+function wasInterrupted({ unsettled, others }: FailedCall): boolean {
+  return unsettled.length > 0 && others.some(mayHaveEndedCall)
+}
+
+/** A stop may also close the clients of the call. Any other abort reaches the call only through its signal. */
+function mayHaveEndedCall({ held: { abortReason, handlers } }: AnyDelivery): boolean {
+  return abortReason instanceof CancelledError || (abortReason !== undefined && handlers.hasSignal)
+}
+
+function withoutOutages(member: AnyDelivery): AnyDelivery {
+  const { payload, policies } = member
+  return policies.outages ? member.with(payload, { policies: { ...policies, outages: undefined } }) : member
+}
+
+function withoutCircuits(member: AnyDelivery): AnyDelivery {
+  return member.with(member.payload, { policies: { ...member.policies, circuits: [] } })
+}
+
+function longerWait(one: unknown, other: unknown): unknown {
+  return Number(cooldownMsOf(other)) > Number(cooldownMsOf(one)) ? other : one
+}
+
+/** Reports that these members of a failed call run again. */
+function reportBatch(members: Deliveries, error: unknown, batchSize: number, delayMs = 0): void {
+  for (const member of members) report(member, error, { kind: 'again', delayMs }, { batchSize })
+}

@@ -1,0 +1,75 @@
+/**
+ * What one step remembers of its failed batches, so that a member that comes back does not start its search over.
+ *
+ * - Once a member has failed alone, retries get calls apart from new members. Otherwise a bad member would spoil a new batch at each
+ *   of its attempts.
+ * - Members that went back in the middle of a search, as after a `RetryAfter`, run in groups of half the size. Otherwise a search under
+ *   a tight quota would never end.
+ */
+import { RecentMap } from '../../async/recent-map.js'
+import { without } from '../../async/without.js'
+import { indexesOf } from '../../claim/place.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+
+export class FailedBatches {
+  /** The size of the largest group in which each member may run. */
+  readonly #sizes = new RecentMap<string, number>()
+  #keepsRetriesApart = false
+
+  onFailedAlone(): void {
+    this.#keepsRetriesApart = true
+  }
+
+  /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
+  add(members: Deliveries): void {
+    const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
+    const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
+    for (const member of members) this.#sizes.set(nameOf(member), maxSize)
+  }
+
+  forget(members: Deliveries): void {
+    if (this.#sizes.size > 0) for (const member of members) this.#sizes.delete(nameOf(member))
+  }
+
+  forgetFinished(members: Deliveries): void {
+    this.forget(members.filter(({ held }) => held.endedAs !== 'released' && held.endedAs !== 'requeued'))
+  }
+
+  hasAny(members: Deliveries): boolean {
+    return this.#sizes.size > 0 && members.some((member) => this.#sizes.has(nameOf(member)))
+  }
+
+  /** Returns the groups in which a batch must run, or `undefined` if it runs whole. */
+  divide(members: Deliveries): AnyDelivery[][] | undefined {
+    const retries = this.#keepsRetriesApart ? members.filter(({ held }) => held.claim.attempt > 1) : []
+    // A stop lets only one call begin.
+    const isMixed = retries.length > 0 && retries.length < members.length && !members.some(isStopping)
+    if (isMixed) return [retries, without(members, retries)].flatMap((each) => this.groupsOf(each))
+    return this.hasAny(members) ? this.groupsOf(members) : undefined
+  }
+
+  /** Cuts a batch into groups, and keeps its order. */
+  groupsOf(members: Deliveries): AnyDelivery[][] {
+    const groups: AnyDelivery[][] = []
+    let maxSize = 0
+    for (const member of members) {
+      const own = this.#sizes.get(nameOf(member)) ?? Number.POSITIVE_INFINITY
+      const group = groups.at(-1)
+      maxSize = Math.min(maxSize, own)
+      if (group && group.length < maxSize) group.push(member)
+      else {
+        groups.push([member])
+        maxSize = own
+      }
+    }
+    return groups
+  }
+}
+
+function isStopping({ held }: AnyDelivery): boolean {
+  return held.isStopping
+}
+
+function nameOf({ queue, id, held }: AnyDelivery): string {
+  return JSON.stringify([queue, id, indexesOf(held)])
+}

@@ -1,0 +1,79 @@
+/**
+ * All that one consumer does about `RetryAfter`. Its claims report here, and know none of the rules.
+ *
+ *   claim-groups.ts   blocks the messages that were claimed before the store knew of the cooldown
+ *   followers.ts      releases later messages too, where the pipeline keeps order
+ *   lane-waits.ts     lets a stop end the waits that would outlast its drain
+ *   resumes.ts        ends the cooldown of a `rateLimit` together with that of the queue
+ */
+import type { Clock } from '../../../contract/runtime/clock.js'
+import type { Command } from '../../claim/commands.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
+import { wouldRepeatParts } from '../../delivery/lost-work.js'
+import { ClaimGroups } from './claim-groups.js'
+import { Followers } from './followers.js'
+import { LaneWaits } from './lane-waits.js'
+import { Resumes } from './resumes.js'
+
+export class ConsumerCooldowns {
+  readonly groups: ClaimGroups
+  readonly followers = new Followers()
+  readonly laneWaits = new LaneWaits()
+  readonly resumes = new Resumes()
+  #nextArrival: PromiseWithResolvers<void> | undefined
+
+  constructor(claims: Iterable<StoreClaim>) {
+    this.groups = new ClaimGroups(claims)
+  }
+
+  whenOneArrives(): Promise<void> {
+    this.#nextArrival ??= Promise.withResolvers<void>()
+    return this.#nextArrival.promise
+  }
+
+  /** Returns a promise if the next claim must wait. */
+  beforeClaim(): Promise<void> | undefined {
+    return this.followers.beforeClaim()
+  }
+
+  onStop(): void {
+    this.resumes.stop()
+  }
+
+  onDrain(endsAt: number, clock: Clock): void {
+    this.laneWaits.onDrain(endsAt, clock)
+  }
+
+  onGranted(held: StoreClaim): void {
+    this.groups.onArrived(held)
+  }
+
+  onDecoded(held: StoreClaim): void {
+    this.groups.onArrived(held)
+    this.followers.onArrived(held, this.groups)
+    this.#nextArrival?.resolve()
+    this.#nextArrival = undefined
+  }
+
+  /** The command is not an ack, and is about to be sent. */
+  onReturning(held: StoreClaim, command: Command): void {
+    if (command.kind === 'requeue' && command.isWait) this.groups.onDelayed(held, command.delayMs)
+    if (command.kind !== 'release' || command.restMs === undefined) return
+    this.followers.follow(held, this.groups.begin(held, command.restMs), command.restMs)
+    this.resumes.onCooling(held, command.restMs)
+  }
+
+  onEnded(held: StoreClaim): void {
+    this.followers.onClaimEnded(held)
+    this.groups.onClaimEnded(held)
+  }
+
+  holdsBack(held: StoreClaim): boolean {
+    return (this.groups.holdBack(held) && !wouldRepeatParts(held)) || this.mustFollow(held)
+  }
+
+  /** The claim must be released, even with a result. */
+  mustFollow(held: StoreClaim): boolean {
+    return this.followers.has(held)
+  }
+}

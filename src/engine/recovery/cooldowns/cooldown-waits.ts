@@ -1,0 +1,151 @@
+/**
+ * The cooldowns of one step, and the calls that wait for them. `rules.ts` decides who waits.
+ *
+ * Each cooldown has its own waits and its own timer, so its end costs nothing for the other keys.
+ */
+import { Alarm, type Clock } from '../../../contract/runtime/clock.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import { onceOver } from '../../claim/listener.js'
+import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.js'
+
+/** The cooldown of one key, or of one queue. */
+export class Cooldown {
+  end: number = Number.NEGATIVE_INFINITY
+  /** The end of the cooldown that a released message takes to its store. It is later if a shared limit keeps the rest of the wait. */
+  endInStore: number = Number.NEGATIVE_INFINITY
+  /** No message may be released for it. */
+  isFinal = false
+  /** The store has taken it over, with a released message. */
+  isStored = false
+  /** In the order in which they began. */
+  readonly #waits = new Set<BlockedCall>()
+  readonly #alarm: Alarm
+
+  constructor(readonly clock: Clock) {
+    this.#alarm = new Alarm(clock, () => this.#wake())
+  }
+
+  get leftMs(): number {
+    return this.end - this.clock.now()
+  }
+
+  /** Also true while its waits are due and its timer has not fired. A new call must not overtake them. */
+  get isActive(): boolean {
+    return this.#waits.size > 0 || this.leftMs > 0
+  }
+
+  add(wait: BlockedCall): void {
+    this.#waits.add(wait)
+    this.#alarm.setTo(this.end, 0)
+  }
+
+  delete(wait: BlockedCall): void {
+    this.#waits.delete(wait)
+    if (this.#waits.size === 0) this.#alarm.stop()
+  }
+
+  endNow(): void {
+    this.end = this.endInStore = this.clock.now()
+    if (this.#waits.size > 0) this.#alarm.setTo(this.end, 0)
+  }
+
+  #wake(): void {
+    for (const wait of [...this.#waits]) wait.onTime(this)
+  }
+}
+
+/** One call that waits until no cooldown holds for its claims. */
+class BlockedCall {
+  /** @internal */
+  readonly over = Promise.withResolvers<void>()
+  #cooldowns = new Set<Cooldown>()
+  #willReview = false
+
+  constructor(
+    readonly findCooldowns: () => Cooldown[],
+    readonly onWait: (until: number) => void,
+  ) {}
+
+  /** Takes the place of the cooldowns so far. Keeps its position at those that stay. */
+  waitFor(cooldowns: readonly Cooldown[]): void {
+    const before = this.#cooldowns
+    this.#cooldowns = new Set(cooldowns)
+    for (const each of before) if (!this.#cooldowns.has(each)) each.delete(this)
+    for (const each of this.#cooldowns) each.add(this)
+    if (cooldowns.length === 0) this.over.resolve()
+    else this.onWait(cooldowns.reduce((last, { end }) => Math.max(last, end), Number.NEGATIVE_INFINITY))
+  }
+
+  onTime(cooldown: Cooldown): void {
+    if (cooldown.leftMs > 0) return this.#review()
+    cooldown.delete(this)
+    this.#cooldowns.delete(cooldown)
+    for (const other of this.#cooldowns) if (other.leftMs > 0) return
+    this.#review()
+  }
+
+  /** The other members of a batch need not wait for the key of that claim. One review serves the claims that end together. */
+  async onClaimEnded(): Promise<void> {
+    if (this.#willReview) return
+    this.#willReview = true
+    await undefined
+    this.#willReview = false
+    if (this.#cooldowns.size > 0) this.#review()
+  }
+
+  #review(): void {
+    this.waitFor(this.findCooldowns().filter(({ leftMs }) => leftMs > 0))
+  }
+}
+
+export class CooldownWaits {
+  /** By queue and key. */
+  readonly #cooldowns = new Map<string, Cooldown>()
+  #usesSinceSweep = 0
+
+  get isEmpty(): boolean {
+    return this.#cooldowns.size === 0
+  }
+
+  /** Begins or prolongs the cooldown that a `RetryAfter` of this claim causes. */
+  begin(held: HeldClaim, ms: number, isFinal: boolean, storeMs = ms): void {
+    const { clock } = held.queue
+    const cooldown = this.causedBy(held) ?? new Cooldown(clock)
+    this.#cooldowns.set(nameOf(held, cooldownKeyOf(held)), cooldown)
+    if (cooldown.leftMs <= 0) cooldown.isStored = false
+    cooldown.end = Math.max(cooldown.end, clock.now() + ms)
+    cooldown.endInStore = Math.max(cooldown.endInStore, cooldown.end, clock.now() + storeMs)
+    cooldown.isFinal = isFinal
+  }
+
+  causedBy(held: HeldClaim): Cooldown | undefined {
+    return this.#cooldowns.get(nameOf(held, cooldownKeyOf(held)))
+  }
+
+  /** The active cooldowns that hold for a claim. */
+  of(held: HeldClaim): Cooldown[] {
+    this.#sweep()
+    const keys = held.isHeld ? cooldownKeysOf(held) : []
+    return keys.flatMap((key) => this.#cooldowns.get(nameOf(held, key)) ?? []).filter(({ isActive }) => isActive)
+  }
+
+  /** Resolves when no cooldown holds for the claims that are left. Calls `onWait` at once, and when it finds that the end has moved. */
+  wait(claims: readonly HeldClaim[], onWait: (until: number) => void): Promise<void> {
+    const wait = new BlockedCall(() => claims.flatMap((held) => this.of(held)), onWait)
+    const listeners = claims.filter(({ isHeld }) => isHeld).map((held) => onceOver([held], () => wait.onClaimEnded()))
+    for (const listener of listeners) void wait.over.promise.then(() => listener.remove())
+    wait.waitFor(wait.findCooldowns())
+    return wait.over.promise
+  }
+
+  /** Forgets the cooldowns that have ended. It does so rarely enough that each use pays for one look. */
+  #sweep(): void {
+    if (++this.#usesSinceSweep < this.#cooldowns.size) return
+    this.#usesSinceSweep = 0
+    for (const [name, { isActive }] of this.#cooldowns) if (!isActive) this.#cooldowns.delete(name)
+  }
+}
+
+function nameOf({ queue }: HeldClaim, key: string | undefined): string {
+  return JSON.stringify([queue.name, key])
+}

@@ -1,0 +1,16 @@
+/**
+ * The `rateLimit` operators that a delivery has passed, as a `RetryAfter` sees them.
+ */
+
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import type { RateCharge } from '../../delivery/passage.js'
+
+/** The limits of the call that works on these deliveries now, each with its members. */
+export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
+  const limits = new Map<RateCharge, AnyDelivery[]>()
+  for (const member of members)
+    for (const limit of member.passage.charges ?? [])
+      if (limit.payer === undefined || limit.payer === member.held.step)
+        (limits.get(limit) ?? limits.set(limit, []).get(limit))?.push(member)
+  return limits
+}

@@ -1,0 +1,64 @@
+/**
+ * The way of each `RetryAfter`, whether a step has thrown it, a function without lanes, or user code has passed it to `delivery.fail`.
+ */
+
+import { cooldownMsOf } from '../../../contract/errors/cooldown.js'
+import { RetryAfter } from '../../../contract/errors/errors.js'
+import { withGuessedWait } from '../../../contract/errors/retry-after.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import type { Decision } from '../../delivery/failure/policies.js'
+import { Passage } from '../../delivery/passage.js'
+import type { Step } from '../../step/step.js'
+import { limitsOf } from './passed-limits.js'
+import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
+import { Streaks } from './streaks.js'
+
+/** Tells the limits and the report. Returns `undefined` if the error is a failure. */
+export function meetRefusal(
+  members: Deliveries,
+  error: unknown,
+  { isFromLane = false, step = members[0]?.held.step }: { isFromLane?: boolean; step?: Step | undefined } = {},
+): RefusedCall | undefined {
+  const askedMs = cooldownMsOf(error)
+  const [first] = members
+  if (askedMs === undefined || !first) return undefined
+  const { held } = first
+  if (step) step.streaks ??= new Streaks()
+  const streak = error instanceof RetryAfter && step?.streaks?.onRefused(first, askedMs, withGuessedWait.has(error))
+  const { ms, closedMs } = streak || { ms: askedMs, closedMs: 0 }
+  // The outage of a codec says nothing about the service of a limit.
+  const refusal = error instanceof RetryAfter ? limitsToCool(members, ms, error.inPlace, isFromLane) : withoutLimits(ms)
+  for (const limit of refusal.limits) limit.coolDown(refusal.limitMs)
+  if (refusal.limits.length === 0) closeSharedLimits(members, closedMs)
+  if (!refusal.isForLimitOnly)
+    for (const { root } of members) root.workload.cooldowns.resumes.expect(root, refusal.limits)
+  held.step?.outcomes?.onRefused(members.length, held.queue.clock.now() + ms)
+  return refusal
+}
+
+/** `isolateKeys` leaves a shared limit open for the refusal of one key. But several keys in a row show that their common quota is used up. */
+function closeSharedLimits(members: Deliveries, ms: number): void {
+  if (ms === 0 || !members[0]?.held.options.isolateKeys) return
+  for (const limit of limitsOf(members).keys()) if (limit.isShared) limit.coolDown(ms)
+}
+
+/** How a refused delivery ends that does not stay in its lane. */
+export function releaseOf({ held }: Pick<AnyDelivery, 'held'>, refusal: RefusedCall): Decision {
+  const { command } = wayBack(held, refusal)
+  return { kind: 'release', command, ...(!refusal.isForLimitOnly && { cooldownMs: refusal.queueMs }) }
+}
+
+/** Settles in this tick, before a neighbour can begin its work. */
+export async function sendBack(held: HeldClaim, refusal: RefusedCall): Promise<undefined> {
+  await held.settle(wayBack(held, refusal).command).catch((error) => held.reporter.onError(error))
+}
+
+/** For `delivery.fail`. Millrace has made no call that it could repeat. */
+function onRefused(delivery: AnyDelivery, error: unknown): Decision | undefined {
+  const refusal = meetRefusal([delivery], error)
+  return refusal && releaseOf(delivery, refusal)
+}
+
+/** The policies of a delivery that has passed no operator. */
+export const FROM_SOURCE: Passage = new Passage(Object.freeze({ onRefused }))

@@ -1,0 +1,72 @@
+/**
+ * Lets `queue.resume({ key })` end the cooldown of a `rateLimit` too, if one `RetryAfter` has started both.
+ *
+ * A store sends no hint for a resume. So the consumer that has started the two cooldowns asks the store for as long as they last.
+ */
+
+import { lacksVerb } from '../../../contract/driver/whole-driver.js'
+import type { Timer } from '../../../contract/runtime/clock.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
+import type { RateCharge } from '../../delivery/passage.js'
+
+const ASK_EVERY_MS = 2_000
+
+interface Twin {
+  readonly limits: readonly RateCharge[]
+  /** When the cooldown ends that the store has confirmed. */
+  storedUntil: number
+}
+
+export class Resumes {
+  readonly #twins = new Map<string, Twin>()
+  #timer: Timer | undefined
+
+  /** These limits cool down for the message's key, and its queue may follow. */
+  expect(root: StoreClaim, all: readonly RateCharge[]): void {
+    const { key } = root.claim
+    const limits = all.filter((limit) => limit.key === key)
+    if (key === undefined || limits.length === 0 || lacksVerb(root.queue.driver, 'findPauses')) return
+    this.#twins.set(key, { storedUntil: Number.NEGATIVE_INFINITY, ...this.#twins.get(key), limits })
+    this.#askLater(root)
+  }
+
+  /** The message is about to be released with a cooldown. */
+  onCooling(root: StoreClaim, ms: number): void {
+    const { key } = root.claim
+    if (key === undefined || !this.#twins.has(key)) return
+    const until = root.queue.clock.now() + ms
+    void root.whenOver().then(() => {
+      const twin = this.#twins.get(key)
+      if (twin && root.endedAs === 'released') twin.storedUntil = Math.max(twin.storedUntil, until)
+    })
+  }
+
+  stop(): void {
+    this.#timer?.stop()
+    this.#twins.clear()
+  }
+
+  #askLater(root: StoreClaim): void {
+    if (this.#twins.size === 0 || root.isStopping) return
+    this.#timer ??= root.queue.clock.after(ASK_EVERY_MS, () => void this.#ask(root), { unref: true })
+  }
+
+  async #ask(root: StoreClaim): Promise<void> {
+    const { queue } = root
+    const now = queue.clock.now()
+    for (const [key, { limits }] of this.#twins)
+      if (limits.every((limit) => limit.coolsUntil() <= now)) this.#twins.delete(key)
+    const stored = [...this.#twins].filter(([, { storedUntil }]) => storedUntil > now + ASK_EVERY_MS)
+    const keys = stored.map(([key]) => key)
+    const asking = keys.length > 0 && queue.request((driver) => driver.findPauses(keys), { boundMs: ASK_EVERY_MS })
+    // A store that cannot answer has its own warning.
+    const pauses = asking && (await asking.catch(() => undefined))
+    for (const [index, [key, twin]] of stored.entries()) {
+      if (!pauses || pauses.areKeysPaused[index] || this.#twins.get(key) !== twin) continue
+      this.#twins.delete(key)
+      for (const limit of twin.limits) limit.endCooldown()
+    }
+    this.#timer = undefined
+    this.#askLater(root)
+  }
+}

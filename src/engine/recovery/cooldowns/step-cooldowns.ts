@@ -1,0 +1,116 @@
+/**
+ * The cooldowns of one stage, handler or filter. While one call waits in its lane, the step starts no other call for the same key or
+ * queue. Other steps continue. `rules.ts` decides who waits.
+ */
+
+import type { HeldClaim } from '../../claim/held-claim.js'
+import type { StageOrder } from '../../claim/store-claim.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { CooldownWaits } from './cooldown-waits.js'
+import { notePath } from './followers.js'
+import { sendBack } from './refusal.js'
+import { type RefusedCall, reasonToLeave, reasonToStay, type Stay, withoutLimits } from './rules.js'
+import { tryCut, waitInLane } from './wait.js'
+
+export class StepCooldowns {
+  /** Even a message without finished work may wait in its lane. */
+  readonly expectsRepeats: boolean = false
+  protected readonly cooldowns = new CooldownWaits()
+  readonly #waits = new WeakMap<HeldClaim, { readonly count: number; readonly firstAt: number }>()
+  #firstQueue: HeldClaim['queue'] | undefined
+  #hasSeveralQueues = false
+
+  /** A handler has no `stage`. */
+  constructor(readonly stage: StageOrder | undefined) {}
+
+  // Only an ordered stage has these three rules. `ordered-cooldowns.ts` explains them.
+  staysForGood?(member: AnyDelivery, queueMs: number): boolean
+  staysForLaterCall?(member: AnyDelivery): boolean
+  /** Returns `undefined` if a release of this delivery would take no other message along. */
+  leavesWithFollowers?(delivery: AnyDelivery): boolean | undefined
+
+  get hasSeveralQueues(): boolean {
+    return this.#hasSeveralQueues
+  }
+
+  /** How often the step has let this claim wait, and how long ago the first wait began. */
+  waitsOf(held: HeldClaim): { readonly count: number; readonly sinceMs: number } {
+    const now = held.queue.clock.now()
+    const { count = 0, firstAt = now } = this.#waits.get(held) ?? {}
+    return { count, sinceMs: now - firstAt }
+  }
+
+  /** Returns the reason if the deliveries wait out the refusal in their lane. The caller then repeats the call, after `waitFor`. */
+  tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
+    const stay = reasonToStay(deliveries, refusal, this)
+    if (!stay || !mayRepeat()) return undefined
+    const { held, root } = stay.member
+    if (stay.reason === 'wasted-too-often') root.workload.cooldowns.followers.forgetReleases(root)
+    const { count = 0, firstAt = held.queue.clock.now() } = this.#waits.get(held) ?? {}
+    this.#waits.set(held, { count: count + 1, firstAt })
+    if (refusal.isForLimitOnly) return stay
+    for (const each of deliveries) this.cooldowns.begin(each.held, stay.ms, stay.isFinal, refusal.queueMs)
+    return stay
+  }
+
+  /**
+   * Call this before each call of the step. Returns a promise if a cooldown holds the deliveries back. The waits of a key end in the
+   * order in which they began.
+   */
+  waitFor(deliveries: Deliveries): Promise<void> | undefined {
+    for (const { held, root } of deliveries) {
+      notePath(held, root, this.stage)
+      this.#firstQueue ??= root.queue
+      this.#hasSeveralQueues ||= root.queue !== this.#firstQueue
+    }
+    if (!this.cooldowns.isEmpty) for (const delivery of deliveries) this.#endIfResumed(delivery)
+    return this.holdBack(deliveries)
+  }
+
+  protected holdBack(deliveries: Deliveries): Promise<void> | undefined {
+    return this.isCooling(deliveries) ? this.wait(deliveries) : undefined
+  }
+
+  protected isCooling(deliveries: Deliveries): boolean {
+    return !this.cooldowns.isEmpty && deliveries.some(({ held }) => this.cooldowns.of(held).length > 0)
+  }
+
+  protected wait(deliveries: Deliveries): Promise<void> {
+    const claims = deliveries.map(({ held }) => held)
+    return waitInLane(
+      deliveries,
+      (announce) =>
+        this.cooldowns.wait(claims, (until) => {
+          for (const delivery of deliveries) this.leaveIfNothingIsLost(delivery)
+          announce(() => until)
+        }),
+      { keepsOrder: this.#keepsOrder },
+    )
+  }
+
+  /**
+   * Row 1 is refused while the call of row 2 still runs, so their file must stay. If row 2 is refused too, a release loses nothing. So each
+   * part asks again when it begins to wait.
+   */
+  protected leaveIfNothingIsLost(delivery: AnyDelivery): void {
+    const { held, root } = delivery
+    const cooldown = held.isHeld && root.isHeld && this.cooldowns.causedBy(held)
+    if (!cooldown) return
+    const leftMs = cooldown.endInStore - held.queue.clock.now()
+    if (!reasonToLeave(delivery, { isFinal: cooldown.isFinal, leftMs }, this)) return
+    if (!tryCut(delivery, cooldown.endInStore, this.#keepsOrder)) void sendBack(held, withoutLimits(Math.ceil(leftMs)))
+    void root.whenOver().then(() => {
+      cooldown.isStored ||= root.endedAs === 'released'
+    })
+  }
+
+  get #keepsOrder(): boolean {
+    return this.stage?.order === 'ordered'
+  }
+
+  /** The store knew of the cooldown, and has granted this message all the same. So someone has called `resume()`: end the wait here too. */
+  #endIfResumed({ held, root }: AnyDelivery): void {
+    for (const cooldown of this.cooldowns.of(held))
+      if (cooldown.isStored && !root.workload.cooldowns.groups.isCooling(root)) cooldown.endNow()
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * The refusals of one step that no success has followed. One `RetryAfter` cannot show that a credit has run out, or that a quota holds
+ * for all keys.
+ */
+import { RecentMap } from '../../async/recent-map.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { cooldownKeyOf } from './claim-groups.js'
+
+/** A guessed wait is this share of the waits so far. So the work continues soon after a short refusal has ended. */
+const GROWTH = 0.1
+const MAX_GUESS_MS = 60_000
+/** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */
+export const LASTING_MS = 600_000
+const LASTING_WAITS = 10
+/** This many keys in a row close a shared limit. That time grows slowly, because healthy keys may wait behind dozens without credit. */
+const SEVERAL_KEYS = 3
+const CLOSED_MS_PER_KEY = 100
+const MAX_CLOSED_MS = 30_000
+
+interface Streak {
+  waits: number
+  /** The waits of calls that were refused together count once. */
+  waitedMs: number
+  until: number
+}
+
+export class Streaks {
+  readonly #ofKeys = new RecentMap<string | undefined, Streak>()
+  /** The keys whose streak has begun since the last success. */
+  #keysInARow = 0
+
+  /**
+   * Returns the wait, which grows if the service has named none, and how long a limit of all keys should close. Only a key's first refusal
+   * closes that limit. Otherwise a few tenants without credit would keep it closed for all.
+   */
+  onRefused(member: AnyDelivery, askedMs: number, isGuess: boolean): { ms: number; closedMs: number } {
+    const { queue, reporter } = member.held
+    const now = queue.clock.now()
+    const keys = this.#ofKeys.has(keyOf(member)) ? 0 : ++this.#keysInARow
+    const streak = this.#streakOf(keyOf(member), now)
+    const pastMs = streak.waitedMs - Math.max(0, streak.until - now)
+    const guessMs = Math.round(GROWTH * Math.min(pastMs, waitedMsOf(member, askedMs, now)))
+    const ms = isGuess ? Math.max(askedMs, Math.min(MAX_GUESS_MS, guessMs)) : askedMs
+    if (now >= streak.until) streak.waits += 1
+    streak.waitedMs = pastMs + ms
+    streak.until = now + ms
+    if (pastMs >= LASTING_MS && streak.waits >= LASTING_WAITS)
+      reporter.warn('lasting-refusal', { id: member.id, key: keyOf(member), ms: pastMs })
+    return { ms, closedMs: keys < SEVERAL_KEYS ? 0 : Math.min(ms, MAX_CLOSED_MS, CLOSED_MS_PER_KEY * keys) }
+  }
+
+  onSuccess(members: Deliveries): void {
+    if (members.length > 0) this.#keysInARow = 0
+    for (const member of members) this.#ofKeys.delete(keyOf(member))
+  }
+
+  #streakOf(key: string | undefined, now: number): Streak {
+    const known = this.#ofKeys.get(key)
+    if (known && now < known.until + LASTING_MS) return known
+    const streak = { waits: 0, waitedMs: 0, until: now }
+    this.#ofKeys.set(key, streak)
+    return streak
+  }
+}
+
+/**
+ * Estimates how long one message has been refused, by any worker. A worker that always loses the race for a small quota sees no success,
+ * but it keeps getting new messages. Its wait must not grow, because that wait stops the other workers too.
+ */
+function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: number, now: number): number {
+  return LASTING_WAITS * firstWaitMs * (1 + GROWTH) ** (claim.deliveryCount - LASTING_WAITS) + now - sentAt
+}
+
+/** The key that a `RetryAfter` of this member cools down. */
+function keyOf({ passage, root }: AnyDelivery): string | undefined {
+  return passage.charges?.at(-1)?.key ?? cooldownKeyOf(root)
+}

@@ -1,0 +1,125 @@
+/**
+ * Says which step waits, since when and for what: to the process by a warning, to the report, and to other processes by the message's log.
+ *
+ * A log keeps few lines. So the more often a message returns, the more rarely it gets a line. A claim that waits in a lane gets one line
+ * at the start of its wait, and another at the end.
+ */
+
+import { RecentMap } from '../../async/recent-map.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import { keyOf } from '../../claim/place.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
+import type { AnyDelivery } from '../../delivery/delivery.js'
+import type { Extent } from '../../observe/causes/failures.js'
+import { type Outcomes, shortError } from '../../observe/outcomes.js'
+import { WARN_EVERY_MS } from '../../observe/warnings.js'
+import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
+import { looksLikeBug } from '../symptoms/stored-errors.js'
+import type { CallingStep } from './outages.js'
+import { returnsOf } from './overdue.js'
+import { type Service, STREAK } from './service.js'
+import { MAX_PROBE_WAIT_MS } from './waits.js'
+
+/** A shorter failure is no news. */
+const QUIET_MS = 3_000
+
+export class Announcer {
+  /** By id: the attempt and the error for which the log has a line. */
+  readonly #logged = new RecentMap<string, string>()
+  /** The claims that have got a line, each with its parts that wait. */
+  readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
+  readonly #named = new RecentMap<string, true>()
+  readonly #warnedAt: Record<Extent, number> = { partial: Number.NEGATIVE_INFINITY, total: Number.NEGATIVE_INFINITY }
+  #outcomes: Outcomes | undefined
+
+  constructor(
+    readonly step: CallingStep,
+    /** Stands for all services of the step. */
+    readonly worker: Service,
+  ) {}
+
+  onWait(delivery: AnyDelivery, service: Service, { since, until }: Record<'since' | 'until', number>): void {
+    const { id, key, held } = delivery
+    const ms = held.queue.clock.now() - since
+    if (!this.#isNews(service, ms)) return
+    const [step, error] = [this.#name, service.error]
+    this.#outcomes = this.step.outcomes ?? held.reporter.outcomes
+    this.#outcomes?.onOutage(service, { step, since, error, id, ...keyOf(held) }, until)
+    if (this.#logged.get(id) !== `${held.claim.attempt} ${error}` && isLineDue(delivery.root))
+      this.#log(delivery, service, ms)
+    const extent = since >= (this.worker.failingSince ?? Number.POSITIVE_INFINITY) ? 'total' : 'partial'
+    if (!this.#takeWarning(delivery, error, extent)) return
+    const seemsDown = service.isDown || !service.mayBeUp
+    const isOfKey = key !== undefined && extent === 'partial' && !this.worker.isDown
+    held.reporter.warn('outage', {
+      id,
+      ...keyOf(held),
+      step,
+      extent,
+      ms,
+      reason: error,
+      seemsDown,
+      isOfKey,
+      isBug: looksLikeBug(error),
+    })
+  }
+
+  onStay(delivery: AnyDelivery, service: Service, since: number): void {
+    const { held, root } = delivery
+    const ms = held.queue.clock.now() - since
+    if (!this.#waiting.has(root) && this.#isNews(service, ms)) this.#log(delivery, service, ms)
+    this.#waiting.get(root)?.add(held)
+  }
+
+  /** While all calls hang, the next ones would look like stuck handlers until their timeout. */
+  onCall(delivery: AnyDelivery): void {
+    const { worker } = this
+    const isCurrent = worker.isDown && delivery.held.queue.clock.now() - worker.failedAt < MAX_PROBE_WAIT_MS
+    if (isCurrent && returnsOf(delivery.root) === 0 && !this.#logged.has(delivery.id))
+      this.#log(delivery, worker, worker.failingMs)
+  }
+
+  onSuccess({ id, held, root, renewals }: AnyDelivery, service: Service | undefined): void {
+    if (service) this.#outcomes?.onOutageEnded(service)
+    const waiting = this.#waiting.get(root)
+    if (!waiting || [...waiting].some((other) => other !== held && other.isHeld && other.step === this.step)) return
+    this.#waiting.delete(root)
+    this.#logged.delete(id)
+    renewals.log(root, OUTAGE_END_LINE)
+  }
+
+  #isNews({ isDown }: Service, ms: number): boolean {
+    return isDown || this.worker.isDown || ms >= QUIET_MS
+  }
+
+  get #name(): string {
+    return this.step.name ?? this.step.stage ?? this.step.site?.operator ?? 'handler'
+  }
+
+  /**
+   * A step warns once a minute at most for each extent, so that one key hides no outage of all keys. A subject is a message, or a key
+   * with its error. One that was named lets others go first, so that each gets its turn.
+   */
+  #takeWarning({ id, key, held }: AnyDelivery, error: string, extent: Extent): boolean {
+    const now = held.queue.clock.now()
+    const silentMs = now - this.#warnedAt[extent]
+    if (silentMs < WARN_EVERY_MS) return false
+    const subject = extent === 'partial' && key !== undefined ? `${key}\n${shortError(error)}` : id
+    if (this.#named.has(subject) && silentMs < STREAK * WARN_EVERY_MS) return false
+    this.#warnedAt[extent] = now
+    this.#named.set(subject, true)
+    return true
+  }
+
+  #log({ id, held, root, renewals }: AnyDelivery, { error }: Service, ms: number): void {
+    if (!held.queue.backend.features.history) return
+    this.#logged.set(id, `${held.claim.attempt} ${error}`)
+    this.#waiting.set(root, (this.#waiting.get(root) ?? new Set<HeldClaim>()).add(held))
+    renewals.log(root, outageLine({ step: this.#name, ms, error }))
+  }
+}
+
+/** Each worker would otherwise add a line, and push the lines of user code out. */
+function isLineDue(root: StoreClaim): boolean {
+  return !root.claim.outage || returnsOf(root) < STREAK || Number.isInteger(Math.log2(returnsOf(root)))
+}

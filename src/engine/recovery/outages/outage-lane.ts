@@ -1,0 +1,144 @@
+/**
+ * Rule 6, and the waits of one lane. Members that go back are settled at once. The others wait only when the lane has nothing else
+ * to do, so the other members of a batch still get their calls.
+ */
+import { retryMsLeft } from '../../claim/attempts.js'
+import type { HeldClaim } from '../../claim/held-claim.js'
+import { onceOver } from '../../claim/listener.js'
+import { PartClaim } from '../../claim/part-claim.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { report } from '../../delivery/failure/failed-event.js'
+import type { OutageDelay } from '../../delivery/failure/policies.js'
+import { fail, outageCommand } from '../../delivery/failure/settle.js'
+import { isFresh, repeatsStages } from '../../delivery/lost-work.js'
+import { MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
+import { type Announce, waitInLane } from '../cooldowns/wait.js'
+import type { Caller } from '../failed-call.js'
+import type { Service } from './service.js'
+import type { StepOutages } from './step-outages.js'
+import { MAX_WAIT_MS, probeWaitMs } from './waits.js'
+
+/** A branch of a `broadcast` keeps all its lanes for this long. After that, it looks for a healthy key behind those that are down. */
+const MAX_BROADCAST_STOP_MS = 900_000
+
+interface Stay {
+  /** The time of the next call. */
+  readonly until: number
+  readonly service: Service
+}
+
+export class OutageLane {
+  readonly #staying = new Map<AnyDelivery, Stay>()
+  readonly #leaving: Promise<unknown>[] = []
+  /** The members of a batch may come from several consumers. */
+  readonly #countedIn = new Set<StepOutages>()
+  #since: number | undefined
+
+  constructor(readonly caller: Caller) {}
+
+  get staying(): Deliveries {
+    return [...this.#staying.keys()]
+  }
+
+  /** Returns the members whose call may begin now. After a `merge`, each member of a batch may have another policy. */
+  admit(members: Deliveries): Deliveries {
+    return members.filter((member) => {
+      const delay = member.policies.outages?.holdBack(member, this.caller.step)
+      if (delay) this.#leaving.push(this.caller.settle([member], () => sendBack(member, delay)))
+      return !delay
+    })
+  }
+
+  /** The member's call has failed, and costs no attempt. */
+  onOutage(member: AnyDelivery, error: unknown, delay: OutageDelay): void {
+    const { outages, service } = delay
+    const now = member.held.queue.clock.now()
+    this.#since ??= now
+    // A file returns from a long outage, and one row meets a single 503. So a row counts only its own failures, and those of its service.
+    const ownSince = Math.min(outages.historyOf(member)?.since ?? now, service.failingSince ?? now)
+    const isWorthQuickCalls = member.root.lease.partsDone > 0 || delay.delayMs < MAX_WAIT_MS / 2
+    const since = member.held !== member.root && isWorthQuickCalls ? ownSince : delay.outage.since
+    const isBlip =
+      now - since + probeWaitMs(now - since) <= MAX_SHORT_WAIT_MS && outages.worker.failingMs <= MAX_SHORT_WAIT_MS
+    const delayMs = Math.min(delay.delayMs, isBlip || !service.mayBeUp ? Math.ceil(probeWaitMs(now - since)) : Infinity)
+    const outlastsClaim =
+      now + delayMs - this.#since >= member.held.options.maxLeaseMs ||
+      delayMs >= retryMsLeft(member.root) ||
+      now + delayMs > (member.root.watchTimeToLive()?.endsAt ?? Number.POSITIVE_INFINITY)
+    if (isFresh(member) || outlastsClaim || !(isBlip || this.#blocksNoWork(member, delay, now))) {
+      if (this.#staying.size === 0) this.#leave()
+      return void this.#leaving.push(this.caller.settle([member], () => fail(member, error, delay), error))
+    }
+    this.#staying.set(member, { until: now + delayMs, service })
+    this.#countedIn.add(outages)
+    outages.waitingLanes.set(this, service)
+    outages.announcer.onStay(member, service, delay.outage.since)
+    report(member, error, { ...delay, kind: 'again', delayMs })
+  }
+
+  /** Resolves when the members that stay may ask again. */
+  async nextRound(): Promise<Deliveries> {
+    await Promise.all(this.#leaving.splice(0))
+    const members = this.staying
+    const stays = [...this.#staying.values()]
+    if (members.length === 0) this.#leave()
+    else await waitInLane(members, (announce) => sleep(members, stays, announce), { isLogged: false })
+    this.#staying.clear()
+    return members
+  }
+
+  #blocksNoWork(member: AnyDelivery, delay: OutageDelay, now: number): boolean {
+    const { outages, service } = delay
+    const { held, root, key } = member
+    const failsAlone = outages.historyOf(member)?.failsAlone === true
+    // Only the success of another message can show that this payload is bad, and that message needs a lane.
+    if (!repeatsStages(member) || (service.mayBeUp && !failsAlone)) return false
+    const others = [...outages.waitingLanes].filter(([lane]) => lane !== this)
+    const isLent = key !== undefined && this.caller.step.lendsLanes === true
+    if (isLent && others.every(([, each]) => each === service)) return true
+    // Without keys, all work needs this service.
+    if (key === undefined && outages.isForWholeKeys && !failsAlone && (service.isDown || held !== root)) return true
+    if ((key === undefined || isLent) && stopsBroadcast(held, delay, now)) return true
+    // Healthy work keeps half of the lanes. A row also keeps a lane of its split, so the other rows of its file must succeed.
+    return (!holdsSplit(member) || failsAlone) && others.length + 1 <= outages.lanes / 2
+  }
+
+  #leave(): void {
+    for (const { waitingLanes } of this.#countedIn) waitingLanes.delete(this)
+  }
+}
+
+/** Delays a message that has had no call. */
+export function sendBack(member: AnyDelivery, delay: OutageDelay): Promise<unknown> {
+  return fail(member, undefined, { kind: 'release', command: outageCommand(delay) })
+}
+
+function isBroadcastCopy(held: HeldClaim): held is PartClaim {
+  return held instanceof PartClaim && held.index >= 0 && !held.isItem
+}
+
+function holdsSplit({ held, root }: AnyDelivery): boolean {
+  return held !== root && !(isBroadcastCopy(held) && held.parent === root)
+}
+
+/** Each release would repeat the other branches of a `broadcast`. So a branch in which nothing succeeds keeps its lanes. */
+function stopsBroadcast(held: HeldClaim, { outages, outage }: OutageDelay, now: number): boolean {
+  return isBroadcastCopy(held) && outages.worker.provenAt <= outage.since && now - outage.since < MAX_BROADCAST_STOP_MS
+}
+
+/** Resolves when the first call is due, when all members have ended, or when a service that has refused calls is back. */
+async function sleep(members: Deliveries, stays: readonly Stay[], announce: Announce): Promise<void> {
+  const claims = members.map(({ held }) => held)
+  const { clock } = (members[0] as AnyDelivery).held.queue
+  const until = stays.reduce((first, stay) => Math.min(first, stay.until), Number.POSITIVE_INFINITY)
+  const due = Promise.withResolvers<void>()
+  const wake = (): void => due.resolve()
+  const timer = clock.after(Math.max(0, until - clock.now()), wake)
+  const onOver = onceOver(claims, wake)
+  for (const { service } of stays) if (!service.mayBeUp) service.sleepers.add(wake)
+  announce(() => until)
+  await due.promise
+  for (const { service } of stays) service.sleepers.delete(wake)
+  onOver.remove()
+  timer.stop()
+}

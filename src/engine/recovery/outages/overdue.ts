@@ -1,0 +1,55 @@
+/**
+ * The option `maxMs`. A restart forgets since when a message fails, unless the store has marked that message. A wait in a lane,
+ * an earlier release and some drivers leave no mark. The start then comes from the message's log, or else from its count of deliveries.
+ */
+import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.js'
+import { RecentMap } from '../../async/recent-map.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
+import { waitStartOf } from '../../store/stored-wait.js'
+import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS, spread } from './waits.js'
+
+export class Overdue {
+  /** The start of each message's outage, by its id and arrival. Infinite until the store has answered. */
+  readonly #loggedSince = new RecentMap<string, number>()
+
+  constructor(readonly maxMs = DEFAULT_MAX_OUTAGE_MS) {}
+
+  /** Begins to read the log, so that the answer is there when the next call fails. */
+  prepare(root: StoreClaim): void {
+    this.leftMsOf(root, Number.POSITIVE_INFINITY)
+  }
+
+  /** How much longer a message may surely wait for its service. `since` is when that service began to fail. */
+  leftMsOf(root: StoreClaim, since: number): number {
+    const { claim, queue } = root
+    const now = queue.clock.now()
+    // Some brokers give no times.
+    const ageMs = Number.isNaN(claim.enqueuedAt) ? Number.POSITIVE_INFINITY : now - claim.enqueuedAt
+    return this.maxMs - (ageMs < this.maxMs ? ageMs : Math.max(now - since, this.#unmarkedMsOf(root, now)))
+  }
+
+  #unmarkedMsOf(root: StoreClaim, now: number): number {
+    const returns = returnsOf(root)
+    if (returns > 0 && root.queue.backend.features.history) return now - this.#readLog(root)
+    return root.claim.outage ? 0 : returns * spread(Math.min(returns * FIRST_WAIT_MS, MAX_PROBE_WAIT_MS), 1)
+  }
+
+  #readLog({ claim: { id, enqueuedAt }, queue }: StoreClaim): number {
+    const name = JSON.stringify([queue.name, id, enqueuedAt])
+    const known = this.#loggedSince.get(name)
+    if (known !== undefined) return known
+    this.#loggedSince.set(name, Number.POSITIVE_INFINITY)
+    queue
+      .request((driver) => driver.inspect(id))
+      .then(
+        (message) => this.#loggedSince.set(name, waitStartOf(message?.log)),
+        () => this.#loggedSince.delete(name),
+      )
+    return Number.POSITIVE_INFINITY
+  }
+}
+
+/** How often the message has gone back without costing an attempt, in any process. */
+export function returnsOf({ claim }: StoreClaim): number {
+  return claim.deliveryCount - claim.attempt
+}

@@ -1,0 +1,37 @@
+/**
+ * Rule 5: a thousand tenants are gone, and their probes would crowd out the healthy ones. So all probes together get a tenth of the lanes.
+ * A worker counts only the waits that it has begun itself, so a fleet needs no shared state.
+ */
+import { RecentMap } from '../../async/recent-map.js'
+import type { AnyDelivery } from '../../delivery/delivery.js'
+import { callStartOf } from './call-start.js'
+import type { Service } from './service.js'
+import { MAX_PROBE_WAIT_MS } from './waits.js'
+
+/** A quick probe takes next to no lane, but still costs the store two writes. */
+const MIN_SLOT_MS = 250
+
+export class ProbeShare {
+  /** The service of a key, or the id of a message, with the time of its next probe. */
+  readonly #probers = new RecentMap<Service | string, number>()
+  #prunedAt = Number.NEGATIVE_INFINITY
+
+  constructor(readonly lanes: () => number) {}
+
+  /** A probe waits one slot for each other probe. A young failure may be a blip, so it waits at most twice its age. */
+  waitMs(prober: Service | string, failingMs: number, failed: AnyDelivery): number {
+    const now = failed.root.queue.clock.now()
+    this.#prune(now)
+    this.#probers.delete(prober)
+    const slotMs = Math.max(MIN_SLOT_MS, (10 * (now - callStartOf(failed).at)) / this.lanes())
+    const waitMs = Math.min(this.#probers.size * slotMs, 2 * failingMs)
+    this.#probers.set(prober, now + Math.max(waitMs, MAX_PROBE_WAIT_MS))
+    return waitMs
+  }
+
+  #prune(now: number): void {
+    if (now - this.#prunedAt < MAX_PROBE_WAIT_MS) return
+    this.#prunedAt = now
+    for (const [prober, dueAt] of this.#probers) if (dueAt < now) this.#probers.delete(prober)
+  }
+}

@@ -1,0 +1,275 @@
+/**
+ * The outages of one step, for the messages of one consumer. Seven rules say who waits, and `docs/manual/outages.md` has them in full:
+ *
+ * 1. A message that has met an outage waits by its own backoff.
+ * 2. After five messages in a row, their service is down. A message that has waited then gets a call only as the next probe.
+ * 3. After five keys in a row, the worker is down. Those keys share one probe, and the worker claims slowly. See `probe-throttle.ts`.
+ * 4. After five minutes, the store closes the key, and grants one probe at a time to all workers together.
+ * 5. Beside calls that succeed, all probes together get a tenth of the lanes. See `probe-share.ts`.
+ * 6. Work that has passed a stage waits in its lane, if that blocks no other work. See `outage-lane.ts`.
+ * 7. A source with `until: 'empty'` waits longer, the more messages wait. See `until-empty.ts`.
+ */
+
+import type { MessageOutage } from '../../../contract/driver/stored-outages.js'
+import { RecentMap } from '../../async/recent-map.js'
+import { indexesOf } from '../../claim/place.js'
+import type { StoreClaim } from '../../claim/store-claim.js'
+import type { AnyDelivery } from '../../delivery/delivery.js'
+import { notesForExpiry } from '../../delivery/failure/expiry.js'
+import type { OutageDelay } from '../../delivery/failure/policies.js'
+import { repeatsStages } from '../../delivery/lost-work.js'
+import { shortError } from '../../observe/outcomes.js'
+import { cooldownKeyOf } from '../cooldowns/claim-groups.js'
+import { Announcer } from './announce.js'
+import { callStartOf } from './call-start.js'
+import { FailureHistory } from './failure-history.js'
+import type { CallingStep } from './outages.js'
+import { ProbeShare } from './probe-share.js'
+import { claimsToSpare, ProbeThrottle, type Waste } from './probe-throttle.js'
+import { Service } from './service.js'
+import { UntilEmpty } from './until-empty.js'
+import {
+  FIRST_WAIT_MS,
+  GONE_AFTER_MS,
+  heldBackMs,
+  MAX_WAIT_MS,
+  messageWaitMs,
+  probeWaitMs,
+  SEARCH_STEP_MS,
+  searchWaitMs,
+  spread,
+} from './waits.js'
+
+export interface OutageCall {
+  readonly delivery: AnyDelivery
+  /** The name of the service. */
+  readonly name: string | undefined
+  readonly error: string
+  /** The call may have had an effect, and the payload may be at fault, as after a timeout or a 500. */
+  readonly isUnclear: boolean
+  /** The failure costs an attempt if other messages succeed. */
+  readonly mayBlame: boolean
+  readonly wasOvertaken: boolean
+}
+
+export class StepOutages {
+  /** Stands for all services of the step together. Its `failures` count keys, and messages without a key. */
+  readonly worker = new Service()
+  readonly throttle = new ProbeThrottle(this.worker)
+  readonly announcer: Announcer
+  /** The lanes that keep finished stages, each with the service that it waits for. */
+  readonly waitingLanes = new Map<object, Service>()
+  readonly #services = new RecentMap<string | undefined, Service>()
+  /** By path. The id of a message also finds the latest failure of one of its parts. */
+  readonly #histories = new RecentMap<string, FailureHistory>()
+  /** By id: when the delay of a message ends. */
+  readonly #dueAt = new RecentMap<string, number>()
+  /** A claim may ask several times before its call. */
+  readonly #probes = new WeakSet<StoreClaim>()
+  readonly #share = new ProbeShare(() => this.lanes)
+  readonly #untilEmpty: UntilEmpty | undefined
+  /** How many claims and messages have met a service that is down since the last recovery, and how many may. */
+  #wasted: Waste = { claims: 0, messages: 0 }
+  #toSpare: Waste = { claims: Number.POSITIVE_INFINITY, messages: Number.POSITIVE_INFINITY }
+
+  /** `isForWholeKeys`: each message of a key needs the same service. That is not so with the option `by`, or in a branch. */
+  constructor(
+    readonly step: CallingStep,
+    readonly isForWholeKeys: boolean,
+    endsWhenEmpty: boolean,
+  ) {
+    this.announcer = new Announcer(step, this.worker)
+    this.#untilEmpty = endsWhenEmpty ? new UntilEmpty() : undefined
+  }
+
+  get lanes(): number {
+    return this.step.site?.lanes() || 1
+  }
+
+  /** Returns `undefined` if the evidence blames the message. Such a failure says nothing about the service. */
+  onFailure({ delivery, name, error, isUnclear, mayBlame, wasOvertaken }: OutageCall): OutageDelay | undefined {
+    const { worker } = this
+    const { root } = delivery
+    const now = root.queue.clock.now()
+    const service = this.#refreshed(root, name)
+    const known = this.historyOf(delivery)
+    const history = known ?? new FailureHistory(now, service, { wasOvertaken, isInScript: !!root.options.until })
+    if (!known) service.noteCall(callStartOf(delivery).order, false)
+    this.#histories.set(delivery.id, history).set(pathOf(delivery), history)
+    if (history.onFailure(service) && mayBlame) return undefined
+
+    worker.onFailure(now, name === undefined ? !known : service.failingSince === undefined)
+    service.onFailure(now, !known)
+    service.mayBeUp = isUnclear
+    service.error = error
+    worker.error = error
+    this.#toSpare = claimsToSpare(delivery, service)
+
+    // Rule 1. A refused call is costly only if its message pays for a stage again and again, while others succeed.
+    const failingMs = now - this.#sinceOf(delivery)
+    const othersSucceed = worker.provenAt > Math.min(now - failingMs, service.failingSince ?? now)
+    const isCostly = isUnclear || (othersSucceed && repeatsStages(delivery))
+    history.effects = Math.max(history.effects, markOf(root)?.calls ?? 0) + Number(isCostly)
+    const costlyCalls = isCostly ? history.effects : 0
+    let delayMs = messageWaitMs(failingMs, costlyCalls)
+
+    // Rule 2. The first failure of a message may be its own fault, so the next message comes sooner.
+    let probeMs =
+      isUnclear && !known ? searchWaitMs(service.failingMs, service.failures) : probeWaitMs(service.failingMs)
+
+    // Rule 3
+    worker.probeAt = now + probeWaitMs(worker.failingMs)
+
+    // Rule 5. A key that is down takes one share for all its messages.
+    if (othersSucceed && name !== undefined && service.isDown)
+      probeMs = Math.min(MAX_WAIT_MS, Math.max(probeMs, this.#share.waitMs(service, service.failingMs, delivery)))
+    else if (othersSucceed) delayMs = Math.max(delayMs, this.#share.waitMs(delivery.id, failingMs, delivery))
+
+    service.probeAt = now + probeMs
+    return this.#delay(delivery, service, spread(delayMs, root.queue.clock.random()), costlyCalls, error)
+  }
+
+  /** Rules 2 and 3: returns a delay if the message gets no call now. A new message always gets one, because it may need another service. */
+  holdBack(delivery: AnyDelivery, name: string | undefined): OutageDelay | undefined {
+    const { id, root } = delivery
+    // Only the router knows which branch a message takes. So a branch holds back only the messages that have failed in it.
+    const hasWaited = this.#histories.has(id) || (!this.step.site?.isInBranch && markOf(root) !== undefined)
+    if (!hasWaited || !this.#services.has(name) || this.#probes.has(root)) return undefined
+    const service = this.#refreshed(root, name)
+    if (service.failingSince === undefined) return undefined
+
+    const now = root.queue.clock.now()
+    const probed = [service, ...(this.worker.provenAt > service.failingSince ? [] : [this.worker])].filter(
+      (each) => each.isDown,
+    )
+    const probeAt = Math.max(...probed.map((each) => each.probeAt))
+    // A message that is back early has been sent by an operator, with `retry` or `resume`.
+    const isEarly = now < (this.#dueAt.get(id) ?? now)
+    // A closed key holds the message back itself, and frees it at the first ack.
+    const isClosed = service.isDown && this.#closesKey(root)
+    const waitMs = isClosed ? FIRST_WAIT_MS : heldBackMs(now - service.failingSince, root.queue.clock.random())
+    if (now < probeAt && !isEarly) return this.#delay(delivery, service, waitMs, 0)
+    for (const each of probed) each.probeAt = now + FIRST_WAIT_MS
+    this.#probes.add(root)
+    return undefined
+  }
+
+  onSuccess(delivery: AnyDelivery, name: string | undefined): void {
+    const { root } = delivery
+    const service = this.#services.get(name)
+    if (service?.isDown || this.worker.isDown) {
+      this.#untilEmpty?.awaitReturns(root)
+      if (service?.failingSince !== undefined) this.#wasted = { claims: 0, messages: 0 }
+    }
+    if (service) service.counts[this.#histories.delete(pathOf(delivery)) ? 'recoveries' : 'successes'] += 1
+    service?.noteCall(callStartOf(delivery).order, true)
+    this.endOutage(name, callStartOf(delivery).at)
+    this.#untilEmpty?.onSuccess(root)
+    this.announcer.onSuccess(delivery, service)
+  }
+
+  endOutage(name: string | undefined, provenAt: number): void {
+    this.#services.get(name)?.onSuccess(provenAt)
+    this.worker.onSuccess(provenAt)
+    this.throttle.resume()
+  }
+
+  serviceOf(name: string | undefined): Service | undefined {
+    return this.#services.get(name)
+  }
+
+  historyOf(delivery: AnyDelivery): FailureHistory | undefined {
+    return this.#histories.get(pathOf(delivery))
+  }
+
+  /** Rule 3. The search for a good message slows down where each claim costs a stage, and ends where claims are scarce. */
+  #claimGapMs(delivery: AnyDelivery, service: Service): number {
+    const { failingMs, failures } = this.worker
+    const searchMs = repeatsStages(delivery) && !service.mayBeUp ? searchWaitMs(failingMs, failures) : SEARCH_STEP_MS
+    if (!this.#savesClaims(delivery.root)) return searchMs
+    // A quota stays spent, but a message frees its room after its wait. So a tenth of that room may go to further probes.
+    const probes = this.#wasted.claims >= this.#toSpare.claims ? 1 : Math.max(1, this.#toSpare.messages / 10)
+    return Math.max(searchMs, probeWaitMs(failingMs) / probes)
+  }
+
+  /** With slow claims, some message would always be ready, and a source with `until: 'empty'` would never end. */
+  #savesClaims({ queue, workload }: StoreClaim): boolean {
+    const wantsToEnd = this.#untilEmpty && queue.clock.now() >= workload.expectsReturnsUntil
+    const { claims, messages } = this.#toSpare
+    return (this.#wasted.claims >= claims || this.#wasted.messages >= messages) && !wantsToEnd
+  }
+
+  /** Rule 4. Only a store with `perKey` keeps a record of a key's failures. */
+  #closesKey(root: StoreClaim): boolean {
+    const ms = root.claim.keyOutage?.ms
+    if (ms === undefined || !this.#hasKeyRecord(root)) return false
+    return this.#untilEmpty?.closesKey(ms) ?? (ms >= GONE_AFTER_MS || this.#savesClaims(root))
+  }
+
+  #hasKeyRecord(root: StoreClaim): boolean {
+    return this.isForWholeKeys && root.queue.backend.features.keyOutages === true && cooldownKeyOf(root) !== undefined
+  }
+
+  /** Notes the wait, and builds the requeue that tells the store of the outage. */
+  #delay(delivery: AnyDelivery, service: Service, waitMs: number, costlyCalls: number, error?: string): OutageDelay {
+    const { id, root } = delivery
+    const [now, mark, since] = [root.queue.clock.now(), markOf(root), this.#sinceOf(delivery)]
+    const delayMs = Math.ceil(waitMs)
+    if (service.isDown || this.worker.isDown) {
+      this.#wasted.claims += 1
+      // A message that another worker has delayed counts too, or the workers together would fill the queue.
+      if (!this.#dueAt.has(id)) this.#wasted.messages += 1
+    }
+    // Two rows of a file may ask for different delays, and either may reach the store.
+    const earlier = this.#dueAt.get(id) ?? now
+    if (root.queue.backend.features.outageMarks)
+      this.#dueAt.set(id, Math.min(earlier > now ? earlier : Infinity, now + delayMs))
+    this.throttle.hasMetOutage = true
+    this.throttle.gapMs = this.#claimGapMs(delivery, service)
+    if (!service.mayBeUp) this.#untilEmpty?.onRefused(root, service, delayMs, this.lanes)
+
+    // A refused probe is back before its key opens again. A costly one waits longer, and lets another message probe.
+    const closedMs = Math.ceil(Math.max(service.probeAt - now, costlyCalls === 0 ? delayMs : 0))
+    const probeMs = service.isDown && this.#closesKey(root) ? closedMs : 0
+    const key = this.#hasKeyRecord(root) && { key: { error: shortError(service.error), isNew: !mark, probeMs } }
+    const calls = Math.max(costlyCalls, mark?.calls ?? 0)
+    const stored = { ms: Math.round(now - since), calls, ...key, ...notesForExpiry(delivery, error) }
+    const outage = { since: Math.min(since, service.failingSince ?? now), stored }
+    return { kind: 'requeue', delayMs, outage, outages: this, service }
+  }
+
+  /** Other workers call the service too. A claim that is newer than this worker's last call tells what they have seen. */
+  #refreshed(root: StoreClaim, name: string | undefined): Service {
+    const service = this.#services.get(name) ?? new Service()
+    const { claim, sentAt } = root
+    this.#services.set(name, service)
+    if (sentAt <= Math.max(service.failedAt, service.provenAt)) return service
+    // A closed key grants a claim only when its probe is due. A waiting lane makes that probe without a stage.
+    if (this.#closesKey(root) && service.sleepers.size > 0) service.wake()
+    // Any ack deletes the record of a key.
+    else if (this.#hasKeyRecord(root) && (!claim.keyOutage || this.#closesKey(root)))
+      service.restart(claim.keyOutage && sentAt - claim.keyOutage.ms, claim.keyOutage?.failures ?? 0)
+    // No call has failed here for longer than any wait lasts.
+    else if (sentAt - service.failedAt > MAX_WAIT_MS) service.restart(undefined, 0)
+    return service
+  }
+
+  /** When the delivery began to fail. A store that marks its messages has ended each unmarked outage from before this claim. */
+  #sinceOf(delivery: AnyDelivery): number {
+    const { queue, sentAt } = delivery.root
+    const mark = markOf(delivery.root)
+    const seenAt = this.historyOf(delivery)?.since ?? queue.clock.now()
+    if (mark) return sentAt - mark.ms
+    return queue.backend.features.outageMarks ? Math.max(seenAt, sentAt) : seenAt
+  }
+}
+
+/** The outage that the store has noted for a message. A job whose cursor has advanced since has left that outage behind. */
+function markOf({ claim: { outage }, lease }: StoreClaim): MessageOutage | undefined {
+  return outage && !lease.cursor.hasAdvanced && !lease.cursor.hasSplitAdvanced ? outage : undefined
+}
+
+/** The id of a message, and for a part also its indexes. No id has a line feed. */
+function pathOf({ id, held }: AnyDelivery): string {
+  return [id, ...indexesOf(held)].join('\n')
+}

@@ -1,0 +1,119 @@
+/**
+ * A failed call comes here, and leads to a settlement or to the next call. Read this folder from the top down:
+ *
+ *     a call throws ──▶ recover ──▶ decide ──▶ fail ──▶ settle ──▶ the store ──a delay, and a new claim──▶ admit ──▶ the next call
+ *                                              └──work that has passed a stage waits in its lane──▶ outlast ──┘
+ *
+ *   ../delivery/failure/decide.ts     asks the failure policies, and ../delivery/failure/settle.ts carries their decision out
+ *   batches/      finds the members at fault in a failed batch, and hands each back to this file
+ *   cooldowns/    says where work waits after a `RetryAfter`
+ *   outages/      says who waits while a service is down, and for how long
+ *   symptoms/     reads from an error whether a service may be down
+ */
+
+import { PartClaim } from '../claim/part-claim.js'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
+import { decide } from '../delivery/failure/decide.js'
+import { report } from '../delivery/failure/failed-event.js'
+import { type Decision, isOutage } from '../delivery/failure/policies.js'
+import { fail } from '../delivery/failure/settle.js'
+import { isFresh } from '../delivery/lost-work.js'
+import { BatchSearch } from './batches/batch-search.js'
+import { isMemberErrors } from './batches/member-errors.js'
+import type { RefusedCall } from './cooldowns/rules.js'
+import { type Caller, FailedCall, type Repeat, runAgain, waitForRetry } from './failed-call.js'
+import { OutageLane } from './outages/outage-lane.js'
+
+/** Recovers the calls of a step for one value. */
+export class Recovery {
+  #search: BatchSearch | undefined
+  /** Absent until a call of this consumer has met an outage. */
+  #lane: OutageLane | undefined
+
+  constructor(readonly caller: Caller) {}
+
+  get search(): BatchSearch {
+    this.#search ??= new BatchSearch(this.caller)
+    return this.#search
+  }
+
+  /** Resolves when the members of a failed call have ended or moved on. Rejects with the error if the call had no member. */
+  async recover(members: Deliveries, thrown: unknown, callNumber: number): Promise<void> {
+    if (isMemberErrors(thrown)) return this.search.onMemberErrors(thrown, callNumber)
+    const [first] = members
+    if (!first) throw thrown
+    // A handler may throw after its commit. Its message is acked then, and must not run again.
+    if (members.some(({ root }) => root.ackWatch))
+      await Promise.all(members.map(({ root }) => root.forgetTransaction()))
+
+    const call = new FailedCall(this.caller, members, thrown, callNumber)
+    await (this.caller.isBatch ? this.search.narrowDown(call) : this.recoverMessage(first, call))
+    await this.caller.settle(call.others, call.end, call.error)
+  }
+
+  /** `message` is the only unsettled member of the call, or has ended already. */
+  async recoverMessage(message: AnyDelivery, call: FailedCall): Promise<unknown> {
+    const { error, refusal, number } = call
+    if (refusal) return call.waitOut(refusal)
+
+    const decision = await decide(message, error, number)
+    if (call.unsettled.length === 0) return report(message, error, decision)
+    if (decision.kind !== 'again') return this.fail(message, error, decision)
+
+    report(message, error, decision)
+    await waitForRetry(this.caller, [message], decision.delayMs)
+    return runAgain(this.caller, [message], number + 1, 'asked')
+  }
+
+  /** Ends a member as the policies have decided. In an outage, its lane may keep the member for `outlast` instead. */
+  fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
+    const { caller } = this
+    // A fresh message waits in its store. An attempt to prepare it would make the step record all later payloads.
+    if (isOutage(decision) && !isFresh(member) && caller.inputs.tryPrepare(member, 'outage'))
+      return void this.#laneOf().onOutage(member, error, decision)
+    return caller.settle([member], () => fail(member, error, decision), error)
+  }
+
+  /** Before each call: returns the members that get it, and sends back those that must wait for a probe. */
+  admit(members: Deliveries): Deliveries {
+    return this.#laneOf().admit(members)
+  }
+
+  /** Repeats the call for the members that wait out an outage in this lane. Returns a promise only if members may be waiting. */
+  outlast(): Promise<unknown> | undefined {
+    return this.#lane && this.#callUntilNoneStays(this.#lane)
+  }
+
+  /**
+   * Tries to let the members wait out a `RetryAfter` in their lane. Returns the kind of the repeat, or `undefined` if
+   * they cannot stay. `isAsked` says that the user has asked for the repeat.
+   */
+  tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
+    const { isBatch, inputs, step } = this.caller
+    // The repeat of a part gets the changed payload, because programs note their progress there. Without that note, a
+    // part that is larger than its quota would never end.
+    const keepsChangedPayload = !isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
+    const repeat = keepsChangedPayload ? 'asked' : 'needed'
+    const mayRepeat = (): boolean => members.every((member) => inputs.tryPrepare(member, repeat))
+    return step.cooldowns.tryStay(members, refusal, mayRepeat) ? repeat : undefined
+  }
+
+  async #callUntilNoneStays(lane: OutageLane): Promise<unknown> {
+    const { caller } = this
+    let result: unknown
+    while (lane.staying.length > 0) {
+      const staying = new Set(lane.staying.map(({ held }) => held))
+      const members = caller.deliveries.filter(({ held }) => staying.has(held))
+      // A `RetryAfter` of the last round says nothing about this one.
+      this.#search = undefined
+      result = await caller.attemptAfter(caller.lendLane(members, lane.nextRound()), members, 1, 'outage')
+    }
+    await lane.nextRound()
+    return result
+  }
+
+  #laneOf(): OutageLane {
+    this.#lane ??= new OutageLane(this.caller)
+    return this.#lane
+  }
+}

@@ -1,0 +1,213 @@
+/**
+ * Decides from the times of its steps what limits a pipeline.
+ *
+ * The *load* of a step is the share of its time that it needs for itself. The slowest step has a load near 1. The steps before it are
+ * held up, and those after it wait. If no step has such a load, the messages come too slowly: the queue has none, or holds them back, or
+ * the lanes wait for the store.
+ */
+import { describeName } from '../../contract/text/safe-text.js'
+import {
+  type Finding,
+  hasKeyBacklog,
+  highest,
+  isSource,
+  loadOf,
+  NOTABLE,
+  nameOf,
+  percent,
+  type Reading,
+  type Readings,
+  readerOf,
+  SATURATED,
+  waitsForLaterSteps,
+} from './readings.js'
+
+/** Two loads that differ by no more than this count as equal. */
+const AS_BUSY = 0.02
+/** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
+const NEARLY_SATURATED = 0.8
+/** A source that finds nothing for less than this share of the time has a backlog. */
+const STARVED = 0.1
+/** Lanes that wait for this share of the time could do more. */
+const IDLE = 0.1
+
+/** `busyShare` is that of the event loop. */
+export function findBottleneck(readings: Readings, busyShare: number): Finding {
+  if (busyShare >= SATURATED) return busyProcess(busyShare)
+  const sources = readings.filter(isSource)
+  const allSources = (test: (source: Reading) => boolean): boolean => sources.length > 0 && sources.every(test)
+  if (allSources(({ stopped }) => stopped >= NOTABLE)) return STOPPED
+  const others = readings.filter(({ step }) => step.kind !== 'source')
+  const busiest = findSaturated(others)
+  if (busiest) return slowStep(busiest)
+  const ordered = others.find(
+    (reading) => reading.ordering >= NOTABLE && loadOf(reading) + reading.ordering >= NEARLY_SATURATED,
+  )
+  if (ordered) return slowOrder(ordered)
+  const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
+  // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
+  // But the cooldown of one key makes its queue look like that too, while the other keys flow.
+  const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
+  const hasBursts = allSources(
+    ({ step, limits }) => step.limited >= SATURATED && !(isCooling && limits.includes('perKey')),
+  )
+  const suspects = others.filter(({ step }) => !(hasBursts && step.kind === 'limit'))
+  const pacing = findPacing(suspects, readings, isStarved)
+  if (pacing) return pacing
+  if (isStarved) return findKeyBacklog(readings) ?? starved(sources, readings)
+  const claiming = highest(sources, ({ step }) => step.working)
+  return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : UNEXPLAINED
+}
+
+/** A quicker step works all the time too while it fills a prefetch. So of two steps that are as busy, the later one is the slower. */
+function findSaturated(readings: Readings): Reading | undefined {
+  const saturated = readings.filter((reading) => loadOf(reading) >= SATURATED)
+  const busiest = highest(saturated, (reading) => (waitsForLaterSteps(reading) ? 0 : loadOf(reading)))
+  if (!busiest) return undefined
+  const later = saturated.slice(saturated.indexOf(busiest))
+  return later.findLast(({ step, fill }) => step.working * fill >= loadOf(busiest) - AS_BUSY) ?? busiest
+}
+
+/** No step is saturated. One may still set the pace, together with the store or with its neighbour. */
+function findPacing(suspects: Readings, readings: Readings, isStarved: boolean): Finding | undefined {
+  const sources = readings.filter(isSource)
+  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources, readings)
+  const slowest = highest(suspects, (reading) => loadOf(reading) + storeShareOf(reading))
+  if (!slowest) return undefined
+  const storeShare = storeShareOf(slowest)
+  if (loadOf(slowest) + storeShare < (isStarved ? NEARLY_SATURATED : 0.5)) return undefined
+  if (loadOf(slowest) < storeShare) return { ...slowStore(slowest, storeShare), change: 'prefetch' }
+  const finding = slowStep(slowest)
+  if (isStarved || finding.kind === 'limit' || slowest.step.working >= NEARLY_SATURATED) return finding
+  return { ...finding, storeShare, ...remedyForTurns(slowest, readings) }
+}
+
+/** The share of its time in which a step waits for the claims of its own source. */
+function claimShareOf(reading: Reading, sources: Readings, readings: Readings): number {
+  const own = sources.filter((source) => readerOf(source, readings) === reading)
+  return Math.min(reading.step.waiting - reading.settling, Math.max(0, ...own.map(({ step }) => step.working)))
+}
+
+function slowStep(at: Reading): Finding {
+  const { step } = at
+  const name = nameOf(at)
+  if (step.kind === 'limit') {
+    const sentence = `${name} holds messages back ${percent(step.limited)} of the time.`
+    return { kind: 'limit', at, sentence, change: changeOfLimit(at) }
+  }
+  if (step.lanes === 0)
+    return {
+      kind: 'limit',
+      at,
+      sentence: `${name} is paused.`,
+      change: 'resume',
+      remedy: 'Raise its concurrency above 0.',
+    }
+  if (step.limited >= NOTABLE) {
+    const cause = at.isCoolingDown ? 'out a cooldown' : at.outage ? 'out an outage or a limit' : 'for a rateLimit'
+    return { kind: 'limit', at, sentence: `${name} waits ${cause} ${percent(step.limited)} of the time.` }
+  }
+  if (at.adaptive?.isSaturated && at.crowded <= 0.5) return saturatedService(at, at.adaptive.limit)
+  const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`
+  return { kind: 'step', at, sentence, change: at.crowded > 0.5 ? 'look-ahead' : 'more-lanes' }
+}
+
+function saturatedService(at: Reading, limit: number): Finding {
+  return {
+    kind: 'limit',
+    at,
+    sentence: `The service of ${nameOf(at)} is saturated at a concurrency of about ${limit}.`,
+    remedy: 'More lanes or workers will not help. Give that service more capacity, or make its calls cheaper.',
+  }
+}
+
+function changeOfLimit({ limits }: Reading): Finding['change'] {
+  return limits.length === 1 ? LIMITS.get(limits[0] as string)?.change : undefined
+}
+
+/** A stage and the next step take turns if each of them waits for the other. A prefetch lets work wait between them instead. */
+function remedyForTurns(slowest: Reading, readings: Readings): Partial<Finding> | undefined {
+  for (const stage of readings.filter(({ step }) => step.kind === 'stage' && step.working >= NOTABLE)) {
+    const next = readerOf(stage, readings)
+    if (!next || (stage !== slowest && next !== slowest)) continue
+    if (Math.min(stage.step.heldUp - stage.ordering, next.step.waiting - next.settling) < IDLE) continue
+    const remedy = `${nameOf(stage)} and ${nameOf(next)} take turns, and each waits for the other. Give ${nameOf(next)} a prefetch, or a larger one.`
+    return { change: 'prefetch', targets: [next], remedy }
+  }
+  return undefined
+}
+
+/** The parts of one large message can wait for lanes, while its queue has nothing to give and other workers are idle. */
+function findKeyBacklog(readings: Readings): Finding | undefined {
+  const at = readings.findLast((reading) => hasKeyBacklog(reading, readings))
+  const [first] = at?.waitingKeys ?? []
+  if (!at || !first) return undefined
+  const sentence = `The key ${describeName(first.key)} has used up its share of the lanes of ${nameOf(at)}.`
+  return { kind: 'step', at, sentence, change: 'more-lanes' }
+}
+
+function slowOrder(at: Reading): Finding {
+  const sentence = `${nameOf(at)} keeps its results in order, so they wait for a slower call ${percent(at.ordering)} of the time.`
+  return { kind: 'step', at, sentence, change: 'more-lanes' }
+}
+
+function slowStore(at: Reading, share: number): Finding {
+  const sentence = `${nameOf(at)} waits for the round trip to the store ${percent(share)} of the time.`
+  return { kind: 'round-trip', at, sentence }
+}
+
+function starved(sources: Readings, readings: Readings): Finding {
+  const at = highest(sources, ({ step }) => step.limited - step.waiting) as Reading
+  const { limited, waiting } = at.step
+  if (limited > waiting) {
+    const limits = new Set(at.limits)
+    const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
+    if (isCooling && !limits.has('pause')) limits.add('retryAfter')
+    if (!isCooling && at.limits.join() === 'retryAfter' && readings.some(({ outage }) => outage))
+      return {
+        kind: 'no-messages',
+        at,
+        sentence: `The queue ${nameOf(at)} has only messages of failing or paused keys ${percent(limited)} of the time.`,
+      }
+    // The answer to a claim does not tell a cooldown from the pause of a key.
+    if (!isCooling && limits.has('retryAfter')) limits.add('keyPause')
+    const causes = [...limits].map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
+    const sentence = `The queue ${nameOf(at)} holds its messages back ${percent(limited)} of the time, because of ${causes}.`
+    return { kind: 'limit', at, sentence, change: changeOfLimit(at) }
+  }
+  const sentence = `The queue ${nameOf(at)} is empty ${percent(waiting)} of the time.`
+  return { kind: 'no-messages', at, sentence, remedy: 'The pipeline keeps up, so change nothing.' }
+}
+
+function busyProcess(share: number): Finding {
+  return {
+    kind: 'process',
+    sentence: `This process runs code ${percent(share)} of the time.`,
+    change: 'more-processes',
+  }
+}
+
+const LIMITS = new Map<string, { readonly change?: Finding['change']; readonly words?: string }>([
+  ['pause', { change: 'resume', words: 'a pause' }],
+  ['retryAfter', { words: 'a cooldown' }],
+  ['keyPause', { words: 'a paused key' }],
+  ['rate', { change: 'higher-limit', words: 'its rate' }],
+  ['maxClaimed', { change: 'higher-limit' }],
+  ['perKey', { change: 'higher-limit', words: 'perKey.concurrency' }],
+  ['rateLimit', { change: 'higher-limit' }],
+  ['bulkhead', { change: 'higher-limit' }],
+  ['oneAtATime', { change: 'finer-keys' }],
+  ['circuitBreaker', { change: 'fix-failures' }],
+])
+
+const STOPPED: Finding = {
+  kind: 'no-messages',
+  sentence: 'The sources have stopped.',
+  remedy: 'The last messages are still at work, so change nothing.',
+}
+
+const UNEXPLAINED: Finding = {
+  kind: 'step',
+  sentence:
+    'No step works to its capacity. They wait for each other, for batches to fill, or for other code, such as a loop or an RxJS operator.',
+}

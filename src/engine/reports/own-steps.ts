@@ -1,0 +1,32 @@
+/**
+ * Chooses the steps that the record of each queue shows. If each record held all sources, the bytes would grow with the square of the
+ * width of a `merge`. So in a wide flow a queue gets only the steps that its own messages pass.
+ */
+import type { StepDetails, StepReport } from '../../contract/monitoring/report.js'
+import type { Figures } from './judgement.js'
+
+const MAX_SOURCES_SHOWN = 8
+
+/** The figures for each queue that the flow reads, by the name of that queue. */
+export function figuresByQueue(figures: Figures): ReadonlyMap<string, Figures> {
+  const sources = new Map<string, number[]>()
+  for (const [index, { kind, name }] of figures.steps.entries())
+    if (kind === 'source') sources.getOrInsert(name, []).push(index)
+  const isWide = sources.size > MAX_SOURCES_SHOWN
+  return new Map(sources.entries().map(([name, own]) => [name, isWide ? downstreamOf(own, figures) : figures]))
+}
+
+/** Keeps only these steps, and those that they feed. */
+function downstreamOf(indexes: readonly number[], { steps, details, ...rest }: Figures): Figures {
+  const reached = new Set(indexes)
+  for (const index of reached) for (const next of (details[index] as StepDetails).feeds) reached.add(next)
+  const kept = [...reached].sort((one, other) => one - other)
+  return {
+    ...rest,
+    steps: kept.map((index) => steps[index] as StepReport),
+    details: kept.map((index) => {
+      const own = details[index] as StepDetails
+      return { ...own, feeds: own.feeds.map((next) => kept.indexOf(next)) }
+    }),
+  }
+}

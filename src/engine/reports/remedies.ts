@@ -1,0 +1,65 @@
+/**
+ * Turns a finding into advice. If a figure makes the remedy doubtful, the report states that figure instead, and advises nothing.
+ *
+ * `npm run simulate -- --advice` applies each remedy, and checks that the pipeline then acks more messages.
+ */
+import type { Bottleneck, Change } from '../../contract/monitoring/report.js'
+import { describeName } from '../../contract/text/safe-text.js'
+import { findDoubt } from './doubts.js'
+import { type Finding, hasLanes, NOTABLE, nameOf, percent, type Reading, type Readings, SATURATED } from './readings.js'
+
+const REMEDIES: Record<Change['kind'], (target: string) => string> = {
+  'more-lanes': (target) => `Give ${target} more lanes, or make ${target === 'it' ? 'its' : 'their'} calls quicker.`,
+  'fewer-lanes': () => 'Halve its lanes until the timeouts end.',
+  prefetch: (target) =>
+    `Give ${target} a prefetch, or a larger one. Other workers cannot take prefetched messages, and a crash costs each of them an attempt.`,
+  'look-ahead': () =>
+    'Its batches are small, because many keys share their room. Give batch a lookAhead of size times the number of keys.',
+  'isolate-key': () => 'Give the queue perKey, and use runWorker or isolateKeys.',
+  'higher-limit': () => 'More lanes will not help. Raise that limit, if the work allows it.',
+  'higher-quota': () => 'More lanes will not help. Get a higher quota from the service.',
+  'finer-keys': () => 'A few keys have most of the messages. Choose finer keys, if their order allows it.',
+  'fix-failures': () => 'The circuit is open. Fix the cause of the failures.',
+  resume: () => 'Resume it.',
+  'more-processes': () => 'More lanes will not help. Start more processes, or move work to threads.',
+}
+
+export function advise(finding: Finding, readings: Readings): Bottleneck {
+  const { kind, at, key, sentence, change, remedy } = finding
+  const facts = { kind, ...(at && { step: at.step }), ...(key !== undefined && { key }), sentence }
+  if (!change) return { ...facts, remedy: remedy ?? '' }
+  const targets = targetsOf(finding, readings)
+  const doubt = findDoubt(finding, targets, readings)
+  if (doubt) return { ...facts, sentence: `${sentence} ${doubt}`, remedy: '' }
+  const names = targets.every((each) => each === at) ? 'it' : targets.map(nameOf).join(' and ')
+  const steps = targets.map(({ index }) => index)
+  const additions = lookAheadAdvice(finding, readings) + maxAdvice(finding, targets) + storeAdvice(finding, readings)
+  const text = remedy ?? REMEDIES[change](names) + additions
+  return { ...facts, remedy: text, change: { kind: change, steps } }
+}
+
+function maxAdvice({ change }: Finding, targets: Readings): string {
+  const capped = targets.filter(({ adaptive }) => adaptive && change === 'more-lanes')
+  return capped.map((each) => ` ${nameOf(each)} has reached the max of adaptive, so raise that max.`).join('')
+}
+
+/** A prefetch fills the lanes that a slow step has already. That helps where its service allows no more of them. */
+function storeAdvice({ at, change, storeShare = 0 }: Finding, readings: Readings): string {
+  if (!at || change !== 'more-lanes' || storeShare < NOTABLE) return ''
+  if (readings.some(({ prefetchOff }) => prefetchOff)) return ''
+  return ` The lanes of ${nameOf(at)} also wait for the store ${percent(storeShare)} of the time. ${REMEDIES.prefetch(nameOf(at))}`
+}
+
+/** A keyed limit that holds up its input has a full look-ahead. The worker cannot see which keys wait upstream of that limit. */
+function lookAheadAdvice({ at }: Finding, readings: Readings): string {
+  const [busiest] = at?.waitingKeys ?? []
+  if (at?.step.kind !== 'limit' || !busiest) return ''
+  if (!readings.some(({ feeds, step }) => feeds.includes(at.index) && step.heldUp > 0.5)) return ''
+  return ` If other keys wait behind the key ${describeName(busiest.key)}, give ${nameOf(at)} a lookAhead that holds that key's backlog.`
+}
+
+/** More lanes for one of two saturated steps would change nothing. */
+function targetsOf({ at, change, targets }: Finding, readings: Readings): Readings {
+  const isTied = ({ step, fill }: Reading): boolean => hasLanes(step) && step.working * fill >= SATURATED
+  return targets ?? readings.filter((each) => each === at || (change === 'more-lanes' && isTied(each)))
+}

@@ -1,0 +1,181 @@
+/**
+ * The calls of a `filter`, or of a `mapPayload` without options. They take the path of all calls, `engine/step/work.ts`. But they have no
+ * lanes, may be sync, and leave an ordinary failure to the policies downstream.
+ */
+import { isolate } from '../../contract/runtime/background.js'
+import { isThenable } from '../async/thenable.js'
+import { PartClaim } from '../claim/part-claim.js'
+import type { AnyDelivery, Deliveries, DeliveryHandle } from '../delivery/delivery.js'
+import { decide } from '../delivery/failure/decide.js'
+import { joinPolicies, type Policies } from '../delivery/failure/policies.js'
+import type { Settle } from '../delivery/failure/settle.js'
+import { giveUpOrderIfOvertaken } from '../recovery/cooldowns/followers.js'
+import { keepingOrder, OrderedCooldowns } from '../recovery/cooldowns/ordered-cooldowns.js'
+import { meetRefusal, sendBack } from '../recovery/cooldowns/refusal.js'
+import type { RefusedCall } from '../recovery/cooldowns/rules.js'
+import { StepCooldowns } from '../recovery/cooldowns/step-cooldowns.js'
+import { lanesOf } from '../source/demand.js'
+import type { Scope } from '../source/scope.js'
+import { tellCircuits } from '../step/call-end.js'
+import { CallWithoutLane } from '../step/call-without-lane.js'
+import { RateCharges } from '../step/rates/rate-charges.js'
+import { Step } from '../step/step.js'
+import { type Called, Calls } from '../step/work.js'
+
+export type Compute<T, A> = (delivery: DeliveryHandle<T>, index: number) => A | PromiseLike<A>
+export type Apply<T, R, A> = (
+  delivery: DeliveryHandle<T>,
+  answer: A,
+) => DeliveryHandle<R> | undefined | Promise<undefined>
+
+/** `undefined`: the delivery has ended. */
+type Changed<R> = Called<DeliveryHandle<R>>
+
+/** One subscription of the operator. */
+export class LoneStep<T, R, A> extends Step<string> {
+  readonly policiesBehind: Policies
+
+  constructor(
+    name: string,
+    scope: Scope,
+    readonly compute: Compute<T, A>,
+    readonly apply: Apply<T, R, A>,
+    { buffersResults }: { readonly buffersResults: boolean },
+  ) {
+    const { wantsOrder, step } = scope.demand
+    // A delivery that waits here keeps a lane of the next step waiting.
+    const site = { lanes: () => (step ? lanesOf(step) : 1), isInBranch: scope.inlet !== undefined }
+    const stage = wantsOrder ? ({ order: 'ordered' } as const) : undefined
+    const cooldowns = stage && buffersResults ? new OrderedCooldowns() : new StepCooldowns(stage)
+    super(undefined, name, undefined, site, cooldowns)
+    this.policiesBehind = scope.policies
+  }
+
+  change(delivery: DeliveryHandle<T>, index: number): Changed<R> {
+    const { held, passage } = delivery
+    if (passage.failure) return failed(delivery, passage.failure.error)
+    const call = new LoneCall(this, delivery, index)
+    if (!(this.cooldowns instanceof OrderedCooldowns)) return call.run()
+    const unfinishedCalls = this.cooldowns.calls
+    // Upstream of `oneAtATime`, later results wait for this call, as in an ordered stage. So a release would waste those results.
+    const { callsPassed } = held
+    const onEnd = (): void => unfinishedCalls.delete(call.deliveries, held.callsPassed > callsPassed)
+    unfinishedCalls.add(call.deliveries)
+    const changed = call.run()
+    if (changed instanceof Promise) void changed.then(onEnd)
+    else onEnd()
+    return changed
+  }
+}
+
+class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
+  declare readonly step: LoneStep<T, R, A>
+
+  constructor(
+    step: LoneStep<T, R, A>,
+    public delivery: DeliveryHandle<T>,
+    readonly index: number,
+  ) {
+    // The copy is too costly for each call, so only an `outlastOutages` downstream is worth it.
+    const { policiesBehind } = step
+    super(
+      [policiesBehind.outages && !delivery.policies.outages ? withPolicies(delivery, policiesBehind) : delivery],
+      step,
+    )
+  }
+
+  run(): Changed<R> {
+    if (!isWanted(this.delivery)) return undefined
+    const changed = this.attempt(this.deliveries, 1)
+    if (!this.outages) return changed
+    return changed instanceof Promise ? changed.then((result) => this.#finish(result)) : this.#finish(changed)
+  }
+
+  async settle(_: Deliveries, settle: Settle): Promise<void> {
+    const { held } = this.delivery
+    if (held.isHeld) await settle(this.delivery).catch((error) => held.reporter.onError(error))
+  }
+
+  pay(): Promise<void> | undefined {
+    return this.watch.calls > 0 ? RateCharges.payRepeat(this.delivery) : undefined
+  }
+
+  protected tryResume(member: AnyDelivery): boolean {
+    return member.held.isHeld && isWanted(member)
+  }
+
+  protected callNow(members: Deliveries): Changed<R> {
+    if (this.inputs.copies) this.delivery = this.inputs.withCopies(this.delivery)
+    const { delivery, step } = this
+    const { held } = delivery
+    if (held instanceof PartClaim) held.onCallBegan(step)
+    try {
+      const answer = isolate(() => step.compute(delivery, this.index))
+      if (!isThenable(answer)) return this.#onAnswer(answer)
+      // A sync call asks no service, so the observers would learn nothing from it.
+      this.watch.observe(members)
+      const call = new CallWithoutLane(held)
+      const applied = Promise.resolve(answer).then((value) => {
+        call.end()
+        tellCircuits([delivery])
+        held.onCallPassed()
+        return this.#onAnswer(value as A)
+      })
+      const outcome = applied.catch((error) => {
+        call.end()
+        return this.#onError(error)
+      })
+      return call.whileWanted(outcome)
+    } catch (error) {
+      return this.#onError(error)
+    }
+  }
+
+  /** With a result, no member stays, so the result need not wait for `outlast`. */
+  #finish(result: DeliveryHandle<R> | undefined): Changed<R> {
+    const outlasting = this.outlast()
+    return result ?? outlasting
+  }
+
+  #onAnswer(answer: A): Changed<R> {
+    const { delivery } = this
+    if (delivery.held instanceof PartClaim) delivery.held.onCallSucceeded()
+    this.watch.end(this.deliveries)
+    return this.step.apply(delivery, answer)
+  }
+
+  /** A message begins to wait for its service here, or else later messages would overtake that message. */
+  #onError(error: unknown): Changed<R> {
+    const { delivery, step } = this
+    const { held } = delivery
+    const mayStay = held.isHeld && !held.abortReason
+    this.watch.end(this.deliveries, { error })
+    const refusal = meetRefusal([delivery], error, { step })
+    if (refusal) return this.#onRefusal(refusal, mayStay)
+    const judged = withPolicies(delivery, step.policiesBehind)
+    if (!mayStay || !judged.policies.outages?.symptomOf(judged, error)) return failed(delivery, error)
+    return decide(judged, error, undefined, step).then(
+      async (decision) => void (await this.recovery.fail(judged, error, decision)),
+    )
+  }
+
+  #onRefusal(met: RefusedCall, mayStay: boolean): Changed<R> {
+    if (!this.step.cooldowns.stage) giveUpOrderIfOvertaken(this.delivery.root)
+    const refusal = keepingOrder(met, this.step.cooldowns)
+    const repeat = mayStay && this.recovery.tryStay(this.deliveries, refusal, met.inPlace)
+    return repeat ? this.attempt(this.deliveries, 1, repeat) : sendBack(this.delivery.held, refusal)
+  }
+}
+
+/** As in a stage, no call begins whose result would be dropped. */
+function isWanted(delivery: AnyDelivery): boolean {
+  return !(delivery.held.isHeldBack || delivery.held.isTooLate || delivery.root.isCancelled) || delivery.tryDeliver()
+}
+
+function withPolicies(delivery: AnyDelivery, behind: Policies): AnyDelivery {
+  return delivery.with(delivery.payload, { policies: joinPolicies(delivery.policies, behind) })
+}
+
+function failed(delivery: AnyDelivery, error: unknown): DeliveryHandle<never> {
+  return delivery.with(undefined as never, { failure: { error } })
+}

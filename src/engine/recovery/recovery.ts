@@ -4,11 +4,12 @@
  *     a call throws ──▶ recover ──▶ decide ──▶ fail ──▶ settle ──▶ the store ──a delay, and a new claim──▶ admit ──▶ the next call
  *                                              └──work that has passed a stage waits in its lane──▶ outlast ──┘
  *
- *   ../delivery/failure/decide.ts     asks the failure policies, and ../delivery/failure/settle.ts carries their decision out
  *   batches/      finds the members at fault in a failed batch, and hands each back to this file
  *   cooldowns/    says where work waits after a `RetryAfter`
  *   outages/      says who waits while a service is down, and for how long
  *   symptoms/     reads from an error whether a service may be down
+ *
+ * `decide` and `fail` stand in `../delivery/failure/`, because `delivery.fail()` calls them too.
  */
 
 import { PartClaim } from '../claim/part-claim.js'

@@ -24,7 +24,7 @@ import { recordWarnings } from '../../support/marbles/warnings.js'
 import { expectUnfinished } from '../../support/unfinished.js'
 
 const SOURCES = join(import.meta.dirname, '../../../src')
-const TABLE = join('contract', 'warning-codes.ts')
+const TABLE = join('contract', 'monitoring', 'warning-codes.ts')
 const read = (file: string) => readFileSync(join(SOURCES, file), 'utf8')
 const rows = [...read(TABLE).matchAll(/\/\*\*((?:(?!\/\*\*).)*?)\*\/\s+\| '(\w+)'/gs)].map(
   ([, text = '', code = '']) => ({

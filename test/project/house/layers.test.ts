@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { LAYERS, refusalOf, specifiersIn } from './layers.js'
+import { isAbove, LAYERS, ORDERS, refusalOf, specifiersIn, targetOf } from './layers.js'
 
 const SRC = fileURLToPath(new URL('../../../src', import.meta.url))
 const IMPORTS = ['.', '../conformance']
@@ -14,6 +14,34 @@ const IMPORTS = ['.', '../conformance']
     specifiersIn(readFileSync(join(SRC, name), 'utf8')).map((each) => [name.replaceAll(sep, '/'), ...each]),
   )
 
+/** The imports of types that point upwards in `engine`. Before you add one, try to move the type, or to pass only the value that is needed. */
+const UPWARDS = [
+  'claim/acked-buffer.ts → border/rxjs/acked-counts.ts',
+  'claim/context.ts → source/workload.ts',
+  'claim/cursor.ts → splits/finished-parts.ts',
+  'claim/held-claim.ts → border/rxjs/offer.ts',
+  'claim/held-claim.ts → splits/parts.ts',
+  'claim/held-claim.ts → step/step.ts',
+  'claim/part-claim.ts → splits/parts.ts',
+  'claim/part-claim.ts → splits/set-aside.ts',
+  'claim/store-claim.ts → source/workload.ts',
+  'claim/store-claim.ts → splits/parts.ts',
+  'delivery/failure/policies.ts → recovery/outages/outages.ts',
+  'delivery/failure/policies.ts → recovery/outages/service.ts',
+  'delivery/failure/policies.ts → recovery/outages/step-outages.ts',
+  'delivery/passage.ts → step/rates/rate-charges.ts',
+  'delivery/passage.ts → step/step.ts',
+  'delivery/passage.ts → step/time-limit.ts',
+  'letters/forward.ts → delivery/delivery.ts',
+  'recovery/cooldowns/refusal.ts → step/step.ts',
+  'recovery/failed-call.ts → step/work.ts',
+  'recovery/outages/probe-throttle.ts → source/throttles.ts',
+  'source/border.ts → border/rxjs/box.ts',
+  'source/border.ts → border/rxjs/pushed-reader.ts',
+  'source/demand.ts → lanes/shares/shared-lanes.ts',
+  'source/scope.ts → lanes/shares/shared-lanes.ts',
+]
+
 it('each import of the source is one that the architecture allows', () => {
   expect(IMPORTS.length).toBeGreaterThan(3_000)
   expect(IMPORTS.flatMap(([file, specifier, isType]) => refusalOf(file, specifier, isType) ?? [])).toEqual([])
@@ -24,10 +52,29 @@ it('the table of layers names only paths that exist', () => {
   expect(paths.filter((path) => !existsSync(join(SRC, path)))).toEqual([])
 })
 
+it('the row of the engine names each of its folders once, and nothing else', () => {
+  const row = ORDERS.flat().filter((path) => path.startsWith('engine/'))
+  const entries = readdirSync(join(SRC, 'engine')).map((name) => `engine/${name}`)
+  expect(row.sort()).toEqual(entries.sort())
+  expect(entries.filter((path) => path.endsWith('.ts'))).toEqual([])
+})
+
+it('only the listed imports point upwards', () => {
+  const upwards = IMPORTS.filter(([file, specifier]) => isAbove(targetOf(file, specifier), file)).map(
+    ([file, specifier]) => `${file} → ${targetOf(file, specifier)}`.replaceAll('engine/', ''),
+  )
+  expect(upwards.sort()).toEqual(UPWARDS)
+})
+
+it('at most 25 imports point upwards, and none from the three lowest folders', () => {
+  expect(UPWARDS.length).toBeLessThanOrEqual(25)
+  expect(UPWARDS.filter((each) => /^(async|observe|store)\//.test(each))).toEqual([])
+})
+
 it.each([
-  ['contract/driver/driver.ts', "import { Queue } from '../queue.js'"],
+  ['contract/driver/driver.ts', "import { Queue } from '../../queue.js'"],
   ['engine/store/hints.ts', "import { HeldClaim } from '../claim/held-claim.js'"],
-  ['engine/delivery/failure/decide.ts', "import { x } from '../claim/delivery.js'"],
+  ['engine/delivery/failure/decide.ts', "import { x } from '../../recovery/recovery.js'"],
   ['workflow/stored/record.ts', "import type { x } from '../runs/handler.js'"],
   ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.js'"],
   ['operators/batch.ts', "import { x } from '../steering/retry-step.js'"],
@@ -46,7 +93,7 @@ it.each([
   ['broker/sqs/sqs.ts', "import type { SQSClient } from '@aws-sdk/client-sqs'"],
   ['otel/index.ts', "const sdk = require('@opentelemetry/sdk-node')"],
   ['index.ts', "export * from './workflow/index.js'"],
-  ['new-folder/a.ts', "import { x } from '../contract/errors.js'"],
+  ['new-folder/a.ts', "import { x } from '../contract/errors/errors.js'"],
 ])('refuses a planted import in %s: %j', (file, code) => {
   expect(specifiersIn(code).map((each) => refusalOf(file, ...each))).toEqual([expect.any(String)])
 })

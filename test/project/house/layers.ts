@@ -16,7 +16,7 @@ export const LAYERS = rowsBelow('| layer | imports | packages |').flatMap(([path
 )
 
 /** In each list, a folder imports only the folders before it. */
-const ORDERS = rowsBelow('| folder | its folders, from the bottom up |').map(([[parent] = [], folders = []]) =>
+export const ORDERS = rowsBelow('| folder | its folders, from the bottom up |').map(([[parent] = [], folders = []]) =>
   folders.map((folder) => `${parent}/${folder}`),
 )
 
@@ -30,23 +30,23 @@ export function refusalOf(file: string, specifier: string, isType = false): stri
   if (!layer) return `${file} is in no layer`
   if (specifier.startsWith('node:')) return undefined
   const isPackage = !specifier.startsWith('.')
-  const target = isPackage
-    ? specifier
-    : posix.relative('/src', posix.join('/src', file, '..', specifier)).replace(/\.js$/, '.ts')
+  const target = isPackage ? specifier : targetOf(file, specifier)
   const allowed = isPackage ? ['rxjs', 'abort-controller-x', ...layer.packages] : [layer.path, ...layer.imports]
   if (!allowed.some((path) => isIn(target, path))) return `${layer.path} may not import ${target}, but ${file} does`
   const mayPointUp = isType && isIn(file, 'engine')
-  return !mayPointUp && ORDERS.some((order) => isAbove(target, file, order))
-    ? `${file} imports ${target}, which stands above it`
-    : undefined
+  return !mayPointUp && isAbove(target, file) ? `${file} imports ${target}, which stands above it` : undefined
 }
 
-function isAbove(target: string, file: string, order: readonly string[]): boolean {
-  const [from, to] = [file, target].map((each) => order.findLastIndex((folder) => isIn(each, folder))) as [
-    number,
-    number,
-  ]
-  return from >= 0 && to > from
+/** Returns the path from `src` of a relative import. */
+export function targetOf(file: string, specifier: string): string {
+  return posix.relative('/src', posix.join('/src', file, '..', specifier)).replace(/\.js$/, '.ts')
+}
+
+export function isAbove(target: string, file: string): boolean {
+  return ORDERS.some((order) => {
+    const rankOf = (path: string) => order.findIndex((folder) => isIn(path, folder))
+    return rankOf(file) >= 0 && rankOf(target) > rankOf(file)
+  })
 }
 
 /** Finds static imports, exports, `import()` and `require()`, each with whether it is an `import type`. */

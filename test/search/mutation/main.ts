@@ -17,7 +17,8 @@ import { filesIn, nearestFirst, survey } from './survey.js'
 import { judge, type Verdict } from './trial.js'
 import { Worker } from './worker.js'
 
-const FOLDERS = ['operators', 'sinks', 'engine/step', 'engine/failure', 'engine/splits', 'engine/adaptive']
+const ROOMS = ['delivery/failure', 'recovery', 'step', 'lanes', 'stages', 'splits', 'adaptive']
+const FOLDERS = ['operators', 'sinks', ...ROOMS.map((room) => `engine/${room}`)]
 /** Failed tests leave timers and memory behind. */
 const MUTANTS_PER_PROCESS = 200
 

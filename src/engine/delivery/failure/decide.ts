@@ -3,7 +3,8 @@
  *
  * The failure policies decide in a fixed order, wherever they stand in the pipeline: first `deadLetter({ when })` and a
  * `NonRetryableError`, then `retryInPlace`, `outlastOutages` and `retryLater`. Without policies, the message is tried again after a growing
- * delay. A `RetryAfter` is not a failure, so `../../recovery/cooldowns/rules.ts` decides on it. A request is not tried later: its requester gets the error.
+ * delay. A `RetryAfter` is not a failure, so `recovery/cooldowns/rules.ts` decides on it. A request is not tried later:
+ * its requester gets the error.
  */
 
 import type { Backoff } from '../../../contract/api/handler.js'

@@ -6,8 +6,9 @@
  *   service.ts           the state of one key. failure-history.ts tells a bad message from an outage
  *   outage-lane.ts       sends a waiting message back to its store, or keeps it in its lane
  *   overdue.ts           ends a wait after `maxMs`
- *   ../../delivery/failure/expiry.ts            ends a wait with the `ttlMs` or the `forMs`
  *   announce.ts          tells the process, the report and the store who waits
+ *
+ * `delivery/failure/expiry.ts` ends a wait with the `ttlMs` or the `forMs`.
  */
 
 import type { OutlastOutagesOptions } from '../../../contract/api/outage.js'

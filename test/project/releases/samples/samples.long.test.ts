@@ -1,8 +1,8 @@
 /**
  * The promise that a program which follows the docs of the last release keeps working.
  *
- * The release comes from git, and gets today's `src`. Its own tests then run its samples and examples, so neither depends on what
- * today's docs show. `-t documents` runs one kind of samples.
+ * The release comes from git, and gets today's `src` and `conformance`. Its own tests then run its samples and examples, so neither
+ * depends on what today's docs show. `-t documents` runs one kind of samples.
  */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -49,7 +49,7 @@ const cwd = mkdtempSync(join(tmpdir(), 'millrace-samples-'))
 afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 checkOutRelease(NEWEST, cwd)
 // A file that `src` has lost stays, because a helper of the tests may import it.
-for (const path of ['src', 'package.json', 'tsconfig.json'])
+for (const path of ['src', 'conformance', 'package.json', 'tsconfig.json'])
   cpSync(join(ROOT, path), join(cwd, path), { recursive: true })
 mkdirSync(join(cwd, '.cache'))
 for (const path of ['.cache/servers', 'test/support/clients/node_modules'])
